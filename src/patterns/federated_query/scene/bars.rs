@@ -35,7 +35,7 @@ fn one_by_one(work: &Work<'_>) -> Option<Span> {
 }
 
 /// Returns the label of the line that marks the current time or the end of the query.
-fn mark(set: &SceneContext<'_>, work: &Work<'_>) -> (String, Color) {
+fn mark(ctx: &SceneContext<'_>, work: &Work<'_>) -> (String, Color) {
     let time = short(work.elapsed);
     let timed_out = |it: &Request| it.outcome == Outcome::TimedOut && it.end == work.elapsed;
     if work.answer.is_none() {
@@ -44,7 +44,7 @@ fn mark(set: &SceneContext<'_>, work: &Work<'_>) -> (String, Color) {
         ("no source was asked".to_string(), Color::Answer)
     } else if let Some(request) = work.requests.iter().rfind(|it| timed_out(it)) {
         (format!("{} timeout", short(request.took())), Color::Bad)
-    } else if set.lesson.execution == Execution::Sequential {
+    } else if ctx.lesson.execution == Execution::Sequential {
         (format!("one by one: {time}"), Color::Warn)
     } else if one_by_one(work).is_some() {
         (format!("in parallel: {time}"), Color::Answer)
@@ -54,9 +54,9 @@ fn mark(set: &SceneContext<'_>, work: &Work<'_>) -> (String, Color) {
 }
 
 /// Returns a one-line summary of the inset.
-pub(super) fn conclusion(set: &SceneContext<'_>) -> (String, Color) {
-    let Some(work) = &set.work else { return (String::new(), Color::Soft) };
-    let (words, color) = mark(set, work);
+pub(super) fn conclusion(ctx: &SceneContext<'_>) -> (String, Color) {
+    let Some(work) = &ctx.work else { return (String::new(), Color::Soft) };
+    let (words, color) = mark(ctx, work);
     match one_by_one(work) {
         _ if work.requests.is_empty() => ("No source was asked".to_string(), color),
         Some(total) => (format!("Sub-queries {words}, not {}", short(total)), color),
@@ -67,13 +67,13 @@ pub(super) fn conclusion(set: &SceneContext<'_>) -> (String, Color) {
     }
 }
 
-pub(super) fn inset(set: &SceneContext<'_>) -> Item {
-    let (lesson, frame) = (set.lesson, set.layout.inset);
-    let (top, pitch) = (set.layout.pick([33.0, 29.0, 0.0]), set.layout.pick([21.0, 16.0, 0.0]));
+pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
+    let (lesson, frame) = (ctx.lesson, ctx.layout.inset);
+    let (top, pitch) = (ctx.layout.pick([33.0, 29.0, 0.0]), ctx.layout.pick([21.0, 16.0, 0.0]));
     let area = frame.part(84.0, top, frame.width - 100.0, 4.0 * pitch);
     // The scale must not depend on the future, so it starts from the mean time of a sub-query.
     let usual = (2 * lesson.delay.0 + lesson.work.0) * 11 / 10;
-    let span = match &set.work {
+    let span = match &ctx.work {
         Some(work) if !work.is_smooth() => work.elapsed.0.max(usual * 3 / 2),
         Some(work) => {
             let longest = one_by_one(work).unwrap_or(work.elapsed);
@@ -87,12 +87,12 @@ pub(super) fn inset(set: &SceneContext<'_>) -> Item {
         .shape(Shape::line(&axes).stroke(Color::Edge, 1.0));
 
     // Portfolio databases share a row, in which each has a thin bar.
-    let color = |part: usize| set.color(lesson.split.parts[part].query.source);
+    let color = |part: usize| ctx.color(lesson.split.parts[part].query.source);
     let mut sources: Vec<u8> = lesson.all_sources().collect();
-    sources.dedup_by_key(|source| set.color(*source));
+    sources.dedup_by_key(|source| ctx.color(*source));
     let mut lanes = vec![Rect::default(); lesson.split.parts.len()];
     for (row, source) in (0_u8..).zip(sources) {
-        let (own, y) = (set.color(source), area.y + pitch * f64::from(row));
+        let (own, y) = (ctx.color(source), area.y + pitch * f64::from(row));
         let parts: Vec<usize> = (0..lanes.len()).filter(|part| color(*part) == own).collect();
         let height = (pitch * 0.5 + 6.0) / parts.len().max(1) as f64;
         for (place, part) in (0_u8..).zip(&parts) {
@@ -104,7 +104,7 @@ pub(super) fn inset(set: &SceneContext<'_>) -> Item {
         let ink = if parts.is_empty() { Color::Soft } else { own };
         inset = inset.shape(plain(at, name, Anchor::End, ink).bold());
     }
-    let Some(work) = &set.work else { return inset };
+    let Some(work) = &ctx.work else { return inset };
     let lane = |request: &Request| lanes[usize::from(request.id.branch)];
     let mut before = Span(0);
     for request in work.requests.iter().filter(|_| one_by_one(work).is_some()) {
@@ -116,14 +116,14 @@ pub(super) fn inset(set: &SceneContext<'_>) -> Item {
         before = after;
     }
     let bars =
-        work.requests.iter().map(|it| bar(set, work, it, plot.bar(lane(it), it.start, it.end)));
-    inset.children(bars).children(marks(set, work, plot))
+        work.requests.iter().map(|it| bar(ctx, work, it, plot.bar(lane(it), it.start, it.end)));
+    inset.children(bars).children(marks(ctx, work, plot))
 }
 
-fn bar(set: &SceneContext<'_>, work: &Work<'_>, request: &Request, frame: Rect) -> Item {
+fn bar(ctx: &SceneContext<'_>, work: &Work<'_>, request: &Request, frame: Rect) -> Item {
     let (id, time) = (request.id, short(request.took()));
-    let color = set.color(set.lesson.source_of(request.to));
-    let role = if set.lesson.replica_of(request.to) == 0 { "primary" } else { "replica" };
+    let color = ctx.color(ctx.lesson.source_of(request.to));
+    let role = if ctx.lesson.replica_of(request.to) == 0 { "primary" } else { "replica" };
     let hull = Shape::rect(frame, 3.0);
     let (hull, ink, wordings) = match request.outcome {
         Outcome::Rows if request.why == Why::First => (hull.fill(color), Color::On, vec![time]),
@@ -149,11 +149,11 @@ fn bar(set: &SceneContext<'_>, work: &Work<'_>, request: &Request, frame: Rect) 
 }
 
 /// Returns the line at the current time, and the one at the end of the dashed bars.
-fn marks(set: &SceneContext<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
-    let (frame, area) = (set.layout.inset, plot.area);
+fn marks(ctx: &SceneContext<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
+    let (frame, area) = (ctx.layout.inset, plot.area);
     let y = (area.bottom() + frame.bottom()) / 2.0;
     let mut end = frame.right() - 8.0;
-    let now = mark(set, work);
+    let now = mark(ctx, work);
     // The labels are placed from the right, so the first one leaves room for the second.
     let reserved = one_by_one(work).map_or(0.0, |_| 8.0 + text::width(&now.0, MIN_SIZE));
     let mut start = frame.x + 8.0 + reserved;

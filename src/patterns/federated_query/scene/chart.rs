@@ -31,31 +31,31 @@ pub(super) struct Chart<'s> {
 impl<'s> Chart<'s> {
     /// Returns the chart if there is a central copy, or if a replica is stale and
     /// `is_more_recent_than_query` holds.
-    pub(super) fn of(set: &SceneContext<'s>) -> Option<Chart<'s>> {
-        let (lesson, feed) = (set.lesson, set.lesson.last_feed());
-        let ticks = &set.source(lesson.replica(feed, 0)).filter(|_| lesson.is_priced())?.ticks;
-        let (holder, version, as_of, now) = if set.is_central() {
-            let copy = set.engine()?.copies.get(&(feed, "quotes".into()))?;
-            ("copy", copy.version as usize, copy.as_of, set.clock(ENGINE))
+    pub(super) fn of(ctx: &SceneContext<'s>) -> Option<Chart<'s>> {
+        let (lesson, feed) = (ctx.lesson, ctx.lesson.last_feed());
+        let ticks = &ctx.source(lesson.replica(feed, 0)).filter(|_| lesson.is_priced())?.ticks;
+        let (holder, version, as_of, now) = if ctx.is_central() {
+            let copy = ctx.engine()?.copies.get(&(feed, "quotes".into()))?;
+            ("copy", copy.version as usize, copy.as_of, ctx.clock(ENGINE))
         } else {
             let mut replicas = (1..lesson.replicas).map(|number| lesson.replica(feed, number));
-            let node = replicas.find(|node| set.has_missed_update(*node))?;
-            let replica = set
+            let node = replicas.find(|node| ctx.has_missed_update(*node))?;
+            let replica = ctx
                 .source(node)
-                .filter(|_| is_more_recent_than_query(set, ticks.last().map(|it| it.at)))?;
-            ("replica", replica.ticks.len(), replica.as_of, set.clock(node))
+                .filter(|_| is_more_recent_than_query(ctx, ticks.last().map(|it| it.at)))?;
+            ("replica", replica.ticks.len(), replica.as_of, ctx.clock(node))
         };
-        let (symbol, copied) = set.quote(feed, version)?;
-        let step = |at: usize| Some((ticks[at].at.since(as_of), set.quote(feed, at + 1)?.1));
+        let (symbol, copied) = ctx.quote(feed, version)?;
+        let step = |at: usize| Some((ticks[at].at.since(as_of), ctx.quote(feed, at + 1)?.1));
         let first = version.max(ticks.len().saturating_sub(STEPS_MAX));
         Some(Chart {
             symbol,
-            color: set.color(feed),
+            color: ctx.color(feed),
             holder,
             copied,
             age: now.since(as_of),
             steps: (first..ticks.len()).filter_map(step).collect(),
-            is_alarming: set.has_jumped(feed, version as u32),
+            is_alarming: ctx.has_jumped(feed, version as u32),
         })
     }
 
@@ -126,24 +126,24 @@ impl<'s> Chart<'s> {
 }
 
 /// Returns the live price alone, while the central database has no copy of it.
-pub(super) fn before_copy(set: &SceneContext<'_>) -> Option<Item> {
-    let (lesson, frame, feed) = (set.lesson, set.layout.inset, set.lesson.last_feed());
+pub(super) fn before_copy(ctx: &SceneContext<'_>) -> Option<Item> {
+    let (lesson, frame, feed) = (ctx.lesson, ctx.layout.inset, ctx.lesson.last_feed());
     let primary =
-        set.source(lesson.replica(feed, 0)).filter(|_| set.is_central() && lesson.is_priced())?;
-    let (symbol, live) = set.quote(feed, primary.ticks.len())?;
+        ctx.source(lesson.replica(feed, 0)).filter(|_| ctx.is_central() && lesson.is_priced())?;
+    let (symbol, live) = ctx.quote(feed, primary.ticks.len())?;
     let center = frame.center().offset(0.0, 4.0);
     let prices = Item::new("live", frame).backdrop().shapes([
-        Shape::label(center, format!("live {}", price(live)), 20.0).fill(set.color(feed)),
+        Shape::label(center, format!("live {}", price(live)), 20.0).fill(ctx.color(feed)),
         plain(center.offset(0.0, 26.0), "no copy yet", Anchor::Middle, Color::Soft),
     ]);
     Some(things::inset(INSET, frame, &format!("Price of {symbol}"), Color::Edge).child(prices))
 }
 
 /// Returns whether the price change at `changed`, or a sale, is more recent than the last query.
-fn is_more_recent_than_query(set: &SceneContext<'_>, changed: Option<LocalTime>) -> bool {
-    let Some(work) = &set.work else { return true };
-    let last = set.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER);
+fn is_more_recent_than_query(ctx: &SceneContext<'_>, changed: Option<LocalTime>) -> bool {
+    let Some(work) = &ctx.work else { return true };
+    let last = ctx.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER);
     let is_selling = matches!(last, Some((.., Note::Sells { .. } | Note::Sold { .. })));
     let is_over = |done: LocalTime| is_selling || Some(done) < changed;
-    set.shot.has_cue(cue::PRICE) || work.answer.is_some_and(|answer| is_over(answer.done))
+    ctx.shot.has_cue(cue::PRICE) || work.answer.is_some_and(|answer| is_over(answer.done))
 }

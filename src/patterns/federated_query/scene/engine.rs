@@ -24,12 +24,12 @@ enum State {
     Done(Vec<String>, Color),
 }
 
-pub(super) fn engine(set: &SceneContext<'_>) -> Item {
-    let (layout, lesson) = (&set.layout, set.lesson);
-    let name = set.shot.trace.name(ENGINE);
+pub(super) fn engine(ctx: &SceneContext<'_>) -> Item {
+    let (layout, lesson) = (&ctx.layout, ctx.lesson);
+    let name = ctx.shot.trace.name(ENGINE);
     let mut item =
-        things::server("engine", layout.engine, name, Color::Ink, set.shot.status(ENGINE));
-    if let Some((word, color, sign)) = things::outage(set.shot.status(ENGINE)) {
+        things::server("engine", layout.engine, name, Color::Ink, ctx.shot.status(ENGINE));
+    if let Some((word, color, sign)) = things::outage(ctx.shot.status(ENGINE)) {
         // The title bar of a small engine has room only for the icon.
         let frame =
             Rect::around(layout.sum().center().toward(layout.join().center(), 0.5), 76.0, 22.0);
@@ -39,49 +39,49 @@ pub(super) fn engine(set: &SceneContext<'_>) -> Item {
         }
     }
     for source in lesson.all_sources() {
-        let state = scan_state(set, source);
-        let color = matches!(state, State::Done(..)).then(|| set.color(source));
+        let state = scan_state(ctx, source);
+        let color = matches!(state, State::Done(..)).then(|| ctx.color(source));
         let is_used = lesson.split.asked.contains(&source);
-        item = item.shapes(is_used.then(|| flow(&scan_to_join(set, source), color)));
+        item = item.shapes(is_used.then(|| flow(&scan_to_join(ctx, source), color)));
         item = item.child(match lesson.centralised {
-            Switch::On => copy(set, source),
+            Switch::On => copy(ctx, source),
             Switch::Off => {
-                let title = scan_title(set, source);
+                let title = scan_title(ctx, source);
                 step(&format!("scan-{source}"), layout.scan(source), title, state)
             }
         });
     }
-    let answer = set.work.as_ref().and_then(|it| it.answer);
+    let answer = ctx.work.as_ref().and_then(|it| it.answer);
     let state = |output: fn(&SceneContext<'_>, &Answer) -> Vec<String>| match answer {
-        Some(answer) => State::Done(output(set, answer), Color::Ink),
-        None if set.work.is_some() => State::Waiting,
+        Some(answer) => State::Done(output(ctx, answer), Color::Ink),
+        None if ctx.work.is_some() => State::Waiting,
         None => State::Idle,
     };
-    let (first, last) = step_titles(set);
-    item.shapes(join_to_sum(set, answer.map(|_| Color::Ink)))
+    let (first, last) = step_titles(ctx);
+    item.shapes(join_to_sum(ctx, answer.map(|_| Color::Ink)))
         .child(step("join", layout.join(), vec![first.to_string()], state(joined)))
         .child(step("sum", layout.sum(), last, state(summed)))
-        .children(tags(set))
+        .children(tags(ctx))
         .node(ENGINE)
 }
 
-fn step_titles(set: &SceneContext<'_>) -> (&'static str, Vec<String>) {
-    match set.lesson.query {
+fn step_titles(ctx: &SceneContext<'_>) -> (&'static str, Vec<String>) {
+    match ctx.lesson.query {
         Asked::Holdings => ("Join", vec!["Sum".into()]),
         Asked::Sectors => ("Join", vec!["Sum by sector".into(), "Sum".into()]),
         Asked::Limits => {
             ("Join", vec!["Sum and filter".into(), "Sum, filter".into(), "Sum".into()])
         }
         Asked::Movers | Asked::Largest | Asked::Crowded => {
-            ("Union", vec![format!("Top {}", set.lesson.top)])
+            ("Union", vec![format!("Top {}", ctx.lesson.top)])
         }
     }
 }
 
-fn joined(set: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
+fn joined(ctx: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
     let (input, output) =
         (answer.reads.iter().map(|it| it.rows).sum::<u64>(), answer.rows.rows().len());
-    let words = match set.lesson.query {
+    let words = match ctx.lesson.query {
         Asked::Holdings => many(output as u64, "holding"),
         Asked::Sectors | Asked::Limits => "done".to_string(),
         Asked::Movers | Asked::Largest | Asked::Crowded => many(input, "row"),
@@ -94,24 +94,24 @@ fn summed(_: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
     total.into_iter().chain([figures::rows(answer.rows.rows().len())]).collect()
 }
 
-fn scan_title(set: &SceneContext<'_>, source: u8) -> Vec<String> {
-    let parts = set.lesson.split.parts.iter().filter(|part| part.query.source == source);
+fn scan_title(ctx: &SceneContext<'_>, source: u8) -> Vec<String> {
+    let parts = ctx.lesson.split.parts.iter().filter(|part| part.query.source == source);
     let tables: Vec<_> = parts.flat_map(|part| &part.query.tables).collect();
     let long = match tables[..] {
         [] => None,
-        _ if set.lesson.is_feed(source) => Some(format!("Scan {}", set.lesson.source_name(source))),
+        _ if ctx.lesson.is_feed(source) => Some(format!("Scan {}", ctx.lesson.source_name(source))),
         [table] => Some(format!("Scan {}", figures::reworded(text::table(table)))),
         _ => Some(format!("Scan {} tables", tables.len())),
     };
     long.into_iter().chain(["Scan".to_string()]).collect()
 }
 
-fn scan_state(set: &SceneContext<'_>, source: u8) -> State {
-    let split = &set.lesson.split;
+fn scan_state(ctx: &SceneContext<'_>, source: u8) -> State {
+    let split = &ctx.lesson.split;
     if !split.asked.contains(&source) {
         return State::Unused(if split.pruned.contains(&source) { "skipped" } else { "unused" });
     }
-    let Some(work) = &set.work else { return State::Idle };
+    let Some(work) = &ctx.work else { return State::Idle };
     let own = || work.branches.iter().filter(|branch| branch.query.source == source);
     if own().any(|branch| branch.stage == Stage::Missing) {
         return State::Missing;
@@ -128,7 +128,7 @@ fn scan_state(set: &SceneContext<'_>, source: u8) -> State {
         return State::Unused("no keys");
     }
     let count = own().filter_map(Branch::got).map(|got| got.rows.rows().len()).sum();
-    let (rows, color) = (figures::rows(count), set.color(source));
+    let (rows, color) = (figures::rows(count), ctx.color(source));
     if own().any(|branch| !branch.doubled.is_empty()) {
         State::Done(vec![format!("{rows} twice"), "twice".into()], Color::Bad)
     } else if own().filter_map(Branch::got).all(|got| got.remembered) {
@@ -170,22 +170,22 @@ fn step(key: &str, frame: Rect, title: Vec<String>, state: State) -> Item {
 }
 
 /// Returns the central copy of a source's tables.
-fn copy(set: &SceneContext<'_>, source: u8) -> Item {
-    let (key, frame) = (format!("copy-{source}"), set.layout.scan(source));
-    let copies = set.engine().into_iter().flat_map(|engine| engine.copies.iter());
+fn copy(ctx: &SceneContext<'_>, source: u8) -> Item {
+    let (key, frame) = (format!("copy-{source}"), ctx.layout.scan(source));
+    let copies = ctx.engine().into_iter().flat_map(|engine| engine.copies.iter());
     let oldest =
         copies.filter(|((of, _), _)| *of == source).map(|(_, it)| it).min_by_key(|it| it.as_of);
     let Some(copy) = oldest else {
         let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::Soft);
         return shapes::cylinder(&key, frame, 0.0, Paint::dashed(Color::Edge), &[empty]);
     };
-    let content = sources::content(set, source, copy.version as usize);
-    let age = figures::age(set.clock(ENGINE).since(copy.as_of));
-    let is_stale = set.has_jumped(source, copy.version);
+    let content = sources::content(ctx, source, copy.version as usize);
+    let age = figures::age(ctx.clock(ENGINE).since(copy.as_of));
+    let is_stale = ctx.has_jumped(source, copy.version);
     let (paint, lines) = if is_stale {
         (Paint::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
     } else {
-        let paint = Paint::new(set.color(source), Color::Ink);
+        let paint = Paint::new(ctx.color(source), Color::Ink);
         (paint, [Line::plain(content, Color::Ink), Line::bold(age, Color::Soft)])
     };
     shapes::cylinder(&key, frame, 0.0, paint, &lines)
@@ -199,22 +199,22 @@ fn flow(track: &Track, color: Option<Color>) -> Shape {
         .map_or(line.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed), |it| line.stroke(it, 2.2))
 }
 
-fn scan_to_join(set: &SceneContext<'_>, source: u8) -> Track {
-    let (scan, join) = (set.layout.scan(source), set.layout.join());
-    let share = (f64::from(source) + 1.0) / (f64::from(set.lesson.sources) + 1.0);
-    if set.layout.is_narrow() {
+fn scan_to_join(ctx: &SceneContext<'_>, source: u8) -> Track {
+    let (scan, join) = (ctx.layout.scan(source), ctx.layout.join());
+    let share = (f64::from(source) + 1.0) / (f64::from(ctx.lesson.sources) + 1.0);
+    if ctx.layout.is_narrow() {
         let (start, end) =
             (scan.at(scan.width / 2.0, 0.0), join.at(join.width * share, join.height));
         return Track::from(start).curve_to(start.offset(0.0, -6.0), end.offset(0.0, 6.0), end);
     }
     let (start, end) = (scan.at(0.0, scan.height / 2.0), join.at(join.width, join.height * share));
-    let gap = scan.x - set.layout.sum().right();
+    let gap = scan.x - ctx.layout.sum().right();
     Track::from(start).curve_to(start.offset(-gap, 0.0), end.offset(scan.x - end.x, 0.0), end)
 }
 
-fn join_to_sum(set: &SceneContext<'_>, color: Option<Color>) -> [Shape; 2] {
-    let (join, sum) = (set.layout.join(), set.layout.sum());
-    let (start, end, degrees) = if set.layout.is_narrow() {
+fn join_to_sum(ctx: &SceneContext<'_>, color: Option<Color>) -> [Shape; 2] {
+    let (join, sum) = (ctx.layout.join(), ctx.layout.sum());
+    let (start, end, degrees) = if ctx.layout.is_narrow() {
         (join.at(join.width, join.height / 2.0), sum.at(-1.0, sum.height / 2.0), 90.0)
     } else {
         (join.at(join.width / 2.0, 0.0), sum.at(join.width / 2.0, sum.height + 2.0), 0.0)
@@ -224,8 +224,8 @@ fn join_to_sum(set: &SceneContext<'_>, color: Option<Color>) -> [Shape; 2] {
 }
 
 /// Returns tags for the settings and load that affect a query: freshness bound, cache and queue.
-fn tags(set: &SceneContext<'_>) -> Vec<Item> {
-    let (lesson, mut tags) = (set.lesson, Vec::new());
+fn tags(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let (lesson, mut tags) = (ctx.lesson, Vec::new());
     if lesson.cut == Moment::Common {
         tags.push((
             ["Prices as of", "As of", ""],
@@ -235,15 +235,15 @@ fn tags(set: &SceneContext<'_>) -> Vec<Item> {
     } else if let Some(bound) = lesson.freshness {
         tags.push((["Freshness", "Bound", "bound: "], short(bound), Color::Warn));
     }
-    if let Some(time) = lesson.cache.filter(|_| !set.is_central()) {
+    if let Some(time) = lesson.cache.filter(|_| !ctx.is_central()) {
         tags.push((["Cache for", "Cache", ""], short(time), Color::Request));
     }
-    if let Some(engine) = set.engine().filter(|it| !it.queue.is_empty()) {
+    if let Some(engine) = ctx.engine().filter(|it| !it.queue.is_empty()) {
         tags.push((["In the queue", "Queue", ""], engine.queue.len().to_string(), Color::Warn));
     }
     let tag = |(place, ([long, name, lead], value, color)): (u8, ([&str; 3], String, Color))| {
-        let frame = set.layout.tag(place)?;
-        let lines = if set.layout.is_narrow() {
+        let frame = ctx.layout.tag(place)?;
+        let lines = if ctx.layout.is_narrow() {
             vec![Line::bold(vec![format!("{name} {value}"), value], color)]
         } else {
             let value = Line::bold(vec![format!("{lead}{value}"), value], color);

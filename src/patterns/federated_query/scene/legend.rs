@@ -7,21 +7,21 @@ use crate::patterns::federated_query::message::Message;
 
 /// Returns the legend. It is omitted on a phone, which has no space, and during a sale, whose track
 /// uses the top edge.
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let (lesson, layout) = (set.lesson, &set.layout);
-    let messages = || set.flights.iter().map(|(_, sent)| sent.message);
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let (lesson, layout) = (ctx.lesson, &ctx.layout);
+    let messages = || ctx.flights.iter().map(|(_, sent)| sent.message);
     let is_selling = messages().any(|it| matches!(it, Message::Sell { .. } | Message::Sold { .. }));
     if layout.is_narrow() || is_selling || lesson.replicas < 2 {
         return Vec::new();
     }
-    if set.shot.has_cue(cue::WANTED) && messages().any(|it| matches!(it, Message::Query { .. })) {
+    if ctx.shot.has_cue(cue::WANTED) && messages().any(|it| matches!(it, Message::Query { .. })) {
         let at = Point::new(layout.lane(0, 1).x, layout.engine.y - 2.0);
         let heading = plain(at, "Sub-queries", Anchor::Middle, Color::Request).bold();
         return vec![Item::of_text("wanted", heading)];
     }
     // The story comes to the updates when a connection is cut.
-    let is_cut = |source| set.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, 1));
-    if !set.shot.has_cue(cue::LEGEND) || !lesson.all_sources().any(is_cut) {
+    let is_cut = |source| ctx.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, 1));
+    if !ctx.shot.has_cue(cue::LEGEND) || !lesson.all_sources().any(is_cut) {
         return Vec::new();
     }
     let entry = |at: Point, words: &str, ink: Color| {

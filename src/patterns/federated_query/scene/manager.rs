@@ -32,13 +32,13 @@ impl Speech {
 }
 
 /// Returns her comment on the last thing that she did or learned.
-pub(super) fn speech<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Option<Speech> {
-    if let Some((word, color, _)) = things::outage(set.shot.status(MANAGER)) {
+pub(super) fn speech<'s>(ctx: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Option<Speech> {
+    if let Some((word, color, _)) = things::outage(ctx.shot.status(MANAGER)) {
         let line = format!("The manager's laptop has {word}");
         return Some(Speech::new(format!("My laptop has {word}."), color, Mood::Sad).briefly(line));
     }
-    let open = set.manager()?.open.len();
-    let (.., note) = set.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER)?;
+    let open = ctx.manager()?.open.len();
+    let (.., note) = ctx.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER)?;
     Some(match note {
         Note::Sells { shares, symbol, seen } => {
             let order = format!("Sell {shares} {symbol} at {}", price(*seen));
@@ -47,7 +47,7 @@ pub(super) fn speech<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> O
         Note::Sold { shares, seen, paid, .. } => sale((seen - paid) * shares, *paid),
         Note::NothingToSell => Speech::new("I have no price to sell at.", Color::Warn, Mood::Plain),
         _ if open > 1 => Speech::new(format!("{open} queries are open."), Color::Ink, Mood::Plain),
-        _ => result(set, shown?)?,
+        _ => result(ctx, shown?)?,
     })
 }
 
@@ -66,13 +66,13 @@ fn sale(loss: i64, paid: i64) -> Speech {
         .briefly(format!("Sold at {paid}: {amount} {way}"))
 }
 
-fn result<'s>(set: &SceneContext<'s>, shown: &Shown<'s>) -> Option<Speech> {
-    let took = short(*set.shot.world.history().figures.took.last()?);
+fn result<'s>(ctx: &SceneContext<'s>, shown: &Shown<'s>) -> Option<Speech> {
+    let took = short(*ctx.shot.world.history().figures.took.last()?);
     Some(if !shown.answer.missing.is_empty() {
         Speech::new("At least I can see\nwhat is missing.", Color::Warn, Mood::Plain)
     } else if !shown.answer.stale.is_empty() {
         Speech::new("The result says that\nits data is too old.", Color::Warn, Mood::Plain)
-    } else if shown.is_wrong || shown.is_behind(set) {
+    } else if shown.is_wrong || shown.is_behind(ctx) {
         Speech::new(
             format!("The result took {took}.\nIt looks fine to me."),
             Color::Ink,
@@ -83,8 +83,8 @@ fn result<'s>(set: &SceneContext<'s>, shown: &Shown<'s>) -> Option<Speech> {
     })
 }
 
-pub(super) fn items(set: &SceneContext<'_>, speech: Option<&Speech>) -> Vec<Item> {
-    let layout = &set.layout;
+pub(super) fn items(ctx: &SceneContext<'_>, speech: Option<&Speech>) -> Vec<Item> {
+    let layout = &ctx.layout;
     let name = if layout.is_narrow() { "" } else { "Manager" };
     let mood = speech.map_or(Mood::Plain, |it| it.mood);
     let mut person = things::person("manager", layout.feet, name, (COLOR, Outfit::Casual), mood);

@@ -66,22 +66,22 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
         .iter()
         .any(|(it, sent)| it.is_under_way() && matches!(sent.message, Message::Ask { .. }));
     let work = Work::of(shot).filter(|it| it.answer.is_none() || !is_asking);
-    let set = SceneContext { lesson, shot, layout, flights, work };
-    let shown = Shown::of(&set);
+    let ctx = SceneContext { lesson, shot, layout, flights, work };
+    let shown = Shown::of(&ctx);
     let mut scene = Scene::new(room);
-    traffic::add_tracks(&set, &mut scene);
-    scene.add(screen::screen(&set, shown.as_ref()));
-    let speech = manager::speech(&set, shown.as_ref());
-    scene.items.extend(manager::items(&set, speech.as_ref()));
-    scene.add(engine::engine(&set));
-    scene.items.extend(sources::items(&set));
-    scene.add(set.inset(speech.as_ref()));
-    traffic::add_outcomes(&set, &mut scene);
-    screen::add_stale_tags(&set, shown.as_ref(), &mut scene);
-    scene.items.extend(legend::items(&set));
-    traffic::add_messages(&set, &mut scene);
-    let verdict = result::verdict(&set, shown.as_ref());
-    scene.summary = set.summary(shown.as_ref(), &verdict.0);
+    traffic::add_tracks(&ctx, &mut scene);
+    scene.add(screen::screen(&ctx, shown.as_ref()));
+    let speech = manager::speech(&ctx, shown.as_ref());
+    scene.items.extend(manager::items(&ctx, speech.as_ref()));
+    scene.add(engine::engine(&ctx));
+    scene.items.extend(sources::items(&ctx));
+    scene.add(ctx.inset(speech.as_ref()));
+    traffic::add_outcomes(&ctx, &mut scene);
+    screen::add_stale_tags(&ctx, shown.as_ref(), &mut scene);
+    scene.items.extend(legend::items(&ctx));
+    traffic::add_messages(&ctx, &mut scene);
+    let verdict = result::verdict(&ctx, shown.as_ref());
+    scene.summary = ctx.summary(shown.as_ref(), &verdict.0);
     scene.verdict = Some(verdict);
     Some(scene)
 }

@@ -39,34 +39,34 @@ pub(super) struct Row {
 impl<'s> Shown<'s> {
     /// Returns the last result, unless the manager has sent another query since. In a burst all
     /// queries are sent at once, so each result stays until the next one.
-    pub(super) fn of(set: &SceneContext<'s>) -> Option<Shown<'s>> {
-        let (lesson, manager) = (set.lesson, set.manager()?);
+    pub(super) fn of(ctx: &SceneContext<'s>) -> Option<Shown<'s>> {
+        let (lesson, manager) = (ctx.lesson, ctx.manager()?);
         let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
         let answer = manager.last.as_deref().filter(|_| is_current)?;
         let hides_gap = !answer.absent.is_empty() && answer.missing.is_empty();
-        let differs = || lesson.check_result(answer, set.shot.world.history()).is_err();
+        let differs = || lesson.check_result(answer, ctx.shot.world.history()).is_err();
         Some(Shown { answer, is_wrong: hides_gap || (!broken(lesson).is_empty() && differs()) })
     }
 
     /// Returns at most `count` rows and the number of rows omitted. The holding that the story
     /// follows, if any, is always included, replacing the last row if necessary.
-    pub(super) fn rows(&self, set: &SceneContext<'s>, count: usize) -> (Vec<Row>, usize) {
+    pub(super) fn rows(&self, ctx: &SceneContext<'s>, count: usize) -> (Vec<Row>, usize) {
         let all = self.answer.rows.rows();
         let count = count.min(all.len());
         let mut places: Vec<usize> = (0..count).collect();
-        let followed = set.lesson.shown.get(usize::from(set.lesson.last_feed())).cloned().flatten();
-        if let Some(symbol) = followed.filter(|_| set.lesson.is_sellable())
+        let followed = ctx.lesson.shown.get(usize::from(ctx.lesson.last_feed())).cloned().flatten();
+        if let Some(symbol) = followed.filter(|_| ctx.lesson.is_sellable())
             && let Some(place) = all.iter().position(|row| row[0] == Value::Text(symbol.clone()))
             && let Some(last) = places.last_mut()
         {
             *last = place.max(*last);
         }
-        let rows = places.into_iter().map(|place| self.row(set, place));
+        let rows = places.into_iter().map(|place| self.row(ctx, place));
         (rows.collect(), all.len() - count)
     }
 
-    fn row(&self, set: &SceneContext<'s>, place: usize) -> Row {
-        let (answer, lesson) = (self.answer, set.lesson);
+    fn row(&self, ctx: &SceneContext<'s>, place: usize) -> Row {
+        let (answer, lesson) = (self.answer, ctx.lesson);
         let cell =
             |name: &str| Some(&answer.rows.rows()[place][answer.rows.schema().find(name).ok()?]);
         let figure = |name: &str| cell(name).and_then(cents).unwrap_or(0);
@@ -100,9 +100,9 @@ impl<'s> Shown<'s> {
                 (lesson.replicas > 1 && lesson.replica_of(read.from) == 0).then_some(Color::Answer)
             }
         };
-        let is_stale = read.is_some_and(|it| set.has_jumped(it.source, it.version));
+        let is_stale = read.is_some_and(|it| ctx.has_jumped(it.source, it.version));
         Row {
-            color: read.map_or(Color::Edge, |it| set.color(it.source)),
+            color: read.map_or(Color::Edge, |it| ctx.color(it.source)),
             name,
             detail,
             value,
@@ -113,19 +113,19 @@ impl<'s> Shown<'s> {
     }
 
     /// Returns whether the result lacks a price change that had time to reach the engine.
-    pub(super) fn is_behind(&self, set: &SceneContext<'s>) -> bool {
+    pub(super) fn is_behind(&self, ctx: &SceneContext<'s>) -> bool {
         let is_behind = |read: &Read| {
-            let (_, replaced) = set.shot.world.history().stood(read.source, read.version);
-            replaced < self.answer.asked && self.answer.asked.since(replaced) > set.lesson.lag
+            let (_, replaced) = ctx.shot.world.history().stood(read.source, read.version);
+            replaced < self.answer.asked && self.answer.asked.since(replaced) > ctx.lesson.lag
         };
-        set.lesson.cut == Moment::Latest && self.answer.reads.iter().any(is_behind)
+        ctx.lesson.cut == Moment::Latest && self.answer.reads.iter().any(is_behind)
     }
 }
 
 /// Returns the verdict on the result that the manager sees.
-pub(super) fn verdict<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> (String, Color) {
+pub(super) fn verdict<'s>(ctx: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> (String, Color) {
     let Some(shown) = shown else {
-        let is_waiting = set.manager().is_some_and(|it| !it.open.is_empty());
+        let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
         let words = if is_waiting { "Waiting for the result" } else { "No result yet" };
         return (words.to_string(), Color::Soft);
     };
@@ -134,7 +134,7 @@ pub(super) fn verdict<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> 
         _ if shown.is_wrong => ("Wrong result, with no warning".to_string(), Color::Bad),
         [] if !answer.stale.is_empty() => (format!("Over the bound: {age} old"), Color::Warn),
         [] => {
-            let color = if shown.is_behind(set) { Color::Warn } else { Color::Answer };
+            let color = if shown.is_behind(ctx) { Color::Warn } else { Color::Answer };
             (format!("Complete, data up to {age} old"), color)
         }
         [one] => (format!("Partial: {one} is missing"), Color::Warn),

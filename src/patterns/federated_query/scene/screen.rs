@@ -14,14 +14,14 @@ const AGES: f64 = 74.0;
 /// Number of result rows shown, except on a phone.
 const ROWS: u8 = 3;
 
-pub(super) fn screen<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Item {
-    let (layout, frame) = (&set.layout, set.layout.screen);
-    let line = |row: f64| line(set, row);
+pub(super) fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Item {
+    let (layout, frame) = (&ctx.layout, ctx.layout.screen);
+    let line = |row: f64| line(ctx, row);
     let count = if layout.is_narrow() { 1 } else { ROWS };
     let foot = layout.pick([42.0, 31.0, 23.0]);
     let foot = frame.part(14.0, frame.height - foot, frame.width - 28.0, foot - 1.0);
     let mut screen = shapes::laptop("screen", frame).part_of(MANAGER);
-    let wordings = question(set.lesson);
+    let wordings = question(ctx.lesson);
     if !layout.is_narrow() {
         let title = text::first_fitting(&wordings, 14.0, foot.width);
         let rule = Shape::line(&[foot.at(0.0, 0.0), foot.at(foot.width, 0.0)]);
@@ -39,10 +39,10 @@ pub(super) fn screen<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> I
         } else {
             Item { opacity: 0.5, ..blanks.shapes((0..count).map(blank)) }
         };
-        return screen.child(blanks).child(waiting(set, foot));
+        return screen.child(blanks).child(waiting(ctx, foot));
     };
     let first = first_row(shown);
-    let (rows, more) = shown.rows(set, (count - first).into());
+    let (rows, more) = shown.rows(ctx, (count - first).into());
     let rest = match more {
         _ if layout.is_narrow() => None,
         0 => rows.is_empty().then(|| "no rows".to_string()),
@@ -50,15 +50,15 @@ pub(super) fn screen<'s>(set: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> I
     };
     let rest = rest.map(|it| plain(line(3.0).at(17.0, 8.0), &it, Anchor::Start, Color::Soft));
     screen
-        .children(warning(set, shown, line(0.0)))
+        .children(warning(ctx, shown, line(0.0)))
         .children((first..).zip(&rows).map(|(at, it)| row(at, it, line(f64::from(at)))))
         .children(rest.map(|it| Item::of_text("more", it)))
         .child(total(shown, foot, layout.pick([22.0, 19.0, 16.0])))
 }
 
 /// Returns the frame of a line of the result.
-fn line(set: &SceneContext<'_>, row: f64) -> Rect {
-    let (layout, frame) = (&set.layout, set.layout.screen);
+fn line(ctx: &SceneContext<'_>, row: f64) -> Rect {
+    let (layout, frame) = (&ctx.layout, ctx.layout.screen);
     let (top, pitch) = (layout.pick([33.0, 29.0, 3.0]), layout.pick([24.0, 20.0, 20.0]));
     frame.part(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0)
 }
@@ -69,8 +69,8 @@ fn first_row(shown: &Shown<'_>) -> u8 {
 }
 
 /// Returns a banner that names the first missing source.
-fn warning(set: &SceneContext<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Item> {
-    let words = format!("{} is missing", set.lesson.source_name(*shown.answer.missing.first()?));
+fn warning(ctx: &SceneContext<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Item> {
+    let words = format!("{} is missing", ctx.lesson.source_name(*shown.answer.missing.first()?));
     let wordings = [format!("Warning: {words}"), words];
     Some(Item::new("warning", frame).shapes([
         Shape::rect(frame, 5.0).solid(Color::Bad),
@@ -80,18 +80,18 @@ fn warning(set: &SceneContext<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Ite
 
 /// Adds a tag beside each stale row. It is outside the screen, because the manager cannot see it.
 pub(super) fn add_stale_tags<'s>(
-    set: &SceneContext<'s>,
+    ctx: &SceneContext<'s>,
     shown: Option<&Shown<'s>>,
     scene: &mut Scene,
 ) {
-    let is_track_busy = set.flights.iter().any(|(flight, sent)| {
+    let is_track_busy = ctx.flights.iter().any(|(flight, sent)| {
         sent.from.max(sent.to) == ENGINE && flight.progress != Progress::Arrived
     });
-    let Some(shown) = shown.filter(|_| !set.layout.is_narrow() && !is_track_busy) else { return };
+    let Some(shown) = shown.filter(|_| !ctx.layout.is_narrow() && !is_track_busy) else { return };
     let first = first_row(shown);
-    let (rows, _) = shown.rows(set, (ROWS - first).into());
+    let (rows, _) = shown.rows(ctx, (ROWS - first).into());
     for (place, _) in (first..).zip(rows).filter(|(_, row)| row.is_stale) {
-        let line = line(set, f64::from(place));
+        let line = line(ctx, f64::from(place));
         let frame = line.part(line.width + 16.0, 0.0, 48.0, line.height);
         if scene.items.iter().all(|it| it.is_backdrop || !it.bounds.overlaps(frame)) {
             scene.add(Item::new(format!("stale-{place}"), frame).shapes([
@@ -157,10 +157,10 @@ fn row(place: u8, row: &Row, frame: Rect) -> Item {
         .shapes(age)
 }
 
-fn waiting(set: &SceneContext<'_>, frame: Rect) -> Item {
+fn waiting(ctx: &SceneContext<'_>, frame: Rect) -> Item {
     let (start, end) =
         (frame.at(0.0, frame.height / 2.0), frame.at(frame.width, frame.height / 2.0));
-    let is_waiting = set.manager().is_some_and(|it| !it.open.is_empty());
+    let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
     let words = if is_waiting { "waiting" } else { "no result yet" };
     Item::new(words, frame)
         .shape(plain(start, "Result", Anchor::Start, Color::Soft))

@@ -6,12 +6,12 @@ use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
 use crate::patterns::federated_query::relation::Tables;
 use crate::sim::NodeId;
 
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let (lesson, layout) = (set.lesson, &set.layout);
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let (lesson, layout) = (ctx.lesson, &ctx.layout);
     let mut items = Vec::new();
     for source in lesson.all_sources() {
-        items.extend((1..lesson.replicas).map(|number| replica(set, source, number)));
-        items.push(primary(set, source));
+        items.extend((1..lesson.replicas).map(|number| replica(ctx, source, number)));
+        items.push(primary(ctx, source));
     }
     if lesson.replicas > 1 && !layout.is_narrow() {
         let behind = layout.replica(0, 1);
@@ -27,23 +27,23 @@ pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
 }
 
 /// Returns the labels for a source's data in this version: a price, or its main table.
-pub(super) fn content(set: &SceneContext<'_>, source: u8, version: usize) -> Vec<String> {
-    if let Some((symbol, cents)) = set.quote(source, version) {
+pub(super) fn content(ctx: &SceneContext<'_>, source: u8, version: usize) -> Vec<String> {
+    if let Some((symbol, cents)) = ctx.quote(source, version) {
         let price = figures::price(cents);
         return vec![format!("{symbol} {price}"), price, "prices".into()];
     }
-    let tables = set.lesson.data.sources.get(usize::from(source));
+    let tables = ctx.lesson.data.sources.get(usize::from(source));
     match tables.and_then(|it| it.table("positions")).map(|it| it.rows().len()) {
-        Some(count) if set.shot.has_cue(super::cue::ROWS) => vec![format!("{count} rows")],
+        Some(count) if ctx.shot.has_cue(super::cue::ROWS) => vec![format!("{count} rows")],
         Some(_) => vec!["all holdings".into(), "holdings".into()],
-        None if set.lesson.is_feed(source) => vec!["prices".into()],
+        None if ctx.lesson.is_feed(source) => vec!["prices".into()],
         None => vec!["risk profiles".into(), "profiles".into()],
     }
 }
 
 /// Returns the state of a node that is overloaded or slow.
-fn load(set: &SceneContext<'_>, node: NodeId) -> Option<Line> {
-    let source = set.source(node)?;
+fn load(ctx: &SceneContext<'_>, node: NodeId) -> Option<Line> {
+    let source = ctx.source(node)?;
     if !source.queue.is_empty() {
         Some(Line::bold(vec![format!("{} queued", source.queue.len()), "busy".into()], Color::Warn))
     } else {
@@ -51,36 +51,36 @@ fn load(set: &SceneContext<'_>, node: NodeId) -> Option<Line> {
     }
 }
 
-fn primary(set: &SceneContext<'_>, source: u8) -> Item {
-    let (node, frame) = (set.lesson.replica(source, 0), set.layout.primary(source));
-    let (name, color) = (set.lesson.source_name(source), set.color(source));
+fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
+    let (node, frame) = (ctx.lesson.replica(source, 0), ctx.layout.primary(source));
+    let (name, color) = (ctx.lesson.source_name(source), ctx.color(source));
     let names = vec![name.clone(), name.replace(" DB", "")];
-    let (paint, mut lines) = match things::outage(set.shot.status(node)) {
+    let (paint, mut lines) = match things::outage(ctx.shot.status(node)) {
         Some((word, ink, sign)) => {
             (Paint::dashed(ink), vec![Line::bold(names, ink), Line::state(word, ink, sign)])
         }
         None => {
-            let version = set.source(node).map_or(0, |it| it.ticks.len());
+            let version = ctx.source(node).map_or(0, |it| it.ticks.len());
             let live = || Line::state("live", Color::Answer, Sign::Check);
             let lines = vec![
                 Line::bold(names, color),
-                Line::plain(content(set, source, version), Color::Ink),
-                load(set, node).unwrap_or_else(live),
+                Line::plain(content(ctx, source, version), Color::Ink),
+                load(ctx, node).unwrap_or_else(live),
             ];
             (Paint::new(color, Color::Ink), lines)
         }
     };
     lines.truncate(shapes::capacity(frame));
     let item = shapes::cylinder(&format!("primary-{source}"), frame, 0.0, paint, &lines);
-    item.children(cut_marks(set, source)).node(node)
+    item.children(cut_marks(ctx, source)).node(node)
 }
 
 /// Returns a cross on each cut connection to a replica where no arrow is visible between them.
-fn cut_marks(set: &SceneContext<'_>, source: u8) -> Vec<Item> {
-    let node = |number| set.lesson.replica(source, number);
-    let is_marked = |it: &u16| set.layout.is_narrow() && set.shot.is_cut(node(0), node(*it));
+fn cut_marks(ctx: &SceneContext<'_>, source: u8) -> Vec<Item> {
+    let node = |number| ctx.lesson.replica(source, number);
+    let is_marked = |it: &u16| ctx.layout.is_narrow() && ctx.shot.is_cut(node(0), node(*it));
     let mark = |number: u16| {
-        let arrow = set.layout.arrow(source, number);
+        let arrow = ctx.layout.arrow(source, number);
         let (center, mut item) = (arrow.at(0.5), arrow.idle(format!("cut-{number}")));
         item.shapes = vec![
             Shape::circle(center, 7.0).tinted(Color::Bad),
@@ -88,21 +88,21 @@ fn cut_marks(set: &SceneContext<'_>, source: u8) -> Vec<Item> {
         ];
         item
     };
-    (1..set.lesson.replicas).filter(is_marked).map(mark).collect()
+    (1..ctx.lesson.replicas).filter(is_marked).map(mark).collect()
 }
 
-fn replica(set: &SceneContext<'_>, source: u8, number: u16) -> Item {
-    let (node, frame) = (set.lesson.replica(source, number), set.layout.replica(source, number));
-    let (version, age) = match set.source(node) {
-        Some(state) => (state.ticks.len(), set.clock(node).since(state.as_of)),
+fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
+    let (node, frame) = (ctx.lesson.replica(source, number), ctx.layout.replica(source, number));
+    let (version, age) = match ctx.source(node) {
+        Some(state) => (state.ticks.len(), ctx.clock(node).since(state.as_of)),
         None => Default::default(),
     };
     // A replica is narrow, so the symbol gets a line of its own if there is room for one.
-    let symbol = set.quote(source, version).map(|(symbol, _)| symbol.to_string());
-    let mut content = content(set, source, version);
+    let symbol = ctx.quote(source, version).map(|(symbol, _)| symbol.to_string());
+    let mut content = content(ctx, source, version);
     content.drain(..usize::from(symbol.is_some()));
-    let outage = things::outage(set.shot.status(node));
-    let is_stale = outage.is_none() && set.has_missed_update(node);
+    let outage = things::outage(ctx.shot.status(node));
+    let is_stale = outage.is_none() && ctx.has_missed_update(node);
     let (paint, mut lines) = if let Some((word, ink, sign)) = outage {
         (Paint::dashed(ink), vec![Line::state(word, ink, sign)])
     } else if is_stale {
@@ -111,15 +111,15 @@ fn replica(set: &SceneContext<'_>, source: u8, number: u16) -> Item {
         let lines = [content, figures::age(age)].map(|it| Line::bold(it, Color::Bad));
         (Paint::stale(), [stale].into_iter().chain(lines).collect())
     } else {
-        let is_over = set.lesson.freshness.is_some_and(|bound| age > bound);
-        let first = load(set, node).unwrap_or_else(|| Line::plain(content, Color::Soft));
+        let is_over = ctx.lesson.freshness.is_some_and(|bound| age > bound);
+        let first = load(ctx, node).unwrap_or_else(|| Line::plain(content, Color::Soft));
         let age = Line::bold(figures::age(age), if is_over { Color::Warn } else { Color::Ink });
         let symbol = symbol.map(|it| Line::plain(vec![it], Color::Soft));
         let lines = symbol.into_iter().chain([first, age]).collect();
-        (Paint::new(set.color(source), Color::Soft), lines)
+        (Paint::new(ctx.color(source), Color::Soft), lines)
     };
     lines.drain(..lines.len().saturating_sub(shapes::capacity(frame)));
-    let tuck = if set.layout.is_stacked() { 12.0 } else { 0.0 };
+    let tuck = if ctx.layout.is_stacked() { 12.0 } else { 0.0 };
     shapes::cylinder(&format!("replica-{source}-{number}"), frame, tuck, paint, &lines)
         .children(is_stale.then(|| shapes::warning(frame)))
         .node(node)

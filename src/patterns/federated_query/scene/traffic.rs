@@ -10,16 +10,16 @@ use crate::patterns::federated_query::message::{Message, Note, Why};
 use crate::patterns::federated_query::text;
 use crate::sim::{NodeId, Span};
 
-pub(super) fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene) {
-    let (lesson, layout) = (set.lesson, &set.layout);
-    let requests = set.work.as_ref().map_or(&[][..], |work| &work.requests);
+pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    let (lesson, layout) = (ctx.lesson, &ctx.layout);
+    let requests = ctx.work.as_ref().map_or(&[][..], |work| &work.requests);
     // A track that is seldom used appears only while it is used or cut.
     let mut add = |from: NodeId, to: NodeId, usual: Option<NodeId>| {
         let key = format!("track-{}-{}", from.0, to.0);
-        let mut ends = set.flights.iter().map(|(_, sent)| [sent.from, sent.to]);
+        let mut ends = ctx.flights.iter().map(|(_, sent)| [sent.from, sent.to]);
         let is_busy = ends.any(|ends| ends == [from, to] || ends == [to, from]);
         let request = requests.iter().rfind(|it| from == ENGINE && it.to == to);
-        if set.shot.is_cut(from, to) {
+        if ctx.shot.is_cut(from, to) {
             scene.add_cut(&key, &layout.track(lesson, from, to));
         } else if request.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows) {
             scene.add(layout.track(lesson, from, to).used(key, Color::Answer));
@@ -40,7 +40,7 @@ pub(super) fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene) {
     for source in lesson.all_sources().filter(|_| !layout.is_narrow()) {
         for number in 1..lesson.replicas {
             let (key, arrow) = (format!("arrow-{source}-{number}"), layout.arrow(source, number));
-            if set.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, number)) {
+            if ctx.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, number)) {
                 scene.add_cut(&key, &arrow);
             } else {
                 let head = Shape::path(arrow.at(1.0), "M7-4l-6 4 6 4").stroke(Color::Edge, 1.5);
@@ -53,10 +53,10 @@ pub(super) fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene) {
 }
 
 /// Adds rejections, timeouts and successful retries, newest first, as far as there is room.
-pub(super) fn add_outcomes(set: &SceneContext<'_>, scene: &mut Scene) {
-    let requests = set.work.as_ref().map_or(&[][..], |work| &work.requests);
-    let outcomes = requests.iter().rev().filter_map(|request| outcome(set, request));
-    for item in outcomes.chain(next_copy(set)) {
+pub(super) fn add_outcomes(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    let requests = ctx.work.as_ref().map_or(&[][..], |work| &work.requests);
+    let outcomes = requests.iter().rev().filter_map(|request| outcome(ctx, request));
+    for item in outcomes.chain(next_copy(ctx)) {
         let covers =
             |it: &Item| it.key == item.key || (!it.is_backdrop && it.bounds.overlaps(item.bounds));
         if scene.room.area().contains(item.bounds) && !scene.items.iter().any(covers) {
@@ -65,7 +65,7 @@ pub(super) fn add_outcomes(set: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-fn outcome(set: &SceneContext<'_>, request: &Request) -> Option<Item> {
+fn outcome(ctx: &SceneContext<'_>, request: &Request) -> Option<Item> {
     let (words, color, sign) = match (request.outcome, request.why) {
         (Outcome::TooOld, _) => ("too old", Color::Bad, Sign::Cross),
         (Outcome::TimedOut, _) => ("no reply", Color::Bad, Sign::Cross),
@@ -73,40 +73,40 @@ fn outcome(set: &SceneContext<'_>, request: &Request) -> Option<Item> {
         _ => return None,
     };
     let to = request.to;
-    if set.flights.iter().any(|(it, sent)| sent.from == ENGINE && sent.to == to && !it.is_reply) {
+    if ctx.flights.iter().any(|(it, sent)| sent.from == ENGINE && sent.to == to && !it.is_reply) {
         return None;
     }
-    let center = set.layout.lane(set.lesson.source_of(to), set.lesson.replica_of(to));
+    let center = ctx.layout.lane(ctx.lesson.source_of(to), ctx.lesson.replica_of(to));
     Some(things::chip(&format!("outcome-{}", to.0), center, words, color, Some(sign)))
 }
 
 /// Returns the time until the central database loads its next copy.
-fn next_copy(set: &SceneContext<'_>) -> Option<Item> {
-    let engine = set.engine().filter(|it| set.is_central() && !it.running.contains_key(&0))?;
-    let mut notes = set.shot.notes().iter().rev().filter(|_| !engine.copies.is_empty());
+fn next_copy(ctx: &SceneContext<'_>) -> Option<Item> {
+    let engine = ctx.engine().filter(|it| ctx.is_central() && !it.running.contains_key(&0))?;
+    let mut notes = ctx.shot.notes().iter().rev().filter(|_| !engine.copies.is_empty());
     let (event, _, note) = notes.find(|(.., note)| match note {
         Note::Sent { id, why: Why::First, .. } => id.ask == 0,
         _ => matches!(note, Note::LastCopy),
     })?;
-    let waited = set.shot.now().since(set.shot.trace.record(*event).time);
+    let waited = ctx.shot.now().since(ctx.shot.trace.record(*event).time);
     let left = COPY_EVERY.0.checked_sub(waited.0).filter(|_| *note != Note::LastCopy)?;
     let words = format!("next copy in {}", figures::seconds(Span(left)));
-    let lane = set.layout.lane(set.lesson.last_feed(), set.lesson.replicas.min(2) - 1);
-    let center = lane.offset(0.0, set.layout.pick([-16.0, -14.0, 8.0]));
+    let lane = ctx.layout.lane(ctx.lesson.last_feed(), ctx.lesson.replicas.min(2) - 1);
+    let center = lane.offset(0.0, ctx.layout.pick([-16.0, -14.0, 8.0]));
     Some(Item::of_text("next-copy", plain(center, &words, Anchor::Middle, Color::Soft)))
 }
 
-pub(super) fn add_messages(set: &SceneContext<'_>, scene: &mut Scene) {
-    for (flight, sent) in &set.flights {
-        let track = set.layout.track(set.lesson, sent.from, sent.to);
-        let (label, short) = text::capsule(set.lesson, sent.message);
+pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    for (flight, sent) in &ctx.flights {
+        let track = ctx.layout.track(ctx.lesson, sent.from, sent.to);
+        let (label, short) = text::capsule(ctx.lesson, sent.message);
         let cargo = Cargo::new(figures::reworded(&label), figures::reworded(&short));
         match sent.message {
             Message::Sold { .. } => scene.send(*flight, track, cargo),
             // An update would cover the cross on the arrow, which already shows that it is lost.
             Message::Replicate { .. }
-                if set.shot.is_cut(sent.from, sent.to)
-                    && (flight.progress == Progress::Lost || !set.layout.is_stacked()) => {}
+                if ctx.shot.is_cut(sent.from, sent.to)
+                    && (flight.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}
             Message::Replicate { .. } => scene.deliver(*flight, track, cargo.colored(Color::Soft)),
             Message::TooOld { .. } => scene.deliver(*flight, track, cargo.colored(Color::Bad)),
             Message::Answer(answer) if !answer.missing.is_empty() => {

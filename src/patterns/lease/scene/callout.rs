@@ -13,22 +13,22 @@ struct Callout {
     line: String,
 }
 
-pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
-    let callout = cued(set)?;
-    if set.layout.room == Room::Narrow {
-        let above = set.layout.coordinators.first()?;
+pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
+    let callout = cued(ctx)?;
+    if ctx.layout.room == Room::Narrow {
+        let above = ctx.layout.coordinators.first()?;
         let center = above.at(above.width / 2.0, above.height + 16.0);
         return Some(things::chip("callout", center, &callout.line, Color::Ink, None));
     }
-    Some(panel(callout, set.layout.bill?))
+    Some(panel(callout, ctx.layout.bill?))
 }
 
-fn cued(set: &SceneContext<'_>) -> Option<Callout> {
+fn cued(ctx: &SceneContext<'_>) -> Option<Callout> {
     let yes = |words: &str| (Sign::Check, Color::Answer, words.to_string());
     let no = |words: &str| (Sign::Cross, Color::Bad, words.to_string());
     let timed = |words: String| (Sign::Wait, Color::Ink, words);
-    let length = || seconds(set.lease.lease);
-    Some(if set.shot.has_cue(cue::DEFINITION) {
+    let length = || seconds(ctx.lease.lease);
+    Some(if ctx.shot.has_cue(cue::DEFINITION) {
         Callout {
             title: "Lease: a lock with a time limit",
             rows: vec![
@@ -39,39 +39,39 @@ fn cued(set: &SceneContext<'_>) -> Option<Callout> {
             conclusion: None,
             line: format!("Only the holder may set the price, for {}", length()),
         }
-    } else if set.shot.has_cue(cue::TOKEN) {
+    } else if ctx.shot.has_cue(cue::TOKEN) {
         Callout {
             title: "The key stands for the lease",
             rows: vec![yes("Its number is the token"), yes("A new lease gets a higher token")],
             conclusion: None,
             line: "Each new lease gets a higher token".to_string(),
         }
-    } else if set.shot.has_cue(cue::FENCING) {
+    } else if ctx.shot.has_cue(cue::FENCING) {
         Callout {
             title: "Fencing: a gate at the store",
             rows: vec![yes("It remembers the highest token"), no("It keeps out any lower token")],
             conclusion: None,
             line: "The gate keeps out any lower token".to_string(),
         }
-    } else if set.shot.has_cue(cue::MARGIN) {
+    } else if ctx.shot.has_cue(cue::MARGIN) {
         Callout {
             title: "The holder stops first",
             rows: vec![
-                timed(format!("The holder counts {}", seconds(set.lease.term()))),
+                timed(format!("The holder counts {}", seconds(ctx.lease.term()))),
                 timed(format!("The coordinator counts {}", length())),
             ],
             conclusion: Some("The difference is a safety margin"),
             line: "A safety margin, in case clocks differ".to_string(),
         }
-    } else if set.shot.has_cue(cue::PLAIN_LOCK) {
+    } else if ctx.shot.has_cue(cue::PLAIN_LOCK) {
         Callout {
             title: "When the holder crashes",
             rows: vec![no("A plain lock would stay locked"), yes("A lease has a time limit")],
             conclusion: None,
             line: "A plain lock would stay locked forever".to_string(),
         }
-    } else if set.shot.has_cue(cue::STALE_CHECK) {
-        let (from, to) = set.lease.clients().find_map(|id| set.pause(id))?;
+    } else if ctx.shot.has_cue(cue::STALE_CHECK) {
+        let (from, to) = ctx.lease.clients().find_map(|id| ctx.pause(id))?;
         let pause = seconds(to?.since(from));
         Callout {
             title: "Checking again would not help",
@@ -83,7 +83,7 @@ fn cued(set: &SceneContext<'_>) -> Option<Callout> {
             conclusion: Some("A pause can follow any check"),
             line: format!("Checked the lease, paused {pause}, now sends"),
         }
-    } else if set.shot.has_cue(cue::TOKEN_CHECK) {
+    } else if ctx.shot.has_cue(cue::TOKEN_CHECK) {
         Callout {
             title: "What stopped the late write?",
             rows: vec![yes("The store's token check did"), no("The lease did not")],

@@ -18,9 +18,9 @@ pub(super) struct Record {
     left: Option<Span>,
 }
 
-pub(super) fn record(set: &SceneContext<'_>, id: NodeId) -> Record {
-    let slot = set.shot.world.slot(id);
-    let now = slot.clock.stopwatch(set.last_awake(id));
+pub(super) fn record(ctx: &SceneContext<'_>, id: NodeId) -> Record {
+    let slot = ctx.shot.world.slot(id);
+    let now = slot.clock.stopwatch(ctx.last_awake(id));
     let plain = |long: &str, short: &str, color, left| Record {
         wordings: vec![long.to_string(), short.to_string()],
         color,
@@ -43,21 +43,21 @@ pub(super) fn record(set: &SceneContext<'_>, id: NodeId) -> Record {
     }
 }
 
-pub(super) fn items(set: &SceneContext<'_>, id: NodeId) -> impl Iterator<Item = Item> + use<> {
-    let index = id.index() - set.layout.nodes.len();
-    let (frame, slot) = (set.layout.coordinators[index], set.shot.world.slot(id));
+pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> impl Iterator<Item = Item> + use<> {
+    let index = id.index() - ctx.layout.nodes.len();
+    let (frame, slot) = (ctx.layout.coordinators[index], ctx.shot.world.slot(id));
     let key = if index == 0 { "coordinator".to_string() } else { format!("coordinator-{index}") };
-    let (name, record) = (set.shot.trace.name(id), record(set, id));
-    let share = record.left.map_or(0.0, |left| left.0 as f64 / set.lease.lease.0 as f64);
+    let (name, record) = (ctx.shot.trace.name(id), record(ctx, id));
+    let share = record.left.map_or(0.0, |left| left.0 as f64 / ctx.lease.lease.0 as f64);
     let item = if frame.height > 80.0 {
         large(things::server(&key, frame, name, Color::Ink, slot.status), &record, share)
     } else {
         small(Item::new(key.clone(), frame), (name, slot.status), &record, share)
     };
     let is_free = slot.node.coordinator().is_some_and(|it| matches!(it.table, Table::Free));
-    let has_key = is_free && slot.status == Status::Up && set.lease.coordinators() == 1;
-    let item = if has_key { with_key(item, set.lease.lease) } else { item };
-    let disk = slot.node.coordinator().and_then(|it| disk(set, it, slot.status));
+    let has_key = is_free && slot.status == Status::Up && ctx.lease.coordinators() == 1;
+    let item = if has_key { with_key(item, ctx.lease.lease) } else { item };
+    let disk = slot.node.coordinator().and_then(|it| disk(ctx, it, slot.status));
     let remark = Remark::of_clock(&slot.clock).or(disk);
     let below = frame.at(frame.width / 2.0, frame.height + 16.0);
     let chip = remark.and_then(|it| it.chip(&format!("{key}-remark"), below, frame.width));
@@ -78,11 +78,11 @@ fn with_key(item: Item, length: Span) -> Item {
     item.child(Key::Free.item(bow, 0.45, Color::Ink)).child(Item::of_text("offer", offer))
 }
 
-fn disk(set: &SceneContext<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {
+fn disk(ctx: &SceneContext<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {
     if !coordinator.forcing.is_empty() && status != Status::Down {
         return Some(Remark::new(&["Writing to disk"], Color::Warn, Sign::Disk));
     }
-    let (holder, _) = coordinator.disk.filter(|_| set.lease.keeping == Keeping::Durable)?;
+    let (holder, _) = coordinator.disk.filter(|_| ctx.lease.keeping == Keeping::Durable)?;
     Some(Remark::new(&[&format!("On disk: {}", node(holder))], Color::Ink, Sign::Disk))
 }
 

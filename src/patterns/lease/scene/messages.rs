@@ -7,34 +7,34 @@ use crate::patterns::lease::names;
 use crate::patterns::lease::text::price;
 use crate::sim::NodeId;
 
-pub(super) fn add(set: &SceneContext<'_>, scene: &mut Scene) {
-    let flights = set.shot.flights();
+pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    let flights = ctx.shot.flights();
     let ends: Vec<_> =
         flights.iter().map(|(_, it)| (it.from.min(it.to), it.from.max(it.to))).collect();
-    add_tracks(set, scene, &ends);
-    add_sources(set, scene);
+    add_tracks(ctx, scene, &ends);
+    add_sources(ctx, scene);
 
-    let is_rejected = set.current_notes().any(|(.., note)| matches!(note, Note::Rejected { .. }));
+    let is_rejected = ctx.current_notes().any(|(.., note)| matches!(note, Note::Rejected { .. }));
     let is_late = |message: &Message| match message {
-        Message::Write { token, .. } => set.shot.world.history().holders.after(*token).is_some(),
+        Message::Write { token, .. } => ctx.shot.world.history().holders.after(*token).is_some(),
         _ => false,
     };
     let has_late_write = flights.iter().any(|(_, sent)| is_late(sent.message));
     let mut labels = Vec::new();
     for (mut flight, sent) in flights {
-        let track = set.layout.track(sent.from, sent.to);
-        let mut cargo = cargo(sent.message, set.layout.room);
+        let track = ctx.layout.track(sent.from, sent.to);
+        let mut cargo = cargo(sent.message, ctx.layout.room);
         let is_write = matches!(sent.message, Message::Write { .. });
         if is_write && is_rejected && flight.progress == Progress::Arrived {
             flight.progress = Progress::Lost;
         }
         // The reply would cover the write that has just arrived, and the store shows its decision.
         let is_decision = matches!(sent.message, Message::Wrote { .. } | Message::Reject { .. });
-        if is_decision && sent.sent_by == set.shot.event {
+        if is_decision && sent.sent_by == ctx.shot.event {
             continue;
         }
-        let is_aside = has_late_write && sent.from.max(sent.to) < set.lease.store();
-        if is_aside && set.shot.has_cue(cue::ONLY_WRITE) {
+        let is_aside = has_late_write && sent.from.max(sent.to) < ctx.lease.store();
+        if is_aside && ctx.shot.has_cue(cue::ONLY_WRITE) {
             continue;
         }
         let label = (sent.from.min(sent.to), cargo.label.clone());
@@ -45,7 +45,7 @@ pub(super) fn add(set: &SceneContext<'_>, scene: &mut Scene) {
             labels.push(label);
         }
         match sent.message {
-            Message::Grant { .. } | Message::Refuse { .. } if set.lease.coordinators() == 1 => {
+            Message::Grant { .. } | Message::Refuse { .. } if ctx.lease.coordinators() == 1 => {
                 scene.deliver(flight, track, cargo);
             }
             Message::Acquire { .. }
@@ -62,53 +62,53 @@ pub(super) fn add(set: &SceneContext<'_>, scene: &mut Scene) {
 }
 
 /// Adds the usual tracks, those that are cut, and those in `busy`.
-fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
-    let (lease, store) = (set.lease, set.lease.store());
+fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
+    let (lease, store) = (ctx.lease, ctx.lease.store());
     for node in lease.clients() {
         for other in (lease.nodes..=lease.trader_id(2).0).map(NodeId) {
             let is_usual = match other.0.checked_sub(store.0 + 1) {
                 // A trader is tied to the node of its last trade, or else to the nearest one.
                 Some(trader) => {
                     let nearest = NodeId(trader * (lease.nodes - 1));
-                    node == set.trades[usize::from(trader)].map_or(nearest, |trade| trade.at)
+                    node == ctx.trades[usize::from(trader)].map_or(nearest, |trade| trade.at)
                 }
                 None => true,
             };
             let key = format!("track-{}-{}", node.0, other.0);
-            if set.shot.is_cut(node, other) {
-                scene.add_cut(&key, &set.layout.track(node, other));
+            if ctx.shot.is_cut(node, other) {
+                scene.add_cut(&key, &ctx.layout.track(node, other));
             } else if is_usual || busy.contains(&(node, other)) {
-                scene.add(set.layout.track(node, other).idle(key));
+                scene.add(ctx.layout.track(node, other).idle(key));
             }
         }
     }
-    if let Some(late) = set.late_write.filter(|late| !set.shot.is_cut(late.by, store)) {
-        scene.add(set.layout.track(late.by, store).used("late-write", Color::Bad));
+    if let Some(late) = ctx.late_write.filter(|late| !ctx.shot.is_cut(late.by, store)) {
+        scene.add(ctx.layout.track(late.by, store).used("late-write", Color::Bad));
     }
 }
 
 /// Highlights the trade of the current event or, with the `BOTH_TRADES` cue, each trader's last
 /// trade.
-fn add_sources(set: &SceneContext<'_>, scene: &mut Scene) {
-    let is_cued = set.shot.has_cue(cue::BOTH_TRADES);
-    for trader in [1, 2].map(|number| set.lease.trader_id(number)) {
-        let notes = set.shot.notes().iter().rev();
-        let mut notes = notes.take_while(|(event, ..)| is_cued || *event == set.shot.event);
+fn add_sources(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    let is_cued = ctx.shot.has_cue(cue::BOTH_TRADES);
+    for trader in [1, 2].map(|number| ctx.lease.trader_id(number)) {
+        let notes = ctx.shot.notes().iter().rev();
+        let mut notes = notes.take_while(|(event, ..)| is_cued || *event == ctx.shot.event);
         let trade =
             notes.find(|(_, by, note)| *by == trader && matches!(note, Note::Traded { .. }));
         if let Some((.., note)) = trade {
-            add_source(set, scene, trader, note);
+            add_source(ctx, scene, trader, note);
         }
     }
 }
 
 /// Highlights the tracks along which the price of a trade traveled.
-fn add_source(set: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: &Note) {
+fn add_source(ctx: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: &Note) {
     let Note::Traded { op, at, .. } = trade else { return };
     let key = |name: &str| format!("{name}-{}", trader.0);
-    let color = if set.has_misled(*at) { Color::Bad } else { Color::Answer };
-    scene.add(set.layout.track(*at, trader).used(key("answered"), color));
-    let mut earlier = set.shot.deliveries().rev().map(|(_, sent)| (sent.from, sent.message));
+    let color = if ctx.has_misled(*at) { Color::Bad } else { Color::Answer };
+    scene.add(ctx.layout.track(*at, trader).used(key("answered"), color));
+    let mut earlier = ctx.shot.deliveries().rev().map(|(_, sent)| (sent.from, sent.message));
     let is_from_store = earlier.find_map(|(from, message)| match *message {
         Message::Fetched { trader, number, .. } if (trader, number) == (op.at, op.number) => {
             Some(true)
@@ -117,7 +117,7 @@ fn add_source(set: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: 
         _ => None,
     });
     if is_from_store == Some(true) {
-        scene.add(set.layout.track(*at, set.lease.store()).used(key("fetched"), color));
+        scene.add(ctx.layout.track(*at, ctx.lease.store()).used(key("fetched"), color));
     }
 }
 

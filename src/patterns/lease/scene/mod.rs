@@ -54,7 +54,7 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
         let client = slot.node.client().filter(|_| slot.status != Status::Down);
         client.is_some_and(|it| lease.valid(it, slot.clock.stopwatch(shot.now())).is_some())
     };
-    let set = SceneContext {
+    let ctx = SceneContext {
         lease,
         shot,
         layout: Layout::new(lease, room),
@@ -63,18 +63,18 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
         late_write: harmful_write(lease, shot.world),
     };
     let mut scene = Scene::new(room);
-    messages::add(&set, &mut scene);
+    messages::add(&ctx, &mut scene);
     for id in lease.clients() {
-        scene.add(node::item(&set, id));
-        scene.items.extend(remarks::item(&set, id));
+        scene.add(node::item(&ctx, id));
+        scene.items.extend(remarks::item(&ctx, id));
     }
-    scene.items.extend(lease.coordinator_ids().flat_map(|id| coordinator::items(&set, id)));
-    scene.items.extend(store::items(&set));
-    scene.items.extend((1..=2).flat_map(|number| trader::items(&set, number)));
-    scene.items.extend(timeline::item(&set));
-    scene.items.extend(trader::bill(&set).or_else(|| callout::item(&set)));
-    scene.summary = verdict::summary(&set);
-    scene.verdict = Some(verdict::verdict(&set));
+    scene.items.extend(lease.coordinator_ids().flat_map(|id| coordinator::items(&ctx, id)));
+    scene.items.extend(store::items(&ctx));
+    scene.items.extend((1..=2).flat_map(|number| trader::items(&ctx, number)));
+    scene.items.extend(timeline::item(&ctx));
+    scene.items.extend(trader::bill(&ctx).or_else(|| callout::item(&ctx)));
+    scene.summary = verdict::summary(&ctx);
+    scene.verdict = Some(verdict::verdict(&ctx));
     scene
 }
 

@@ -19,37 +19,37 @@ struct Face {
     price: Option<(&'static str, i64, Color)>,
 }
 
-pub(super) fn item(set: &SceneContext<'_>, id: NodeId) -> Item {
-    let (frame, key) = (set.layout.nodes[id.index()], format!("node-{}", letter(id.0)));
-    let face = face(set, id, set.client(id));
+pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Item {
+    let (frame, key) = (ctx.layout.nodes[id.index()], format!("node-{}", letter(id.0)));
+    let face = face(ctx, id, ctx.client(id));
     let mut item = if frame.height > 80.0 {
-        let server = things::server(&key, frame, &text::node(id), color(id), set.shot.status(id));
-        large(set, id, server, &face)
+        let server = things::server(&key, frame, &text::node(id), color(id), ctx.shot.status(id));
+        large(ctx, id, server, &face)
     } else {
-        small(set, id, Item::new(key, frame), &face)
+        small(ctx, id, Item::new(key, frame), &face)
     };
     // Always add the outline, so that the other shapes keep their animation when it appears or
     // disappears.
     let mut blame = Shape::rect(frame, 12.0).hollow().stroke(Color::Bad, 3.0);
-    blame.stroke = blame.stroke.filter(|_| set.late_write.is_some_and(|it| it.by == id));
+    blame.stroke = blame.stroke.filter(|_| ctx.late_write.is_some_and(|it| it.by == id));
     item.shapes.push(blame);
     item.node(id)
 }
 
-fn face(set: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
-    let now = set.shot.world.slot(id).clock.stopwatch(set.last_awake(id));
+fn face(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
+    let now = ctx.shot.world.slot(id).clock.stopwatch(ctx.last_awake(id));
     let word = |word: &str, color| (word.to_string(), word.to_string(), color);
     let phrase = |long: &str, short: &str, color| (long.to_string(), short.to_string(), color);
     let expired = |token| (Key::Expired { token }, word("expired", Color::Bad));
     let unanswered = client.writing.values().find(|it| it.stage == Stage::Sent && it.token > 0);
-    let (key, state) = match (set.lease.valid(client, now), client.holding, unanswered) {
+    let (key, state) = match (ctx.lease.valid(client, now), client.holding, unanswered) {
         (Some(held), ..) => {
             let left = held.window.left(now);
             let share = left.0 as f64 / held.window.span.0.max(1) as f64;
             let state = match left.0 {
                 0 => word("overdue", Color::Bad),
                 // A paused node has not seen its countdown end.
-                _ if !set.holders.contains(&id) => {
+                _ if !ctx.holders.contains(&id) => {
                     (format!("thinks {} left", seconds(left)), seconds(left), Color::Warn)
                 }
                 _ => (format!("{} left", seconds(left)), seconds(left), color(id)),
@@ -62,7 +62,7 @@ fn face(set: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
         ),
         (None, Some(held), None) => expired(held.token),
         (None, None, Some(write)) => expired(write.token),
-        (None, None, None) if set.shot.has_cue(cue::GRANT_SENT) => {
+        (None, None, None) if ctx.shot.has_cue(cue::GRANT_SENT) => {
             (Key::Missing, phrase("lease on its way", "coming", color(id)))
         }
         (None, None, None) => (Key::Missing, word("no lease", Color::Soft)),
@@ -70,27 +70,27 @@ fn face(set: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
     let writing = client.writing.values().rfind(|it| client.holds_with(it.token));
     // A superseded holder that still serves its copy is at fault. A holder whose price was
     // overwritten is not.
-    let holders = &set.shot.world.history().holders;
+    let holders = &ctx.shot.world.history().holders;
     let is_superseded = client.holding.is_some_and(|held| holders.after(held.token).is_some());
-    let copy = set.lease.shown(client, now).map(|own| match own == set.price() {
+    let copy = ctx.lease.shown(client, now).map(|own| match own == ctx.price() {
         true => ("own copy", own, Color::Ink),
         false if is_superseded => ("outdated", own, Color::Bad),
-        false if set.lease.is_leased() => ("outdated", own, Color::Warn),
-        false if set.has_misled(id) => ("own copy", own, Color::Bad),
+        false if ctx.lease.is_leased() => ("outdated", own, Color::Warn),
+        false if ctx.has_misled(id) => ("own copy", own, Color::Bad),
         false => ("own copy", own, Color::Ink),
     });
     Face { key, state, price: copy.or(writing.map(|it| ("writing", it.price, Color::Ink))) }
 }
 
-fn large(set: &SceneContext<'_>, id: NodeId, server: Item, face: &Face) -> Item {
+fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, face: &Face) -> Item {
     let frame = server.bounds;
     let body = frame.part(0.0, 32.0, frame.width, frame.height - 32.0);
-    if set.shot.status(id) == Status::Down {
-        let words = if set.lease.is_leased() { "no more renewals" } else { "no answers" };
+    if ctx.shot.status(id) == Status::Down {
+        let words = if ctx.lease.is_leased() { "no more renewals" } else { "no answers" };
         let label = Shape::label(body.center(), words, 14.0).fill(Color::Bad);
         return server.child(Item::of_text("silent", label));
     }
-    if !set.lease.is_leased() {
+    if !ctx.lease.is_leased() {
         return server.child(price(face, body, 30.0));
     }
     let scale = body.height / 84.0;
@@ -122,8 +122,8 @@ fn price(face: &Face, slot: Rect, size: f64) -> Item {
         .shapes([line(3.0 - size / 2.0, caption, pale), value.fill(color).counting()])
 }
 
-fn small(set: &SceneContext<'_>, id: NodeId, item: Item, face: &Face) -> Item {
-    let (frame, status) = (item.bounds, set.shot.status(id));
+fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, face: &Face) -> Item {
+    let (frame, status) = (item.bounds, ctx.shot.status(id));
     let outage = things::outage(status);
     let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
     let ink = outage.map_or(color(id), |it| it.1);
@@ -138,14 +138,14 @@ fn small(set: &SceneContext<'_>, id: NodeId, item: Item, face: &Face) -> Item {
     let center = |y: f64| frame.at(frame.width / 2.0, y);
     let state = match outage {
         Some((word, color, _)) => (word, color),
-        None if set.lease.is_leased() => (face.state.1.as_str(), face.state.2),
+        None if ctx.lease.is_leased() => (face.state.1.as_str(), face.state.2),
         None => ("own copy", Color::Soft),
     };
     let below = |(words, ink): (&str, Color)| {
         let words = fitting(&[words, "copy"], frame.width - 4.0).to_string();
         Item::of_text("state", bold(center(66.0), &words, ink, Anchor::Middle))
     };
-    let room = if set.lease.is_leased() { frame.width - 60.0 } else { frame.width - 8.0 };
+    let room = if ctx.lease.is_leased() { frame.width - 60.0 } else { frame.width - 8.0 };
     let value = face.price.map(|(_, dollars, ink)| {
         Shape::label(center(38.0), amount(dollars, room), 20.0).fit(room).fill(ink).counting()
     });
@@ -158,7 +158,7 @@ fn small(set: &SceneContext<'_>, id: NodeId, item: Item, face: &Face) -> Item {
             )),
         );
     }
-    if !set.lease.is_leased() {
+    if !ctx.lease.is_leased() {
         return item.child(below(state)).children(value.map(|it| Item::of_text("copy", it)));
     }
     if frame.width < 100.0 {

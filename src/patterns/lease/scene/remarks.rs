@@ -8,22 +8,22 @@ use crate::patterns::lease::message::{Loss, Note, Why};
 use crate::patterns::lease::text::{node, price};
 use crate::sim::{NodeId, Status};
 
-pub(super) fn item(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
-    let (layout, frame) = (&set.layout, set.layout.nodes[id.index()]);
+pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
+    let (layout, frame) = (&ctx.layout, ctx.layout.nodes[id.index()]);
     let key = format!("remark-{}", id.0);
     let mut center = frame.at(frame.width / 2.0, frame.height + 16.0);
     if layout.is_pair && layout.room == Room::Presenting {
         // Keeps clear of the gate.
         center.x += layout.side(center) * 12.0;
     }
-    if let Some(untold) = never_told(set, id) {
+    if let Some(untold) = never_told(ctx, id) {
         if !layout.is_pair {
             return untold.chip(&key, center, frame.width);
         }
         let (left, right) = (layout.nodes[0], layout.nodes[1]);
         let gap = right.x - left.right();
         // Both copies can briefly be outdated at once. Each then needs its own chip.
-        let is_alone = set.lease.clients().filter(|it| never_told(set, *it).is_some()).count() == 1;
+        let is_alone = ctx.lease.clients().filter(|it| never_told(ctx, *it).is_some()).count() == 1;
         let between = left.at(left.width + gap / 2.0, left.height * 0.25);
         if !is_alone {
             return untold.chip(&key, center, frame.width);
@@ -33,45 +33,45 @@ pub(super) fn item(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
         chip.shapes.insert(0, line.stroke(Color::Edge, 2.0).dash(Dash::Dotted));
         return Some(chip);
     }
-    let is_up = set.shot.status(id) != Status::Down;
-    let remark = blame(set, id).or_else(|| is_up.then(|| activity(set, id)).flatten())?;
+    let is_up = ctx.shot.status(id) != Status::Down;
+    let remark = blame(ctx, id).or_else(|| is_up.then(|| activity(ctx, id)).flatten())?;
     remark.chip(&key, center, frame.width)
 }
 
-fn never_told(set: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
-    let copy = set.client(id).copied.filter(|_| !set.lease.is_leased())?;
+fn never_told(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
+    let copy = ctx.client(id).copied.filter(|_| !ctx.lease.is_leased())?;
     let long = format!("{} is never told", node(id));
     let wordings = [&long, "Never told", "Stale"];
-    (copy.price != set.price()).then(|| Remark::new(&wordings, Color::Bad, Sign::Cross))
+    (copy.price != ctx.price()).then(|| Remark::new(&wordings, Color::Bad, Sign::Cross))
 }
 
-fn blame(set: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
-    let late = set.late_write.filter(|late| late.by == id)?;
+fn blame(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
+    let late = ctx.late_write.filter(|late| late.by == id)?;
     let what = if late.token == 0 { "Write" } else { "Late write" };
     let long = format!("{what} replaced {}", price(late.replaced));
     Some(Remark::new(&[&long, what, "Late"], Color::Bad, Sign::Alert))
 }
 
 /// Returns the highest-priority remark about a node that is not down.
-fn activity(set: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
+fn activity(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
     let warn = |wordings: &[&str], sign| Some(Remark::new(wordings, Color::Warn, sign));
-    let client = set.client(id);
-    if let Some((from, Some(to))) = set.pause(id)
-        && set.shot.now().since(to).0 <= set.lease.lease.0 / 20
+    let client = ctx.client(id);
+    if let Some((from, Some(to))) = ctx.pause(id)
+        && ctx.shot.now().since(to).0 <= ctx.lease.lease.0 / 20
         && to > from
     {
         let long = format!("Resumed after {}", seconds(to.since(from)));
         let wordings = vec![long, "Resumed".to_string()];
         return Some(Remark { wordings, color: Color::Warn, sign: None });
     }
-    let mut mine = set.current_notes().filter(|(_, by, _)| *by == id);
+    let mut mine = ctx.current_notes().filter(|(_, by, _)| *by == id);
     if let Some(remark) = mine.find_map(|(.., note)| of_note(note)) {
         return Some(remark);
     }
-    if set.holders.len() > 1 && set.holders.contains(&id) {
+    if ctx.holders.len() > 1 && ctx.holders.contains(&id) {
         return warn(&["Not the only holder", "Two holders", "Clash"], Sign::Alert);
     }
-    if set.shot.has_cue(cue::RENEWED) && set.holders.contains(&id) {
+    if ctx.shot.has_cue(cue::RENEWED) && ctx.holders.contains(&id) {
         return Some(Remark::new(&["Lease renewed", "Renewed"], Color::Answer, Sign::Check));
     }
     if client.leaving == Leaving::Yes {
@@ -82,12 +82,12 @@ fn activity(set: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
         let wordings = [&format!("About to write {to}"), &format!("{to} not sent"), &to];
         return Some(Remark::new(&wordings.map(String::as_str), Color::Request, Sign::Wait));
     }
-    if let Some(copy) = client.copied.filter(|it| !set.lease.is_leased() && it.update > 0) {
+    if let Some(copy) = client.copied.filter(|it| !ctx.lease.is_leased() && it.update > 0) {
         let to = price(copy.price);
         let wordings = [&format!("Price set to {to}"), &format!("Set to {to}"), "Set"];
         return Some(Remark::new(&wordings, Color::Answer, Sign::Check));
     }
-    Remark::of_clock(&set.shot.world.slot(id).clock).filter(|_| set.lease.is_leased())
+    Remark::of_clock(&ctx.shot.world.slot(id).clock).filter(|_| ctx.lease.is_leased())
 }
 
 fn of_note(note: &Note) -> Option<Remark> {

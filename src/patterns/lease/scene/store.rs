@@ -15,23 +15,23 @@ enum Decision {
     Rejected { token: u32, highest: u32 },
 }
 
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let (id, mut items) = (set.lease.store(), Vec::new());
-    let decision = set.current_notes().find_map(|(.., note)| match *note {
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let (id, mut items) = (ctx.lease.store(), Vec::new());
+    let decision = ctx.current_notes().find_map(|(.., note)| match *note {
         Note::Accepted { token, .. } => Some(Decision::Accepted { token }),
         Note::Rejected { token, highest, .. } => Some(Decision::Rejected { token, highest }),
         _ => None,
     });
-    items.push(cylinder(set).node(id));
-    let has_accepted = || set.shot.notes().iter().any(|it| matches!(it.2, Note::Accepted { .. }));
-    if !set.lease.is_leased() || (set.shot.has_cue(cue::GRADUAL) && !has_accepted()) {
+    items.push(cylinder(ctx).node(id));
+    let has_accepted = || ctx.shot.notes().iter().any(|it| matches!(it.2, Note::Accepted { .. }));
+    if !ctx.lease.is_leased() || (ctx.shot.has_cue(cue::GRADUAL) && !has_accepted()) {
         return items;
     }
-    if set.lease.fencing {
-        items.extend(gate(set, decision).map(|item| item.part_of(id)));
+    if ctx.lease.fencing {
+        items.extend(gate(ctx, decision).map(|item| item.part_of(id)));
     } else {
         let remark = Remark::new(&["No fencing"], Color::Warn, Sign::Alert);
-        items.extend(remark.chip("no-gate", set.layout.gate.center(), set.layout.gate.width));
+        items.extend(remark.chip("no-gate", ctx.layout.gate.center(), ctx.layout.gate.width));
     }
     let remark = decision.map(|decision| match decision {
         Decision::Rejected { token, highest } => {
@@ -40,20 +40,20 @@ pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
         }
         Decision::Accepted { token } => {
             let words = if token > 0 { format!("Token {token}") } else { "No token".to_string() };
-            let (color, sign) = match set.late_write {
+            let (color, sign) = match ctx.late_write {
                 Some(_) => (Color::Bad, Sign::Alert),
                 None => (Color::Answer, Sign::Check),
             };
             Remark::new(&[&format!("{words} accepted")], color, sign)
         }
     });
-    let placed = remark.zip(set.layout.decision);
+    let placed = remark.zip(ctx.layout.decision);
     items.extend(placed.and_then(|(remark, center)| remark.chip("decision", center, 162.0)));
     items
 }
 
-fn cylinder(set: &SceneContext<'_>) -> Item {
-    let (frame, outage) = (set.layout.store, things::outage(set.shot.status(set.lease.store())));
+fn cylinder(ctx: &SceneContext<'_>) -> Item {
+    let (frame, outage) = (ctx.layout.store, things::outage(ctx.shot.status(ctx.lease.store())));
     let (half, side) = (frame.width as i32 / 2, frame.height as i32 - 14);
     let body = format!("M-{half} 7v{side}a{half} 7 0 0 0 {} 0v-{side}z", 2 * half);
     let lid = format!("M-{half} 7a{half} 7 0 0 0 {0} 0a{half} 7 0 0 0-{0} 0z", 2 * half);
@@ -68,8 +68,8 @@ fn cylinder(set: &SceneContext<'_>) -> Item {
         None => (frame.height / 2.0 + 14.0, frame.height * 0.4),
     };
     let room = frame.width / 2.0;
-    let ink = if set.late_write.is_some() { Color::Bad } else { Color::Ink };
-    let price = Shape::text(top.offset(-4.0, y), amount(set.store().price, room), size);
+    let ink = if ctx.late_write.is_some() { Color::Bad } else { Color::Ink };
+    let price = Shape::text(top.offset(-4.0, y), amount(ctx.store().price, room), size);
     let word = outage.map(|(word, color, _)| {
         Item::of_text(word, bold(top.offset(0.0, y + 14.5), word, color, Anchor::Middle))
     });
@@ -81,22 +81,22 @@ fn cylinder(set: &SceneContext<'_>) -> Item {
 }
 
 /// Returns the barrier and its sign. Both lift for a write that is accepted.
-fn gate(set: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
-    let frame = set.layout.gate;
+fn gate(ctx: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
+    let frame = ctx.layout.gate;
     let (color, lift) = match decision {
         Some(Decision::Rejected { .. }) => (Color::Bad, 0.0),
-        Some(Decision::Accepted { .. }) if set.late_write.is_some() => (Color::Warn, 8.0),
+        Some(Decision::Accepted { .. }) if ctx.late_write.is_some() => (Color::Warn, 8.0),
         Some(Decision::Accepted { .. }) => (Color::Answer, 8.0),
         None => (Color::Ink, 0.0),
     };
     let is_small = frame.width < 150.0;
     let center = frame.center().offset(0.0, if is_small { 0.0 } else { -lift });
     let bar = Rect::around(center, frame.width - 8.0, 12.0);
-    let height = if is_small { 32.0 } else { set.layout.store.bottom() - frame.y };
+    let height = if is_small { 32.0 } else { ctx.layout.store.bottom() - frame.y };
     let post = |x: f64| Shape::rect(frame.part(x, -4.0, 9.0, height + 4.0), 3.0).fill(Color::WOOD);
     let stripes = (0..(bar.width as i32 - 8) / 20).map(|at| format!("M{} -5h10v10h-10z", at * 20));
     let stripes = Shape::path(bar.at(12.0, 6.0), stripes.collect::<String>());
-    let dash = if set.lease.is_enabled(Line::RejectLower) { Dash::Solid } else { Dash::Dashed };
+    let dash = if ctx.lease.is_enabled(Line::RejectLower) { Dash::Solid } else { Dash::Dashed };
     let barrier = Item::new("barrier", frame).backdrop().shapes([
         post(0.0),
         post(frame.width - 9.0),
@@ -106,7 +106,7 @@ fn gate(set: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
 
     let width = if is_small { frame.width * 0.78 } else { (frame.width - 18.0).min(196.0) };
     let plate = Rect::around(center, width, frame.height);
-    let highest = set.store().highest;
+    let highest = ctx.store().highest;
     let number = if highest > 0 { highest.to_string() } else { "none".to_string() };
     let size = if highest > 0 && !is_small { 18.0 } else { 13.5 };
     let number = Shape::text(plate.at(plate.width - 6.0, 14.0 + 0.36 * size), number, size);
@@ -114,7 +114,7 @@ fn gate(set: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
     let room = plate.width - 12.0 - number.as_text().map_or(0.0, |it| it.bounds().width);
     let caption = fitting(&["highest token seen:", "highest seen:", "highest:", "seen:"], room);
     let texts = match decision {
-        Some(Decision::Rejected { token, highest }) if set.layout.decision.is_none() => {
+        Some(Decision::Rejected { token, highest }) if ctx.layout.decision.is_none() => {
             vec![Shape::label(center, comparison(token, highest), 15.0).fill(color)]
         }
         _ => vec![Shape::text(plate.at(6.0, 19.0), caption, 13.5).fill(color), number],

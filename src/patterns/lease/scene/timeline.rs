@@ -16,7 +16,7 @@ const TERMS_MAX: usize = 16;
 const PITCH: f64 = 24.0;
 
 struct Timeline<'t> {
-    set: &'t SceneContext<'t>,
+    ctx: &'t SceneContext<'t>,
     terms: &'t [Term],
     /// The terms of holders.
     held: Vec<&'t Term>,
@@ -26,10 +26,10 @@ struct Timeline<'t> {
     to: Time,
 }
 
-pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
-    let (frame, length, now) = (set.layout.timeline?, set.lease.lease.0, set.shot.now());
-    let mut terms = terms::recent(set.lease, set.shot);
-    let is_held_back = set.shot.has_cue(cue::GRADUAL) && set.store().highest == 0;
+pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
+    let (frame, length, now) = (ctx.layout.timeline?, ctx.lease.lease.0, ctx.shot.now());
+    let mut terms = terms::recent(ctx.lease, ctx.shot);
+    let is_held_back = ctx.shot.has_cue(cue::GRADUAL) && ctx.store().highest == 0;
     if is_held_back || (terms.is_empty() && now.0 < length) {
         return None;
     }
@@ -45,7 +45,7 @@ pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
     let top = if is_low { 3.0 } else { frame.height / 2.0 - 22.0 };
     let row = frame.part(96.0, top, frame.width - 108.0, 20.0);
     let held = terms.iter().filter(|it| it.is_holder_side()).collect();
-    let timeline = Timeline { set, terms, held, row, from, to };
+    let timeline = Timeline { ctx, terms, held, row, from, to };
     let (result, ink) = timeline.result();
     let border = if timeline.overlaps().is_empty() { Color::Edge } else { Color::Bad };
     let mut inset = things::inset("inset", frame, "The two countdowns", border);
@@ -53,7 +53,7 @@ pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
         inset.shapes.truncate(1);
     }
     let name = |words: &str, dy: f64| Shape::text(frame.at(12.0, top + 15.0 + dy), words, MIN_SIZE);
-    let keepers = if set.lease.coordinators() > 1 { "Each of 3" } else { "Coordinator" };
+    let keepers = if ctx.lease.coordinators() > 1 { "Each of 3" } else { "Coordinator" };
     let bars = timeline.bars();
     let needs_legend = bars.iter().any(|it| it.key.starts_with("margin") && it.texts().is_empty());
     inset = inset.shapes([name("Holder", 0.0), name(keepers, PITCH)]).children(bars);
@@ -99,7 +99,7 @@ impl Timeline<'_> {
     fn bars(&self) -> Vec<Item> {
         let mut bars = Vec::new();
         for held in self.held.iter().rev().take(2) {
-            let end = terms::reserved_until(self.set.lease, self.terms, held);
+            let end = terms::reserved_until(self.ctx.lease, self.terms, held);
             let Some(end) = end.filter(|end| *end > held.to) else { continue };
             let rect = self.stretch(held.to, end);
             let bar = layer(format!("margin-{}-{}", held.by.0, held.began), rect);
@@ -108,11 +108,11 @@ impl Timeline<'_> {
             let word = Shape::label(rect.center(), word, MIN_SIZE).fill(Color::Warn);
             bars.push(bar.shapes([hull, word]));
         }
-        let keepers = self.set.lease.coordinators();
+        let keepers = self.ctx.lease.coordinators();
         for term in self.terms {
             let mut rect = self.stretch(term.from, term.to);
             if !term.is_holder_side() {
-                let lane = f64::from(term.by.0 - self.set.lease.nodes);
+                let lane = f64::from(term.by.0 - self.ctx.lease.nodes);
                 rect.height /= f64::from(keepers);
                 rect.y += PITCH + lane * rect.height;
             }
@@ -142,7 +142,7 @@ impl Timeline<'_> {
             [node(holder), letter(holder.0).to_string()]
         });
         // Put the name before or after the needle, so that the needle never crosses it.
-        let needle = self.x(self.set.shot.now()).clamp(used.x, used.right());
+        let needle = self.x(self.ctx.shot.now()).clamp(used.x, used.right());
         let (before, after) = (needle - used.x, used.right() - needle);
         let (left, room) =
             if before >= after.min(60.0) { (used.x, before) } else { (needle, after) };
@@ -158,7 +158,7 @@ impl Timeline<'_> {
 
     fn ticks(&self) -> Vec<Item> {
         // Labels get longer as the run goes on.
-        let is_brief = self.to.0 < 100_000_000 && self.set.lease.lease.0 >= 3_000_000;
+        let is_brief = self.to.0 < 100_000_000 && self.ctx.lease.lease.0 >= 3_000_000;
         let most = if is_brief && self.row.width > 200.0 {
             7
         } else if is_brief {
@@ -192,8 +192,8 @@ impl Timeline<'_> {
     /// and the interrupted term.
     fn pause(&self) -> Option<(NodeId, Time, Time, &Term)> {
         self.held.iter().rev().find_map(|held| {
-            let (from, to) = self.set.pause(held.by)?;
-            let to = to.unwrap_or(self.set.shot.now());
+            let (from, to) = self.ctx.pause(held.by)?;
+            let to = to.unwrap_or(self.ctx.shot.now());
             (held.from <= from && from < held.end()).then_some((held.by, from, to, *held))
         })
     }
@@ -207,7 +207,7 @@ impl Timeline<'_> {
     /// Returns the time axis below the bars: the "now" label, and the ticks that do not collide
     /// with it.
     fn axis(&self) -> Vec<Item> {
-        let at = Point::new(self.x(self.set.shot.now()), self.row.y + PITCH + 36.0);
+        let at = Point::new(self.x(self.ctx.shot.now()), self.row.y + PITCH + 36.0);
         let now = self.label("now", at, "now", Color::Ink);
         let mut items = self.ticks();
         items.retain(|tick| !tick.bounds.overlaps(now.bounds.grown(5.0)));
@@ -233,10 +233,10 @@ impl Timeline<'_> {
 
     /// Returns the conclusion to draw from the bars.
     fn result(&self) -> (String, Color) {
-        let (lease, now) = (self.set.lease, self.set.shot.now());
+        let (lease, now) = (self.ctx.lease, self.ctx.shot.now());
         let said = |words: &str, color| (words.to_string(), color);
         let reserved = |held: &Term| terms::reserved_until(lease, self.terms, held);
-        if self.set.holders.len() > 1 || !self.overlaps().is_empty() {
+        if self.ctx.holders.len() > 1 || !self.overlaps().is_empty() {
             return said("Two holders at the same time", Color::Bad);
         }
         if let Some((_, _, to, held)) = self.pause()

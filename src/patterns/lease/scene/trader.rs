@@ -17,9 +17,9 @@ fn look(number: u16) -> (Color, Outfit) {
 }
 
 /// Returns the items of Trader 1 or 2.
-pub(super) fn items(set: &SceneContext<'_>, number: u16) -> Vec<Item> {
-    let (id, index) = (set.lease.trader_id(number), usize::from(number - 1));
-    let (desk, trade) = (set.layout.desks[index], set.trades[index]);
+pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
+    let (id, index) = (ctx.lease.trader_id(number), usize::from(number - 1));
+    let (desk, trade) = (ctx.layout.desks[index], ctx.trades[index]);
     let mood = match trade {
         Some(trade) if trade.is_stale() => Mood::Sad,
         Some(_) => Mood::Glad,
@@ -27,10 +27,10 @@ pub(super) fn items(set: &SceneContext<'_>, number: u16) -> Vec<Item> {
     };
     let key = format!("trader-{number}");
     let person = things::person(&key, desk.feet, &role::trader(number), look(number), mood);
-    let mut notes = set.current_notes();
+    let mut notes = ctx.current_notes();
     let is_unanswered =
         notes.any(|(_, by, note)| *by == id && matches!(note, Note::Unanswered { .. }));
-    let said = match (things::outage(set.shot.status(id)), trade) {
+    let said = match (things::outage(ctx.shot.status(id)), trade) {
         (Some((word, color, _)), _) => Some(("has", word.to_string(), color)),
         _ if is_unanswered => Some(("no", "answer".to_string(), Color::Warn)),
         (None, Some(trade)) => {
@@ -38,7 +38,7 @@ pub(super) fn items(set: &SceneContext<'_>, number: u16) -> Vec<Item> {
             Some(match desk.harm {
                 None if trade.is_stale() => ("stale", paid, Color::Bad),
                 _ if trade.is_stale() => ("sees", paid, Color::Bad),
-                _ if trade.paid == set.price() => ("sees", paid, Color::Answer),
+                _ if trade.paid == ctx.price() => ("sees", paid, Color::Answer),
                 _ => ("saw", paid, Color::Soft),
             })
         }
@@ -76,18 +76,18 @@ fn bubble(key: &str, desk: Desk, (caption, words, color): (&str, String, Color))
 
 /// Returns the inset that compares what the traders paid. With leases it appears only while a
 /// trader's last price was outdated.
-pub(super) fn bill(set: &SceneContext<'_>) -> Option<Item> {
-    let stale = set.trades.iter().flatten().find(|trade| trade.is_stale());
-    let frame = set.layout.bill.filter(|_| stale.is_some() || !set.lease.is_leased())?;
+pub(super) fn bill(ctx: &SceneContext<'_>) -> Option<Item> {
+    let stale = ctx.trades.iter().flatten().find(|trade| trade.is_stale());
+    let frame = ctx.layout.bill.filter(|_| stale.is_some() || !ctx.lease.is_leased())?;
     let border = if stale.is_some() { Color::Bad } else { Color::Edge };
     let mut inset = things::inset("bill", frame, &format!("What {SHARES} shares cost"), border);
     let is_low = frame.height < 100.0;
     let (top, pitch, height) = if is_low { (29.0, 23.0, 19.0) } else { (36.0, 31.0, 24.0) };
-    let prices = set.trades.iter().flatten().flat_map(|trade| [trade.paid, trade.due]);
+    let prices = ctx.trades.iter().flatten().flat_map(|trade| [trade.paid, trade.due]);
     let most =
-        prices.chain(set.lease.clients().filter_map(|id| Some(set.client(id).copied?.price)));
+        prices.chain(ctx.lease.clients().filter_map(|id| Some(ctx.client(id).copied?.price)));
     let most = most.max().unwrap_or(1);
-    for (number, trade) in (1..).zip(set.trades) {
+    for (number, trade) in (1..).zip(ctx.trades) {
         let row = frame.part(12.0, top + pitch * f64::from(number - 1), frame.width - 24.0, height);
         inset.children.push(bill_row(number, row, trade, most));
     }

@@ -10,25 +10,25 @@ use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{NodeId, Span, Status};
 
 /// Returns the harm that is in view, or else the safety margin at the current clock speeds.
-pub(super) fn verdict(set: &SceneContext<'_>) -> (String, Color) {
-    let lease = set.lease;
-    let mut trades = (1..).zip(set.trades).filter_map(|(number, it)| Some((number, it?)));
+pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
+    let lease = ctx.lease;
+    let mut trades = (1..).zip(ctx.trades).filter_map(|(number, it)| Some((number, it?)));
     if let Some((number, trade)) = trades.find(|(_, trade)| trade.is_stale()) {
         let (off, way) = trade.error();
         return (format!("{} paid {} {way}", role::trader(number), amount(off, 50.0)), Color::Bad);
     }
     if !lease.is_leased() {
-        let mut copies = lease.clients().filter_map(|id| set.client(id).copied);
-        if copies.all(|copy| copy.price == set.price()) {
-            return (format!("Every copy says {}", price(set.price())), Color::Soft);
+        let mut copies = lease.clients().filter_map(|id| ctx.client(id).copied);
+        if copies.all(|copy| copy.price == ctx.price()) {
+            return (format!("Every copy says {}", price(ctx.price())), Color::Soft);
         }
         return ("The copies differ".to_string(), Color::Warn);
     }
-    if let Some(late) = set.late_write {
+    if let Some(late) = ctx.late_write {
         return (format!("{} overwrote the price", node(late.by)), Color::Bad);
     }
-    if set.holders.len() > 1 {
-        return (format!("{} nodes hold the lease", set.holders.len()), Color::Bad);
+    if ctx.holders.len() > 1 {
+        return (format!("{} nodes hold the lease", ctx.holders.len()), Color::Bad);
     }
     if !lease.stops() {
         return ("The holder never stops".to_string(), Color::Bad);
@@ -36,7 +36,7 @@ pub(super) fn verdict(set: &SceneContext<'_>) -> (String, Color) {
     if !lease.is_enabled(Line::OwnClock) || !lease.is_enabled(Line::CountFromRequest) {
         return ("The holder may stop too late".to_string(), Color::Warn);
     }
-    let rate = |id: NodeId| set.shot.world.slot(id).clock.rate_ppm();
+    let rate = |id: NodeId| ctx.shot.world.slot(id).clock.rate_ppm();
     let fastest = lease.coordinator_ids().map(rate).max().unwrap_or(TRUE_RATE_PPM);
     let slowest = lease.clients().map(rate).min().unwrap_or(TRUE_RATE_PPM);
     let margin = margin_us(lease.lease, lease.term(), fastest, slowest);
@@ -48,31 +48,31 @@ pub(super) fn verdict(set: &SceneContext<'_>) -> (String, Color) {
     }
 }
 
-pub(super) fn summary(set: &SceneContext<'_>) -> String {
-    let (lease, trace) = (set.lease, set.shot.trace);
+pub(super) fn summary(ctx: &SceneContext<'_>) -> String {
+    let (lease, trace) = (ctx.lease, ctx.shot.trace);
     let mut sentences = Vec::new();
     for id in (0..=lease.trader_id(2).0).map(NodeId) {
-        let outage = things::outage(set.shot.status(id));
+        let outage = things::outage(ctx.shot.status(id));
         sentences.extend(outage.map(|(word, ..)| format!("{} has {word}.", trace.name(id))));
     }
-    for id in lease.clients().filter(|id| set.shot.status(*id) != Status::Down) {
-        let client = set.client(id);
-        if let Some(held) = client.holding.filter(|_| set.holders.contains(&id)) {
+    for id in lease.clients().filter(|id| ctx.shot.status(*id) != Status::Down) {
+        let client = ctx.client(id);
+        if let Some(held) = client.holding.filter(|_| ctx.holders.contains(&id)) {
             sentences.push(format!("{} holds the lease with token {}.", node(id), held.token));
         } else if let Some(copy) = client.copied.filter(|_| !lease.is_leased()) {
             sentences.push(format!("{} shows {}.", node(id), price(copy.price)));
         }
     }
-    if let Some(id) = lease.coordinator_ids().next().filter(|_| set.holders.is_empty()) {
-        let record = &coordinator::record(set, id).wordings[0];
+    if let Some(id) = lease.coordinator_ids().next().filter(|_| ctx.holders.is_empty()) {
+        let record = &coordinator::record(ctx, id).wordings[0];
         sentences.push(format!("No node uses the lease. {}: {record}.", trace.name(id)));
     }
-    sentences.push(format!("The store has {}.", price(set.store().price)));
-    if let Some(late) = set.late_write {
+    sentences.push(format!("The store has {}.", price(ctx.store().price)));
+    if let Some(late) = ctx.late_write {
         let (writer, replaced) = (node(late.by), price(late.replaced));
         sentences.push(format!("{writer} overwrote {replaced} without a valid lease."));
     }
-    for (number, trade) in (1..).zip(set.trades) {
+    for (number, trade) in (1..).zip(ctx.trades) {
         sentences.extend(trade.map(|trade| {
             let remark = if trade.is_stale() { ", an outdated price" } else { "" };
             format!("{} paid {}{remark}.", role::trader(number), price(trade.paid))

@@ -60,10 +60,10 @@ const CONCURRENT_WRITES: [Line; 3] = [
 ];
 
 /// Returns the panel that a cue asks for.
-pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
+pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let panels = [(CHOICES, &QUORUM_SIZES), (TWO_WRITERS, &CONCURRENT_WRITES)];
-    let (_, lines) = panels.into_iter().find(|(cue, _)| set.shot.has_cue(cue))?;
-    let (frame, size) = match set.layout.room {
+    let (_, lines) = panels.into_iter().find(|(cue, _)| ctx.shot.has_cue(cue))?;
+    let (frame, size) = match ctx.layout.room {
         Room::Wide => (Rect::new(200.0, 116.0, 640.0, 94.0), 15.0),
         Room::Presenting => (Rect::new(142.0, 103.0, 580.0, 76.0), MIN_SIZE),
         Room::Narrow => (Rect::new(20.0, 102.0, 320.0, 60.0), MIN_SIZE),

@@ -10,8 +10,8 @@ use crate::sim::{NodeId, Status};
 /// A clinic that is at least this wide has a full name, a window and a door.
 const FULL_WIDTH: f64 = 140.0;
 
-pub(super) fn clinic(set: &SceneContext<'_>, id: NodeId) -> Item {
-    let (frame, status) = (set.layout.clinic(id), set.shot.status(id));
+pub(super) fn clinic(ctx: &SceneContext<'_>, id: NodeId) -> Item {
+    let (frame, status) = (ctx.layout.clinic(id), ctx.shot.status(id));
     let outage = things::outage(status);
     let paint = |shape: Shape, fill: Color| match outage {
         Some((_, color, _)) => shape.tinted(color).dash(Dash::Dashed),
@@ -19,10 +19,10 @@ pub(super) fn clinic(set: &SceneContext<'_>, id: NodeId) -> Item {
     };
     let (ink, sign) = outage.map_or((Color::Ink, Sign::Plus), |(_, color, sign)| (color, sign));
     let emblem = |at| sign.shape(at, if outage.is_some() { ink } else { Color::Bad }, 0.8);
-    let (roof, eave) = if set.layout.room == Room::Wide { (46.0, 5.0) } else { (25.0, 1.0) };
+    let (roof, eave) = if ctx.layout.room == Room::Wide { (46.0, 5.0) } else { (25.0, 1.0) };
     let (middle, width) = (frame.width / 2.0, frame.width);
     let walls = frame.part(eave, roof, width - 2.0 * eave, frame.height - roof);
-    let (outline, heading) = if set.layout.room == Room::Wide {
+    let (outline, heading) = if ctx.layout.room == Room::Wide {
         let gable = (middle - 12.0).min(24.0);
         let half = [(0.0, roof), (11.0, 22.0), (middle - gable, 22.0), (middle, 0.0)];
         let words = fitting(&[name(id), letter(id.0).to_string()], (width - 16.0) * 0.9);
@@ -47,16 +47,16 @@ pub(super) fn clinic(set: &SceneContext<'_>, id: NodeId) -> Item {
             let words = fitting(&[word.to_string(), short.to_string()], walls.width - 2.0);
             vec![Item::of_text(word, Shape::label(walls.center(), words, MIN_SIZE).fill(ink))]
         }
-        None => furnishings(set, id, walls),
+        None => furnishings(ctx, id, walls),
     };
     item.children(inside).node(id)
 }
 
-fn furnishings(set: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
-    if set.layout.clinic(id).width < FULL_WIDTH {
+fn furnishings(ctx: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
+    if ctx.layout.clinic(id).width < FULL_WIDTH {
         let margin = if walls.width > 60.0 { 5.0 } else { 1.0 };
         let board = walls.part(margin, 8.0, walls.width - 2.0 * margin, walls.height - 13.0);
-        return vec![clipboard(set, id, board)];
+        return vec![clipboard(ctx, id, board)];
     }
     let entrance = walls.part(walls.width - 26.0, 10.0, 20.0, walls.height - 10.0);
     let entrance = Item::new("entrance", entrance).shapes([
@@ -64,37 +64,37 @@ fn furnishings(set: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
         Shape::rect(entrance.part(0.0, 24.0, 20.0, 36.0), 0.0).fill(Color::WOOD),
         Shape::circle(entrance.at(5.0, 43.0), 1.3).solid(Color::Ink),
     ]);
-    vec![clipboard(set, id, walls.part(5.0, 11.0, 100.0, 52.0)), entrance]
+    vec![clipboard(ctx, id, walls.part(5.0, 11.0, 100.0, 52.0)), entrance]
 }
 
 /// Returns whether `copy` holds the latest write that has been sent.
-pub(super) fn is_current(set: &SceneContext<'_>, copy: &Copy) -> bool {
-    let latest = set.requests.write.as_ref().and_then(|write| write.version);
-    latest.map_or(!chart::is_blank(copy), |version| copy.covers(version, set.lesson.conflict))
+pub(super) fn is_current(ctx: &SceneContext<'_>, copy: &Copy) -> bool {
+    let latest = ctx.requests.write.as_ref().and_then(|write| write.version);
+    latest.map_or(!chart::is_blank(copy), |version| copy.covers(version, ctx.lesson.conflict))
 }
 
-fn clipboard(set: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
-    let clinic = set.shot.world.node(id);
-    let copy = set.copy(id);
+fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
+    let clinic = ctx.shot.world.node(id);
+    let copy = ctx.copy(id);
     let hints: String = clinic.hints.keys().map(|owner| letter(owner.0)).collect();
     let hints = [format!("hint for {hints}"), format!("for {hints}"), "hint".to_string()];
     let hints = if clinic.hints.is_empty() { &[][..] } else { &hints };
-    let read = set.requests.read.as_ref().filter(|_| set.shot.has_cue(NO_QUORUMS));
+    let read = ctx.requests.read.as_ref().filter(|_| ctx.shot.has_cue(NO_QUORUMS));
     let color = match copy {
-        _ if read.is_some_and(|it| it.counts(id) && it.is_stale(set.lesson, set.shot)) => {
+        _ if read.is_some_and(|it| it.counts(id) && it.is_stale(ctx.lesson, ctx.shot)) => {
             Color::Bad
         }
-        _ if !set.lesson.is_replica(id) && !hints.is_empty() => Color::Warn,
-        copy if is_current(set, copy) => WRITE,
+        _ if !ctx.lesson.is_replica(id) && !hints.is_empty() => Color::Warn,
+        copy if is_current(ctx, copy) => WRITE,
         _ => Color::Soft,
     };
     let room = frame.width - 4.0;
-    let (value, version) = if set.lesson.is_replica(id) {
+    let (value, version) = if ctx.lesson.is_replica(id) {
         let version = chart::version(copy);
         let with_hints =
             hints.iter().take(1).chain(hints.last()).map(|it| format!("{version}, {it}"));
         let plain = [version.clone(), chart::short_version(copy)];
-        let is_repaired = color == WRITE && set.requests.repaired.contains(&id);
+        let is_repaired = color == WRITE && ctx.requests.repaired.contains(&id);
         let repaired = is_repaired.then(|| format!("{version}, repaired"));
         let value = fitting(&[chart::capitalized(&chart::allergies(copy))], room);
         let names_drug = frame.height > 45.0 && !value.is_empty() && !chart::is_blank(copy);

@@ -18,12 +18,12 @@ pub(super) struct Speech {
     color: Color,
 }
 
-pub(super) fn items(set: &SceneContext<'_>, ask: Ask) -> Vec<Item> {
+pub(super) fn items(ctx: &SceneContext<'_>, ask: Ask) -> Vec<Item> {
     let (key, name, tail) = match ask {
         Ask::Write => ("writer", "Doctor 1", Tail::Left),
         Ask::Read => ("reader", "Doctor 2", Tail::Right),
     };
-    let (feet, slot, lines) = match (set.layout.room, ask) {
+    let (feet, slot, lines) = match (ctx.layout.room, ask) {
         (Room::Wide, Ask::Write) => (Point::new(40.0, 80.0), Rect::new(82.0, 12.0, 172.0, 72.0), 3),
         (Room::Wide, Ask::Read) => (Point::new(1e3, 80.0), Rect::new(786.0, 12.0, 172.0, 72.0), 3),
         (Room::Presenting, Ask::Write) => {
@@ -39,11 +39,11 @@ pub(super) fn items(set: &SceneContext<'_>, ask: Ask) -> Vec<Item> {
             (Point::new(328.0, 60.0), Rect::new(68.0, 3.0, 224.0, 33.0), 1)
         }
     };
-    let speech = speech(set, ask);
+    let speech = speech(ctx, ask);
     let mood = speech.as_ref().map_or(Mood::Plain, |speech| speech.mood);
     let mut items = vec![things::person(key, feet, name, (color(ask), Outfit::Doctor), mood)];
-    items.extend(clinic_label(set, ask, &items[0]));
-    if set.layout.room == Room::Narrow && ask != set.requests.active() {
+    items.extend(clinic_label(ctx, ask, &items[0]));
+    if ctx.layout.room == Room::Narrow && ask != ctx.requests.active() {
         return items;
     }
     if let Some(Speech { wordings, color, .. }) = speech {
@@ -55,23 +55,23 @@ pub(super) fn items(set: &SceneContext<'_>, ask: Ask) -> Vec<Item> {
         let words = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]);
         items.push(things::bubble(&format!("{key}-speech"), slot, words, color, tail));
     }
-    let key = if set.layout.is_wide() { format!("{key}-seat") } else { "seat".into() };
-    items.push(coordinator(set, ask, &key));
+    let key = if ctx.layout.is_wide() { format!("{key}-seat") } else { "seat".into() };
+    items.push(coordinator(ctx, ask, &key));
     items
 }
 
 /// Names the clinic of a doctor's latest request, below her name.
-fn clinic_label(set: &SceneContext<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
-    let request = set.requests.latest(ask).filter(|_| set.layout.is_wide())?;
+fn clinic_label(ctx: &SceneContext<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
+    let request = ctx.requests.latest(ask).filter(|_| ctx.layout.is_wide())?;
     let words = format!("at {}", clinic(request.op.at));
     let margin = text::width(&words, MIN_SIZE) / 2.0 + 3.0;
-    let x = doctor.bounds.center().x.clamp(margin, set.layout.room.area().width - margin);
+    let x = doctor.bounds.center().x.clamp(margin, ctx.layout.room.area().width - margin);
     let label = Shape::label(Point::new(x, doctor.bounds.bottom() + 10.0), words, MIN_SIZE);
     Some(Item::of_text(format!("{}-place", doctor.key), label.fill(color(ask))))
 }
 
-pub(super) fn speech(set: &SceneContext<'_>, ask: Ask) -> Option<Speech> {
-    let request = set.requests.latest(ask)?;
+pub(super) fn speech(ctx: &SceneContext<'_>, ask: Ask) -> Option<Speech> {
+    let request = ctx.requests.latest(ask)?;
     let say = |wordings: &[&str], mood, color| {
         Some(Speech { wordings: wordings.iter().map(ToString::to_string).collect(), mood, color })
     };
@@ -82,7 +82,7 @@ pub(super) fn speech(set: &SceneContext<'_>, ask: Ask) -> Option<Speech> {
             Mood::Glad,
             Color::Answer,
         ),
-        (State::Answered(copy), _) => Some(answered(set, request, copy)),
+        (State::Answered(copy), _) => Some(answered(ctx, request, copy)),
         (State::TimedOut, Ask::Write) => {
             say(&["Timed out.\nWas it saved?", "Was it saved?"], Mood::Sad, Color::Warn)
         }
@@ -105,16 +105,16 @@ pub(super) fn speech(set: &SceneContext<'_>, ask: Ask) -> Option<Speech> {
     }
 }
 
-fn answered(set: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech {
+fn answered(ctx: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech {
     let seen = allergies(copy);
-    let earlier = set.requests.earlier_read.as_ref().and_then(Request::answer);
-    let undone = earlier.filter(|earlier| !copy.covers(earlier.newest(), set.lesson.conflict));
-    let is_stale = read.is_stale(set.lesson, set.shot);
-    let missed = set.requests.write.as_ref().filter(|_| is_stale && is_blank(copy));
+    let earlier = ctx.requests.earlier_read.as_ref().and_then(Request::answer);
+    let undone = earlier.filter(|earlier| !copy.covers(earlier.newest(), ctx.lesson.conflict));
+    let is_stale = read.is_stale(ctx.lesson, ctx.shot);
+    let missed = ctx.requests.write.as_ref().filter(|_| is_stale && is_blank(copy));
     let plain =
         if is_blank(copy) { "No allergies.".into() } else { format!("Allergic to {seen}!") };
     let mut wordings = vec![plain, format!("The chart has {}.", version(copy))];
-    if set.write_back.is_some() {
+    if ctx.write_back.is_some() {
         wordings.insert(0, format!("With write-back,\nI still see {seen}."));
         wordings.insert(1, format!("Still {seen}."));
     } else if let Some(earlier) = undone {
@@ -132,11 +132,11 @@ fn answered(set: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech {
     Speech { wordings, mood, color }
 }
 
-fn coordinator(set: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
-    let (frame, request) = (set.layout.seat(ask), set.requests.latest(ask));
+fn coordinator(ctx: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
+    let (frame, request) = (ctx.layout.seat(ask), ctx.requests.latest(ask));
     let home = request.map(|request| request.op.at);
-    let status = home.map_or(Status::Up, |home| set.shot.status(home));
-    let (item, body) = match set.layout.room {
+    let status = home.map_or(Status::Up, |home| ctx.shot.status(home));
+    let (item, body) = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
             let name = if ask == Ask::Write { "Write coordinator" } else { "Read coordinator" };
             let item = things::server(key, frame, name, color(ask), status);
@@ -151,7 +151,7 @@ fn coordinator(set: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
         }
     };
     let note = match (request.map(|request| &request.state), ask) {
-        (_, Ask::Read) if set.write_back.is_some() => Some("Writes back, then answers"),
+        (_, Ask::Read) if ctx.write_back.is_some() => Some("Writes back, then answers"),
         (Some(State::Lost), _) => Some("A crash lost the request"),
         (Some(State::Asking), _) => Some("Reads the versions first"),
         _ => None,
@@ -160,7 +160,7 @@ fn coordinator(set: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
         Some(note) => {
             vec![Item::of_text(note, Shape::label(body.center(), note, 14.0).fill(Color::Soft))]
         }
-        None => counter(set, ask, body),
+        None => counter(ctx, ask, body),
     });
     match home {
         Some(home) => item.part_of(home),
@@ -169,17 +169,17 @@ fn coordinator(set: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
 }
 
 /// Returns "Has 2 ACKs, needs 3" above a circle for each reply that the request needs.
-fn counter(set: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
-    let request = set.requests.latest(ask);
+fn counter(ctx: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
+    let request = ctx.requests.latest(ask);
     let ([one, several], needs) = match ask {
-        Ask::Write => (["ACK", "ACKs"], set.lesson.acks_needed()),
-        Ask::Read => (["reply", "replies"], set.lesson.answers_needed()),
+        Ask::Write => (["ACK", "ACKs"], ctx.lesson.acks_needed()),
+        Ask::Read => (["reply", "replies"], ctx.lesson.answers_needed()),
     };
     let counted = request.map_or(&[][..], |request| &request.counted);
     let received = format!("{} {}", counted.len(), if counted.len() == 1 { one } else { several });
-    let takes_first = set.shot.has_cue(NO_QUORUMS);
+    let takes_first = ctx.shot.has_cue(NO_QUORUMS);
     let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
-    let chosen = chosen.filter(|_| needs > 1 && set.lesson.is_enabled(Line::NewestCopy));
+    let chosen = chosen.filter(|_| needs > 1 && ctx.lesson.is_enabled(Line::NewestCopy));
     let tally = match (chosen, request) {
         _ if takes_first && ask == Ask::Write => "Waits for only one reply".to_string(),
         _ if takes_first => "Trusts the first reply".to_string(),

@@ -19,23 +19,23 @@ struct Row<'s> {
     request: Option<&'s Request>,
 }
 
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let mut items: Vec<Item> = legend(set).into_iter().collect();
-    if set.shot.has_cue(NO_QUORUMS) {
-        items.extend(set.nodes().filter_map(|id| write_status(set, id)));
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let mut items: Vec<Item> = legend(ctx).into_iter().collect();
+    if ctx.shot.has_cue(NO_QUORUMS) {
+        items.extend(ctx.nodes().filter_map(|id| write_status(ctx, id)));
         return items;
     }
-    let rows = rows(set);
-    items.extend(overlaps(set, &rows));
-    items.extend(rows.iter().enumerate().map(|(index, it)| row(set, index, it)));
-    items.extend(results(set, &rows));
+    let rows = rows(ctx);
+    items.extend(overlaps(ctx, &rows));
+    items.extend(rows.iter().enumerate().map(|(index, it)| row(ctx, index, it)));
+    items.extend(results(ctx, &rows));
     items
 }
 
-fn rows<'s>(set: &'s SceneContext<'_>) -> Vec<Row<'s>> {
-    let (write, read) = (set.requests.write.as_ref(), set.requests.read.as_ref());
-    if set.write_back.is_some() {
-        let earlier = set.requests.earlier_read.as_ref();
+fn rows<'s>(ctx: &'s SceneContext<'_>) -> Vec<Row<'s>> {
+    let (write, read) = (ctx.requests.write.as_ref(), ctx.requests.read.as_ref());
+    if ctx.write_back.is_some() {
+        let earlier = ctx.requests.earlier_read.as_ref();
         return vec![
             Row { key: "read-row", title: "1. First read", color: READ, request: earlier },
             Row { key: "write-row", title: "2. Write-back", color: WRITE, request: earlier },
@@ -47,7 +47,7 @@ fn rows<'s>(set: &'s SceneContext<'_>) -> Vec<Row<'s>> {
         _ => "Write quorum",
     };
     let mut rows = vec![Row { key: "write-row", title, color: WRITE, request: write }];
-    let reads = match &set.requests.earlier_read {
+    let reads = match &ctx.requests.earlier_read {
         Some(earlier) => vec![("First read", Some(earlier)), ("Next read", read)],
         None if read.is_some_and(Request::has_failed) => vec![("Failed read", read)],
         None => vec![("Read quorum", read)],
@@ -57,14 +57,14 @@ fn rows<'s>(set: &'s SceneContext<'_>) -> Vec<Row<'s>> {
     rows
 }
 
-fn row(set: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
+fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
     let cell = |id: NodeId| {
-        let frame = set.layout.cell(id, index);
+        let frame = ctx.layout.cell(id, index);
         let counted = row.request.and_then(|it| it.counted.iter().find(|(from, _)| *from == id));
         let hull = Shape::rect(frame, 6.0);
         let (state, hull, wordings, ink) = match counted {
-            Some(_) if row.color == WRITE && set.write_back.is_some() => {
-                let version = chart::short_version(set.copy(id));
+            Some(_) if row.color == WRITE && ctx.write_back.is_some() => {
+                let version = chart::short_version(ctx.copy(id));
                 let wordings =
                     vec![format!("stores {version}"), format!("gets {version}"), version];
                 ("written", hull.solid(row.color), wordings, Color::On)
@@ -73,7 +73,7 @@ fn row(set: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
             _ => {
                 let hull = hull.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
                 let read = row.request.filter(|_| row.color == READ);
-                match read.and_then(|it| repair::reply(set, it, id)).map(chart::short_version) {
+                match read.and_then(|it| repair::reply(ctx, it, id)).map(chart::short_version) {
                     Some(it) => {
                         let wordings = vec![format!("late reply: {it}"), format!("late {it}"), it];
                         ("late", hull, wordings, row.color)
@@ -85,8 +85,8 @@ fn row(set: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
         let label = Shape::label(frame.center(), fitting(&wordings, frame.width - 6.0), MIN_SIZE);
         Item::new(format!("{}-{state}", letter(id.0)), frame).shapes([hull, label.fill(ink)])
     };
-    let mut cells: Vec<Item> = set.nodes().map(cell).collect();
-    if set.layout.is_wide() {
+    let mut cells: Vec<Item> = ctx.nodes().map(cell).collect();
+    if ctx.layout.is_wide() {
         let first = cells[0].bounds;
         let title = Shape::label(first.at(-16.0, first.height / 2.0), row.title, 14.0);
         cells.push(Item::of_text(row.title, title.anchor(Anchor::End).fill(row.color)));
@@ -102,45 +102,45 @@ fn reply(copy: Option<&Copy>) -> Vec<String> {
 }
 
 /// Frames the clinics that acknowledged the write and replied to the read in the row below.
-fn overlaps(set: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
-    let (is_hidden, first) = (set.shot.has_cue(NO_OVERLAP), usize::from(set.write_back.is_some()));
+fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+    let (is_hidden, first) = (ctx.shot.has_cue(NO_OVERLAP), usize::from(ctx.write_back.is_some()));
     let (Some(write), Some(read), false) =
         (rows[first].request, rows[first + 1].request, is_hidden)
     else {
         return Vec::new();
     };
     let frame = |id: NodeId| {
-        let top = if rows.len() == 2 { set.layout.clinic(id) } else { set.layout.cell(id, first) };
-        let margin = if set.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
-        let bounds = top.union(set.layout.cell(id, first + 1)).grown(margin);
+        let top = if rows.len() == 2 { ctx.layout.clinic(id) } else { ctx.layout.cell(id, first) };
+        let margin = if ctx.layout.room == Room::Wide && rows.len() == 2 { 4.0 } else { 2.5 };
+        let bounds = top.union(ctx.layout.cell(id, first + 1)).grown(margin);
         let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
         Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
     };
     let in_both = |id: &NodeId| read.answer().is_some() && write.counts(*id) && read.counts(*id);
-    set.nodes().filter(in_both).map(frame).collect()
+    ctx.nodes().filter(in_both).map(frame).collect()
 }
 
 /// Returns the column to the right of the rows: the R + W inequality once a read is answered, or
 /// each request's result if the inequality does not explain the outcome.
-fn results(set: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
+fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     const ROOM: f64 = 112.0;
-    let last = set.nodes().last().unwrap_or(NodeId(0));
+    let last = ctx.nodes().last().unwrap_or(NodeId(0));
     let line = |index: usize, words: String, color: Color| {
-        let cell = set.layout.cell(last, index);
+        let cell = ctx.layout.cell(last, index);
         let text = Shape::label(cell.at(cell.width + 14.0, cell.height / 2.0), words, 16.0);
         Item::of_text(format!("result-{index}"), text.anchor(Anchor::Start).fit(ROOM).fill(color))
     };
     let failed = rows[0].request.filter(|write| write.has_failed());
     if rows.len() == 2 && failed.is_none() {
         let is_answered = rows[1].request.is_some_and(|read| read.answer().is_some());
-        let Quorum { r, w, n, .. } = set.lesson;
-        let (relation, words, color) = if set.lesson.quorums_meet() {
+        let Quorum { r, w, n, .. } = ctx.lesson;
+        let (relation, words, color) = if ctx.lesson.quorums_meet() {
             ('>', "must overlap", Color::Answer)
         } else {
             ('≤', "can miss", Color::Bad)
         };
         let sum = format!("{r} + {w} {relation} {n}");
-        let lines = if set.layout.is_wide() {
+        let lines = if ctx.layout.is_wide() {
             vec![line(0, sum, color), line(1, words.into(), color)]
         } else {
             let words = Shape::label(Point::new(180.0, 293.0), format!("{sum}: {words}"), 14.0);
@@ -148,19 +148,19 @@ fn results(set: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         };
         return lines
             .into_iter()
-            .filter(|_| is_answered && !set.shot.has_cue(NO_OVERLAP))
+            .filter(|_| is_answered && !ctx.shot.has_cue(NO_OVERLAP))
             .collect();
     }
-    if !set.layout.is_wide() {
+    if !ctx.layout.is_wide() {
         return Vec::new();
     }
     let shortfall = failed.map(|write| line(0, format!("Needed {}", write.needs), Color::Warn));
-    let earlier = set.requests.earlier_read.as_ref().and_then(Request::answer);
-    let has_seen_write = earlier.is_some_and(|copy| is_current(set, copy));
+    let earlier = ctx.requests.earlier_read.as_ref().and_then(Request::answer);
+    let has_seen_write = earlier.is_some_and(|copy| is_current(ctx, copy));
     let answers = rows.iter().enumerate().filter_map(|(index, row)| {
         let copy = row.request.filter(|_| row.color == READ)?.answer()?;
         let wordings = [chart::capitalized(&chart::allergies(copy)), chart::version(copy)];
-        let color = if is_current(set, copy) {
+        let color = if is_current(ctx, copy) {
             WRITE
         } else if index > 1 && has_seen_write {
             Color::Bad
@@ -174,18 +174,18 @@ fn results(set: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
 
 /// Returns the label below a clinic that shows whether the write reached it, once the write is
 /// confirmed to the doctor.
-fn write_status(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
-    set.requests.write.as_ref().filter(|write| !write.is_open())?;
-    let is_on_its_way = set.shot.flights().iter().any(|(flight, sent)| {
+fn write_status(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
+    ctx.requests.write.as_ref().filter(|write| !write.is_open())?;
+    let is_on_its_way = ctx.shot.flights().iter().any(|(flight, sent)| {
         flight.is_under_way() && sent.to == id && matches!(sent.message, Message::Write { .. })
     });
-    let (long, short, color, sign) = match is_current(set, &set.shot.world.node(id).copy) {
+    let (long, short, color, sign) = match is_current(ctx, &ctx.shot.world.node(id).copy) {
         true => ("has the write", "has it", WRITE, Sign::Check),
         false if is_on_its_way => ("write is slow", "slow", Color::Warn, Sign::Wait),
         false => ("missed it", "missed", Color::Warn, Sign::Cross),
     };
-    let (key, center) = (format!("{short}-{}", id.0), set.layout.cell(id, 0).center());
-    Some(match set.layout.room {
+    let (key, center) = (format!("{short}-{}", id.0), ctx.layout.cell(id, 0).center());
+    Some(match ctx.layout.room {
         Room::Wide => things::chip(&key, center.offset(0.0, 6.0), long, color, Some(sign)),
         Room::Presenting => things::chip(&key, center.offset(0.0, 8.0), long, color, None),
         Room::Narrow => Item::of_text(key, Shape::label(center, short, MIN_SIZE).fill(color)),
@@ -193,18 +193,18 @@ fn write_status(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
 }
 
 /// Returns a legend of the versions' values, if charts only have room for a version.
-fn legend(set: &SceneContext<'_>) -> Option<Item> {
-    let copies = || set.lesson.replicas().map(|id| set.copy(id));
+fn legend(ctx: &SceneContext<'_>) -> Option<Item> {
+    let copies = || ctx.lesson.replicas().map(|id| ctx.copy(id));
     let newest = copies().max_by_key(|copy| copy.newest())?;
     let oldest = copies().min_by_key(|copy| copy.newest())?;
     let entry = |copy: &Copy| format!("{}: {}", chart::short_version(copy), chart::allergies(copy));
     let both = format!("{}  ·  {}", entry(newest), entry(oldest));
     let wordings = [both, entry(newest)];
     let wordings = &wordings[usize::from(newest == oldest)..];
-    let (center, room) = match set.layout.room {
+    let (center, room) = match ctx.layout.room {
         Room::Narrow => (Point::new(180.0, 310.0), 350.0),
-        _ if set.layout.clinic(NodeId(0)).width >= 106.0 => return None,
-        _ if set.requests.earlier_read.is_some() => return None,
+        _ if ctx.layout.clinic(NodeId(0)).width >= 106.0 => return None,
+        _ if ctx.requests.earlier_read.is_some() => return None,
         Room::Wide => (Point::new(520.0, 424.0), 800.0),
         Room::Presenting => (Point::new(432.0, 340.0), 600.0),
     };

@@ -77,27 +77,27 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     } else {
         None
     };
-    let set = SceneContext { lesson, shot, layout, requests, write_back };
+    let ctx = SceneContext { lesson, shot, layout, requests, write_back };
     let mut scene = Scene::new(room);
-    if let Some(write_back) = &set.write_back {
-        write_back.add_tracks(&set, &mut scene);
-    } else if let Some(callout) = callout::item(&set) {
+    if let Some(write_back) = &ctx.write_back {
+        write_back.add_tracks(&ctx, &mut scene);
+    } else if let Some(callout) = callout::item(&ctx) {
         scene.add(callout);
     } else if shot.has_cue(REPAIR) {
-        repair::add_tracks(&set, &mut scene);
+        repair::add_tracks(&ctx, &mut scene);
     } else {
-        messages::add_tracks(&set, &mut scene);
-        messages::add_messages(&set, &mut scene);
+        messages::add_tracks(&ctx, &mut scene);
+        messages::add_messages(&ctx, &mut scene);
     }
     scene
         .items
-        .extend([Ask::Write, Ask::Read].into_iter().flat_map(|ask| doctor::items(&set, ask)));
-    scene.items.extend(set.nodes().map(|id| clinic::clinic(&set, id)));
+        .extend([Ask::Write, Ask::Read].into_iter().flat_map(|ask| doctor::items(&ctx, ask)));
+    scene.items.extend(ctx.nodes().map(|id| clinic::clinic(&ctx, id)));
     if !shot.has_cue(TWO_WRITERS) {
-        scene.items.extend(inset::items(&set));
+        scene.items.extend(inset::items(&ctx));
     }
-    scene.items.extend(shot.has_cue(SETUP).then(|| setup::rules(&set)));
-    scene.summary = set.summary();
+    scene.items.extend(shot.has_cue(SETUP).then(|| setup::rules(&ctx)));
+    scene.summary = ctx.summary();
     scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| verdict(lesson));
     Some(scene)
 }

@@ -30,17 +30,17 @@ impl WriteBack {
     }
 
     /// Draws the paths of the write-back in place of the run's tracks and messages.
-    pub(super) fn add_tracks(&self, set: &SceneContext<'_>, scene: &mut Scene) {
-        let center = match set.layout.room {
+    pub(super) fn add_tracks(&self, ctx: &SceneContext<'_>, scene: &mut Scene) {
+        let center = match ctx.layout.room {
             Room::Wide => Point::new(170.0, 150.0),
             Room::Presenting => Point::new(130.0, 134.0),
             Room::Narrow => Point::new(94.0, 108.0),
         };
         scene.add(things::chip("replay", center, "Replay with write-back", Color::Warn, None));
         let version = short_version(&self.copy);
-        let words = if set.layout.is_wide() { format!("Write back {version}") } else { version };
+        let words = if ctx.layout.is_wide() { format!("Write back {version}") } else { version };
         for id in &self.clinics {
-            let track = set.layout.to_clinic(Ask::Read, *id);
+            let track = ctx.layout.to_clinic(Ask::Read, *id);
             let at = track.at(track.rest().unwrap_or(0.5));
             let label = things::chip(&format!("write-back-{}", id.0), at, &words, WRITE, None);
             scene.add(track.used(format!("track-back-{}", id.0), WRITE));

@@ -8,10 +8,10 @@ use crate::patterns::quorum::record::Copy;
 use crate::sim::NodeId;
 
 /// Draws an arrow from the coordinator of the read to each clinic that it has repaired.
-pub(super) fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene) {
-    let words = if set.layout.is_wide() { "Read repair" } else { "Repair" };
-    for id in set.nodes().filter(|id| set.requests.repaired.contains(id)) {
-        let track = set.layout.to_clinic(Ask::Read, id);
+pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    let words = if ctx.layout.is_wide() { "Read repair" } else { "Repair" };
+    for id in ctx.nodes().filter(|id| ctx.requests.repaired.contains(id)) {
+        let track = ctx.layout.to_clinic(Ask::Read, id);
         let (at, end) = (track.at(track.rest().unwrap_or(0.5)), track.at(1.0));
         let head = Shape::polygon(&[end, end.offset(-5.0, -9.0), end.offset(5.0, -9.0)]);
         scene.add(track.used(format!("track-repair-{}", id.0), READ).shape(head.solid(READ)));
@@ -20,11 +20,11 @@ pub(super) fn add_tracks(set: &SceneContext<'_>, scene: &mut Scene) {
 }
 
 /// Returns the copy that a clinic sent to `read`, while the story is about read repair.
-pub(super) fn reply<'s>(set: &SceneContext<'s>, read: &Request, id: NodeId) -> Option<&'s Copy> {
-    if !set.shot.has_cue(REPAIR) {
+pub(super) fn reply<'s>(ctx: &SceneContext<'s>, read: &Request, id: NodeId) -> Option<&'s Copy> {
+    if !ctx.shot.has_cue(REPAIR) {
         return None;
     }
-    set.shot.deliveries().rev().find_map(|(_, sent)| match sent.message {
+    ctx.shot.deliveries().rev().find_map(|(_, sent)| match sent.message {
         Message::Has { op, copy, .. } if *op == read.op && sent.from == id => Some(copy),
         _ => None,
     })

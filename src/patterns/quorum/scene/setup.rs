@@ -6,18 +6,18 @@ use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::message::Ask;
 use crate::sim::NodeId;
 
-pub(super) fn rules(set: &SceneContext<'_>) -> Item {
-    let Quorum { n, r, w, .. } = set.lesson;
+pub(super) fn rules(ctx: &SceneContext<'_>) -> Item {
+    let Quorum { n, r, w, .. } = ctx.lesson;
     let write = (format!("A write needs {w} of {n} ACKs"), WRITE, None);
-    let read = if set.lesson.read_repair {
+    let read = if ctx.lesson.read_repair {
         (format!("A read needs {r} of {n} replies"), READ, None)
     } else {
         ("Read repair is off".to_string(), Color::Warn, Some(Sign::Cross))
     };
     let chip = |(ask, (words, color, sign)): (Ask, (String, Color, Option<Sign>))| {
-        let seat = set.layout.seat(ask);
-        let middle = (seat.bottom() + set.layout.clinic(NodeId(0)).y) / 2.0;
-        let shift = match (set.layout.room, ask) {
+        let seat = ctx.layout.seat(ask);
+        let middle = (seat.bottom() + ctx.layout.clinic(NodeId(0)).y) / 2.0;
+        let shift = match (ctx.layout.room, ask) {
             (Room::Narrow, Ask::Write) => -15.0,
             (Room::Narrow, Ask::Read) => 15.0,
             _ => 0.0,

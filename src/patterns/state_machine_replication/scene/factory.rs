@@ -19,10 +19,10 @@ m16 0l7-12h6l-7 12z";
 const RIVETS: &str = "M-56-26v.1M24-26v.1M-56 22v.1M24 22v.1M40 24v.1M55 24v.1M70 24v.1";
 const HEAT: &str = "M-7-81c-6-6 6-12 0-18M5-81c-6-6 6-12 0-18M17-81c-6-6 6-12 0-18";
 
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let layout = &set.layout;
-    let drawing = body(layout.machine, layout.machine_scale, &set.plant);
-    let label = plate("state", layout.plate, set.plant.condition());
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let layout = &ctx.layout;
+    let drawing = body(layout.machine, layout.machine_scale, &ctx.plant);
+    let label = plate("state", layout.plate, ctx.plant.condition());
     let machine = Item::new("machine", drawing.bounds.union(label.bounds));
     let x = layout.machine.x - 36.0 * layout.machine_scale;
     let ends = layout.sensors.iter().map(|frame| frame.center().y);
@@ -33,7 +33,7 @@ pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
         Item::new("cable", machine.bounds).shape(cable).backdrop(),
         machine.children([drawing, label]),
     ];
-    items.extend((1..).zip(&layout.sensors).map(|(number, frame)| sensor(set, number, *frame)));
+    items.extend((1..).zip(&layout.sensors).map(|(number, frame)| sensor(ctx, number, *frame)));
     items
 }
 
@@ -101,20 +101,20 @@ pub(super) fn plate(key: &str, frame: Rect, condition: Condition) -> Item {
 }
 
 /// Returns a sensor with its last request, its number of tries, and an hourglass while it waits.
-fn sensor(set: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
-    let id = set.raft.sensor(number);
-    let (asked, outage) = (set.plant.asked[id.index()], things::outage(set.shot.status(id)));
+fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
+    let id = ctx.raft.sensor(number);
+    let (asked, outage) = (ctx.plant.asked[id.index()], things::outage(ctx.shot.status(id)));
     let (value, color) = match (outage, asked) {
         (Some((word, color, _)), _) => (word.to_string(), color),
         (None, Some(Ask::Alert)) => (names::request(Ask::Alert), Color::Bad),
         (None, Some(ask)) => (names::request(ask), Color::Ink),
         (None, None) => ("no reading".to_string(), Color::Soft),
     };
-    let indent = if set.layout.is_narrow() { 5.0 } else { 34.0 };
+    let indent = if ctx.layout.is_narrow() { 5.0 } else { 34.0 };
     let (start, spread) = (frame.at(indent, frame.height / 2.0), frame.height / 5.0 + 0.8);
     let name = Shape::text(start.offset(0.0, 4.6 - spread), format!("Sensor {number}"), MIN_SIZE);
     let room = frame.width - indent - 3.0;
-    let tries = set.plant.tries[id.index()];
+    let tries = ctx.plant.tries[id.index()];
     let retried = format!("{value} try {tries}");
     let wordings = [retried.as_str(), &value, "reading"];
     let skipped = usize::from(tries < 2 || outage.is_some());
@@ -127,15 +127,15 @@ fn sensor(set: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
         name.fill(Color::Soft),
         value.fill(color),
     ]);
-    if !set.layout.is_narrow() {
+    if !ctx.layout.is_narrow() {
         let at = frame.at(18.0, frame.height / 2.0);
         let probe = Shape::path(at, probe(asked)).stroke(color, 1.6);
         item = item.shape(outage.map_or(probe, |(.., sign)| sign.shape(at, color, 1.0)));
     }
-    let is_open = set.shot.world.node(id).client().is_some_and(|client| client.open.is_some());
+    let is_open = ctx.shot.world.node(id).client().is_some_and(|client| client.open.is_some());
     let hourglass = Sign::Wait.shape(frame.at(frame.width - 12.0, 11.0), Color::Warn, 0.85);
     let waiting = Item::new("waiting", frame).shape(hourglass).backdrop();
-    item.children((is_open && !set.is_down(id)).then_some(waiting))
+    item.children((is_open && !ctx.is_down(id)).then_some(waiting))
 }
 
 /// Returns the pictogram of the quantity that a sensor measured last.

@@ -15,21 +15,21 @@ const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 
 
 /// Returns whether a listener is drawn. Among the chapters, only the one without replication shows
 /// a listener, from its first request on.
-pub(super) fn is_shown(set: &SceneContext<'_>, id: NodeId) -> bool {
-    !set.shot.has_cue(GUIDED) || (!set.is_replicated() && set.plant.asked[id.index()].is_some())
+pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
+    !ctx.shot.has_cue(GUIDED) || (!ctx.is_replicated() && ctx.plant.asked[id.index()].is_some())
 }
 
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let raft = set.raft;
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let raft = ctx.raft;
     let all = [
-        (raft.stream(), stream(set)),
-        (raft.database(), database(set)),
-        (raft.operators(), operator(set)),
+        (raft.stream(), stream(ctx)),
+        (raft.database(), database(ctx)),
+        (raft.operators(), operator(ctx)),
     ];
     let enter = |(id, item): (NodeId, Item)| {
-        if is_shown(set, id) { item } else { Item::new(item.key, item.bounds).backdrop() }.node(id)
+        if is_shown(ctx, id) { item } else { Item::new(item.key, item.bounds).backdrop() }.node(id)
     };
-    all.into_iter().map(enter).chain(speech(set)).collect()
+    all.into_iter().map(enter).chain(speech(ctx)).collect()
 }
 
 fn event_color(event: Event) -> Color {
@@ -40,8 +40,8 @@ fn event_color(event: Event) -> Color {
 }
 
 /// Returns the name under a listener, or the word for its outage.
-fn caption(set: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
-    match things::outage(set.shot.status(id)) {
+fn caption(ctx: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
+    match things::outage(ctx.shot.status(id)) {
         Some((word, color, _)) => Shape::text(at, word, MIN_SIZE).bold().fill(color),
         None => Shape::text(at, name, MIN_SIZE).fill(Color::Soft),
     }
@@ -49,20 +49,20 @@ fn caption(set: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
 }
 
 /// Returns the box of a listener at `center`, and the baseline of its name.
-fn frame(set: &SceneContext<'_>, center: Point, width: f64) -> (Rect, Point) {
-    let (above, below) = if set.layout.is_narrow() { (13.0, 25.0) } else { (20.0, 37.0) };
+fn frame(ctx: &SceneContext<'_>, center: Point, width: f64) -> (Rect, Point) {
+    let (above, below) = if ctx.layout.is_narrow() { (13.0, 25.0) } else { (20.0, 37.0) };
     let frame = Rect::new(center.x - width / 2.0, center.y - above, width, above + below + 4.0);
     (frame, center.offset(0.0, below))
 }
 
-fn stream(set: &SceneContext<'_>) -> Item {
-    let (id, center) = (set.raft.stream(), set.layout.listeners[0]);
+fn stream(ctx: &SceneContext<'_>) -> Item {
+    let (id, center) = (ctx.raft.stream(), ctx.layout.listeners[0]);
     let (name, width, height) =
-        if set.layout.is_narrow() { ("Stream", 74.0, 22.0) } else { ("Event stream", 86.0, 34.0) };
+        if ctx.layout.is_narrow() { ("Stream", 74.0, 22.0) } else { ("Event stream", 86.0, 34.0) };
     let ((frame, baseline), belt) =
-        (frame(set, center, width), Rect::around(center, width, height));
+        (frame(ctx, center, width), Rect::around(center, width, height));
     let rails = format!("M0 0h{0}M0 {1}h{0}", width as u32, height as u32);
-    let last = match set.shot.world.node(id) {
+    let last = match ctx.shot.world.node(id) {
         Node::Stream(stream) => stream.items.last().map(|event| (stream.items.len(), *event)),
         _ => None,
     };
@@ -76,15 +76,15 @@ fn stream(set: &SceneContext<'_>) -> Item {
     let shapes =
         [Shape::rect(belt, 0.0).solid(Color::METAL), Shape::path(belt.at(0.0, 0.0), rails)];
     let item = Item::new("stream", frame).shapes(shapes);
-    item.shape(caption(set, id, baseline, name)).children(record)
+    item.shape(caption(ctx, id, baseline, name)).children(record)
 }
 
-fn database(set: &SceneContext<'_>) -> Item {
-    let (id, center) = (set.raft.database(), set.layout.listeners[1]);
-    let (frame, baseline) = frame(set, center, 64.0);
-    let scale = if set.layout.is_narrow() { 0.6 } else { 1.0 };
+fn database(ctx: &SceneContext<'_>) -> Item {
+    let (id, center) = (ctx.raft.database(), ctx.layout.listeners[1]);
+    let (frame, baseline) = frame(ctx, center, 64.0);
+    let scale = if ctx.layout.is_narrow() { 0.6 } else { 1.0 };
     let drum = Shape::path(center, CYLINDER).scaled(scale).fill(Color::METAL);
-    let stored = match set.shot.world.node(id).subscriber().and_then(|it| it.last) {
+    let stored = match ctx.shot.world.node(id).subscriber().and_then(|it| it.last) {
         Some(Event::Transition(transition)) => Some(Condition::from(transition.status)),
         Some(Event::Unreadable(_)) | None => None,
     };
@@ -93,21 +93,21 @@ fn database(set: &SceneContext<'_>) -> Item {
         Item::new(condition.word(), frame).shapes(shapes).backdrop()
     });
     Item::new("database", frame)
-        .shapes([drum, caption(set, id, baseline, "Database")])
+        .shapes([drum, caption(ctx, id, baseline, "Database")])
         .children(sign)
 }
 
 /// Returns the operator's card: a heading, the latest update, and its color.
-fn knowledge(set: &SceneContext<'_>) -> Option<(&'static str, String, Color)> {
-    let (id, node) = (set.raft.operators(), set.shot.world.node(set.raft.operators()));
-    if let Some((word, color, _)) = things::outage(set.shot.status(id)) {
+fn knowledge(ctx: &SceneContext<'_>) -> Option<(&'static str, String, Color)> {
+    let (id, node) = (ctx.raft.operators(), ctx.shot.world.node(ctx.raft.operators()));
+    if let Some((word, color, _)) = things::outage(ctx.shot.status(id)) {
         return Some(("", word.to_string(), color));
     }
     if let Some(open) = node.client()?.open {
         return Some(("waits for", names::request(open.ask), Color::Warn));
     }
     let is_subscribed = node.subscriber()?.wants == Wants::Events;
-    Some(match set.plant.news? {
+    Some(match ctx.plant.news? {
         News::Event(_) if !is_subscribed => ("gets", "no events".to_string(), Color::Soft),
         News::Event(event) => ("was told", names::event(event), event_color(event)),
         News::Reply(status) => ("was told", status.to_string(), Condition::from(status).color()),
@@ -116,11 +116,11 @@ fn knowledge(set: &SceneContext<'_>) -> Option<(&'static str, String, Color)> {
     })
 }
 
-fn operator(set: &SceneContext<'_>) -> Item {
-    let (center, known) = (set.layout.listeners[2], knowledge(set));
+fn operator(ctx: &SceneContext<'_>) -> Item {
+    let (center, known) = (ctx.layout.listeners[2], knowledge(ctx));
     let is_wrong = known.as_ref().is_some_and(|(.., color)| *color == Color::Bad);
-    if set.layout.is_narrow() {
-        let (frame, baseline) = frame(set, center, 74.0);
+    if ctx.layout.is_narrow() {
+        let (frame, baseline) = frame(ctx, center, 74.0);
         let (words, color) = known.map_or(("Operator".to_string(), Color::Soft), |it| (it.1, it.2));
         let mouth =
             if is_wrong { "M-5-1v.5M5-1v.5M-4 8q4-4 8 0" } else { "M-5-1v.5M5-1v.5M-3 7h6" };
@@ -149,11 +149,11 @@ fn operator(set: &SceneContext<'_>) -> Item {
 }
 
 /// Returns the operator's question after two different answers, if there is room below the table.
-fn speech(set: &SceneContext<'_>) -> Option<Item> {
-    let News::Contradiction(first, second) = set.plant.news? else { return None };
-    let (table, head) = (set.layout.grid.frame, set.layout.listeners[2].offset(0.0, -50.0));
+fn speech(ctx: &SceneContext<'_>) -> Option<Item> {
+    let News::Contradiction(first, second) = ctx.plant.news? else { return None };
+    let (table, head) = (ctx.layout.grid.frame, ctx.layout.listeners[2].offset(0.0, -50.0));
     let slot = Rect::new(table.x, head.y - 52.0, 216.0, 52.0);
-    if set.layout.is_narrow() || slot.y < table.bottom() + 4.0 {
+    if ctx.layout.is_narrow() || slot.y < table.bottom() + 4.0 {
         return None;
     }
     let words = format!("Is the machine {first},\nor is it {second}?");

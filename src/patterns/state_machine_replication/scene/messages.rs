@@ -17,99 +17,99 @@ use crate::sim::{NodeId, Span};
 const DRAWN_MAX: usize = 80;
 
 pub(super) fn add_messages(
-    set: &SceneContext<'_>,
+    ctx: &SceneContext<'_>,
     counts: &[Count],
     crack: Option<&Crack>,
     scene: &mut Scene,
 ) {
-    let flights = set.shot.flights().into_iter().rev();
-    let flights = flights.filter(|(flight, sent)| is_relevant(set, *flight, sent)).take(DRAWN_MAX);
-    let mut all: Vec<_> = flights.map(|it| (cargo(set, counts, &it.1), it.0, it.1)).collect();
+    let flights = ctx.shot.flights().into_iter().rev();
+    let flights = flights.filter(|(flight, sent)| is_relevant(ctx, *flight, sent)).take(DRAWN_MAX);
+    let mut all: Vec<_> = flights.map(|it| (cargo(ctx, counts, &it.1), it.0, it.1)).collect();
     // A chapter has one focus, so routine traffic is hidden while a labeled message is shown.
     let is_news = |cargo: &Cargo, flight: &Flight| {
         !cargo.label.is_empty() && flight.progress != Progress::Arrived
     };
     let has_news = all.iter().any(|(cargo, flight, _)| is_news(cargo, flight));
-    let is_still = set.shot.has_cue(cue::STEPS_DOWN) || set.shot.has_cue(cue::OVERWRITTEN);
-    if is_still || (set.shot.has_cue(GUIDED) && has_news) {
+    let is_still = ctx.shot.has_cue(cue::STEPS_DOWN) || ctx.shot.has_cue(cue::OVERWRITTEN);
+    if is_still || (ctx.shot.has_cue(GUIDED) && has_news) {
         all.retain(|(cargo, ..)| !cargo.label.is_empty());
     }
     for (cargo, flight, sent) in all {
         let is_lost = flight.progress == Progress::Lost;
-        let track = set.layout.track(sent.from, sent.to);
-        let is_internal = sent.from.max(sent.to).0 < set.raft.nodes;
-        let crack = crack.filter(|_| is_internal && set.shot.is_cut(sent.from, sent.to));
+        let track = ctx.layout.track(sent.from, sent.to);
+        let is_internal = sent.from.max(sent.to).0 < ctx.raft.nodes;
+        let crack = crack.filter(|_| is_internal && ctx.shot.is_cut(sent.from, sent.to));
         let is_dot = cargo.label.is_empty();
         match crack.and_then(|it| it.crossing(&track)) {
             // The cross on the track already marks where routine traffic ends.
             Some(_) if is_lost && is_dot => {}
-            Some(share) if is_lost => scene.send(flight, shortened(set, &track, share), cargo),
+            Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), cargo),
             Some(share) if is_dot && flight.is_under_way() => {
                 let rest = ((1.0 - share) * track.length() + 16.0).min(track.length());
                 scene.send(flight, track.resting_before_end(rest), cargo);
             }
-            _ if flight.progress == Progress::Arrived && lingers(set, &sent) => {}
+            _ if flight.progress == Progress::Arrived && lingers(ctx, &sent) => {}
             _ => scene.deliver(flight, track, cargo),
         }
     }
-    add_lingering(set, scene);
+    add_lingering(ctx, scene);
 }
 
 /// Returns whether a message is worth drawing. Losses would pile up, so only entries that were
 /// lost recently and requests to a crashed node stay in view.
-fn is_relevant(set: &SceneContext<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
-    let is_hidden = |id: NodeId| id >= set.raft.stream() && !listeners::is_shown(set, id);
+fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
+    let is_hidden = |id: NodeId| id >= ctx.raft.stream() && !listeners::is_shown(ctx, id);
     if is_hidden(sent.from) || is_hidden(sent.to) {
         return false;
     }
     if flight.progress != Progress::Lost {
         let is_late_vote = matches!(sent.message, Message::Voted { .. })
-            && set.shot.has_cue(GUIDED)
+            && ctx.shot.has_cue(GUIDED)
             && flight.is_under_way()
-            && set.leaders().any(|it| it.0 == sent.to);
+            && ctx.leaders().any(|it| it.0 == sent.to);
         return !is_late_vote;
     }
-    let trace = set.shot.trace;
+    let trace = ctx.shot.trace;
     let lost = trace.end_time(&trace.letters[flight.id as usize]);
-    let age = lost.map_or(Span(0), |lost| set.shot.now().since(lost));
+    let age = lost.map_or(Span(0), |lost| ctx.shot.now().since(lost));
     match sent.message {
-        Message::Append { entries, .. } if !entries.is_empty() => age <= set.raft.delay.times(2),
-        Message::Request { .. } if set.is_down(sent.to) => age <= set.raft.retry,
+        Message::Append { entries, .. } if !entries.is_empty() => age <= ctx.raft.delay.times(2),
+        Message::Request { .. } if ctx.is_down(sent.to) => age <= ctx.raft.retry,
         _ => age == Span(0),
     }
 }
 
 /// Returns the first `share` of a track, but no less than the minimum track length.
-fn shortened(set: &SceneContext<'_>, track: &Track, share: f64) -> Track {
-    let share = share.max(set.layout.shortest() / track.length());
+fn shortened(ctx: &SceneContext<'_>, track: &Track, share: f64) -> Track {
+    let share = share.max(ctx.layout.shortest() / track.length());
     let points = (1..=12).map(|step| track.at(share * f64::from(step) / 12.0));
     points.fold(Track::from(track.at(0.0)), Track::line_to)
 }
 
 /// Returns whether a message stays in view on arrival: one of the separate answers that the
 /// operator gets without replication, or the entries that overwrite a log.
-fn lingers(set: &SceneContext<'_>, sent: &Sent<'_, Raft>) -> bool {
-    if set.shot.has_cue(cue::OVERWRITTEN) {
+fn lingers(ctx: &SceneContext<'_>, sent: &Sent<'_, Raft>) -> bool {
+    if ctx.shot.has_cue(cue::OVERWRITTEN) {
         let is_append = matches!(sent.message, Message::Append { .. });
-        return is_append && tally::removed(set).iter().any(|it| it.0 == sent.to);
+        return is_append && tally::removed(ctx).iter().any(|it| it.0 == sent.to);
     }
     let is_reply = matches!(sent.message, Message::Reply { .. });
-    is_reply && !set.is_replicated() && sent.to == set.raft.operators()
+    is_reply && !ctx.is_replicated() && sent.to == ctx.raft.operators()
 }
 
 /// Keeps the lingering messages that arrive at this instant in view, side by side.
-fn add_lingering(set: &SceneContext<'_>, scene: &mut Scene) {
-    if set.is_replicated() && !set.shot.has_cue(cue::OVERWRITTEN) {
+fn add_lingering(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    if ctx.is_replicated() && !ctx.shot.has_cue(cue::OVERWRITTEN) {
         return;
     }
-    let record = |event: u32| set.shot.trace.record(event);
-    let recent = set.shot.deliveries().rev().take_while(|it| record(it.0).time == set.shot.now());
-    for (event, sent) in recent.filter(|(_, sent)| lingers(set, sent)) {
+    let record = |event: u32| ctx.shot.trace.record(event);
+    let recent = ctx.shot.deliveries().rev().take_while(|it| record(it.0).time == ctx.shot.now());
+    for (event, sent) in recent.filter(|(_, sent)| lingers(ctx, sent)) {
         let Some(id) = record(event).message else { continue };
-        let flight = Flight { id, is_reply: !set.is_replicated(), progress: Progress::Arrived };
-        let track = set.layout.track(sent.from, sent.to);
+        let flight = Flight { id, is_reply: !ctx.is_replicated(), progress: Progress::Arrived };
+        let track = ctx.layout.track(sent.from, sent.to);
         let rest = 0.42 * track.length();
-        scene.send(flight, track.resting_before_end(rest), cargo(set, &[], &sent));
+        scene.send(flight, track.resting_before_end(rest), cargo(ctx, &[], &sent));
     }
 }
 
@@ -118,7 +118,7 @@ fn plain(label: impl Into<String>) -> Cargo {
     Cargo::new(label.clone(), label)
 }
 
-fn cargo(set: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
+fn cargo(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
     let kind = names::kind(sent.message);
     match sent.message {
         Message::Vote { round: Round::Pre, .. }
@@ -127,20 +127,20 @@ fn cargo(set: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Car
         | Message::Redirect { .. }
         | Message::Publish { .. }
         | Message::Event { .. }
-            if set.shot.has_cue(GUIDED) =>
+            if ctx.shot.has_cue(GUIDED) =>
         {
             Cargo::default()
         }
         Message::Vote { round: Round::Pre, .. } => plain(kind),
-        Message::Vote { round: Round::Real, .. } if set.shot.has_cue(GUIDED) => plain("Vote?"),
+        Message::Vote { round: Round::Real, .. } if ctx.shot.has_cue(GUIDED) => plain("Vote?"),
         Message::Vote { round: Round::Real, .. } => Cargo::new(kind, "Vote?"),
         Message::Voted { answer: Answer::No, .. } => Cargo::new(kind, "No").colored(Color::Bad),
         Message::Voted { round: Round::Pre, .. } => Cargo::new(kind, "Yes"),
         Message::Voted { .. } => Cargo::new(format!("Vote for {}", letter(sent.to)), "Vote"),
-        Message::Append { prev, entries, .. } => append(set, counts, sent, prev.index, entries),
-        Message::Accepted { matched, .. } => stored(set, counts, sent, *matched),
+        Message::Append { prev, entries, .. } => append(ctx, counts, sent, prev.index, entries),
+        Message::Accepted { matched, .. } => stored(ctx, counts, sent, *matched),
         // Only the rejection of an earlier term carries no round.
-        Message::Rejected { term, round: 0, .. } if is_newer(set, *term, sent.to) => {
+        Message::Rejected { term, round: 0, .. } if is_newer(ctx, *term, sent.to) => {
             Cargo::new(format!("Rejected: term {term}"), "No").colored(Color::Bad)
         }
         Message::Rejected { .. } => Cargo::new("Log mismatch", "No").colored(Color::Warn),
@@ -164,42 +164,42 @@ fn cargo(set: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Car
     }
 }
 
-fn is_newer(set: &SceneContext<'_>, term: u32, than: NodeId) -> bool {
-    set.shot.world.node(than).server().is_some_and(|server| server.term < term)
+fn is_newer(ctx: &SceneContext<'_>, term: u32, than: NodeId) -> bool {
+    ctx.shot.world.node(than).server().is_some_and(|server| server.term < term)
 }
 
 /// Returns the capsule for AppendEntries, with a tile for its entry. Only the longest track of a
 /// broadcast shows the message's name. In a chapter none does, so that all copies look alike.
 fn append(
-    set: &SceneContext<'_>,
+    ctx: &SceneContext<'_>,
     counts: &[Count],
     sent: &Sent<'_, Raft>,
     previous: u32,
     entries: &[Entry],
 ) -> Cargo {
     let Some(last) = entries.last() else { return Cargo::default() };
-    let record = set.shot.trace.record(sent.sent_by);
-    let is_unreachable = set.is_down(sent.to) || set.shot.is_cut(sent.from, sent.to);
+    let record = ctx.shot.trace.record(sent.sent_by);
+    let is_unreachable = ctx.is_down(sent.to) || ctx.shot.is_cut(sent.from, sent.to);
     let is_ahead = counts.iter().any(|it| it.leader == sent.from && it.index <= previous);
     if (record.kind == RecordKind::Timer && is_unreachable)
-        || (is_ahead && set.shot.has_cue(GUIDED))
+        || (is_ahead && ctx.shot.has_cue(GUIDED))
     {
         return Cargo::default();
     }
     let tile = match entries.len() {
-        _ if lingers(set, sent) => format!("{}'s log", letter(sent.from)),
+        _ if lingers(ctx, sent) => format!("{}'s log", letter(sent.from)),
         1 => names::entry(last),
         count => text::entries(count),
     };
-    let nodes = &set.layout.nodes;
+    let nodes = &ctx.layout.nodes;
     let reach = |to: NodeId| {
         let distance =
             nodes.get(to.index()).map_or(0.0, |it| it.distance(nodes[sent.from.index()]));
         (distance as u32, to)
     };
-    let mut receivers = record.sent.iter().map(|id| set.shot.trace.letters[*id as usize].name.to);
+    let mut receivers = record.sent.iter().map(|id| ctx.shot.trace.letters[*id as usize].name.to);
     let color = term_color(last.term);
-    if set.shot.has_cue(GUIDED) || receivers.any(|other| reach(other) > reach(sent.to)) {
+    if ctx.shot.has_cue(GUIDED) || receivers.any(|other| reach(other) > reach(sent.to)) {
         return plain(tile).colored(color);
     }
     let cells = vec![(tile.clone(), color)];
@@ -208,14 +208,14 @@ fn append(
 
 /// Returns the capsule for a successful response, labeled only if it adds to the leader's current
 /// count.
-fn stored(set: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
-    let record = set.shot.trace.record(sent.sent_by);
+fn stored(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
+    let record = ctx.shot.trace.record(sent.sent_by);
     let has_written =
         record.kind == RecordKind::Forced || record.notes.iter().any(|it| it.fact == "appends");
     let is_counted = counts.iter().any(|it| it.leader == sent.to && it.index == matched);
-    let entry = set.shot.world.node(sent.to).server().and_then(|leader| leader.log.get(matched));
+    let entry = ctx.shot.world.node(sent.to).server().and_then(|leader| leader.log.get(matched));
     match entry.filter(|_| has_written && is_counted) {
-        Some(_) if set.shot.has_cue(GUIDED) => plain("stored"),
+        Some(_) if ctx.shot.has_cue(GUIDED) => plain("stored"),
         Some(entry) => Cargo::new(format!("{} stored", names::entry(entry)), "stored"),
         None => Cargo::default(),
     }

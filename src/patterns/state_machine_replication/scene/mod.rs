@@ -54,20 +54,20 @@ struct SceneContext<'s> {
 pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Scene> {
     let layout = Layout::new(raft, room)?;
     let (plant, voters) = (Plant::of(raft, shot), raft.latest_voters(shot.world));
-    let set = SceneContext { raft, shot, layout, plant, voters };
-    let counts = tally::counts(&set);
+    let ctx = SceneContext { raft, shot, layout, plant, voters };
+    let counts = tally::counts(&ctx);
     let mut scene = Scene::new(room);
-    scene.items.extend(factory::items(&set));
-    scene.items.extend(set.servers().map(|(id, server)| node::node(&set, id, server)));
-    scene.items.extend(node::timer_label(&set));
-    scene.add(table::table(&set, &counts));
-    scene.items.extend(listeners::items(&set));
-    scene.items.extend(remarks::item(&set));
-    let crack = network::Crack::of(&set);
-    network::add_tracks(&set, &counts, crack.as_ref(), &mut scene);
-    messages::add_messages(&set, &counts, crack.as_ref(), &mut scene);
-    scene.summary = set.summary();
-    scene.verdict = set.is_replicated().then(|| set.verdict());
+    scene.items.extend(factory::items(&ctx));
+    scene.items.extend(ctx.servers().map(|(id, server)| node::node(&ctx, id, server)));
+    scene.items.extend(node::timer_label(&ctx));
+    scene.add(table::table(&ctx, &counts));
+    scene.items.extend(listeners::items(&ctx));
+    scene.items.extend(remarks::item(&ctx));
+    let crack = network::Crack::of(&ctx);
+    network::add_tracks(&ctx, &counts, crack.as_ref(), &mut scene);
+    messages::add_messages(&ctx, &counts, crack.as_ref(), &mut scene);
+    scene.summary = ctx.summary();
+    scene.verdict = ctx.is_replicated().then(|| ctx.verdict());
     Some(scene)
 }
 

@@ -17,15 +17,15 @@ pub(super) struct Crack {
 
 impl Crack {
     /// Returns the crack, if a single line separates exactly the nodes whose links are cut.
-    pub fn of(set: &SceneContext<'_>) -> Option<Crack> {
-        let (raft, world, nodes) = (set.raft, set.shot.world, &set.layout.nodes);
-        let is_past = set.shot.has_cue(cue::RECAP);
+    pub fn of(ctx: &SceneContext<'_>) -> Option<Crack> {
+        let (raft, world, nodes) = (ctx.raft, ctx.shot.world, &ctx.layout.nodes);
+        let is_past = ctx.shot.has_cue(cue::RECAP);
         // After healing, identify the minority by the entries that it had to remove.
         let was_overwritten = |id: NodeId| {
-            set.shot.notes().iter().any(|it| it.1 == id && matches!(it.2, Note::Cut { .. }))
+            ctx.shot.notes().iter().any(|it| it.1 == id && matches!(it.2, Note::Cut { .. }))
         };
         let is_far = |id: NodeId| {
-            if is_past { was_overwritten(id) } else { id.0 > 0 && set.shot.is_cut(NodeId(0), id) }
+            if is_past { was_overwritten(id) } else { id.0 > 0 && ctx.shot.is_cut(NodeId(0), id) }
         };
         let is_split = raft
             .servers()
@@ -50,16 +50,16 @@ impl Crack {
         shares.find(|share| self.is_left(track.at(*share)) != side)
     }
 
-    fn item(&self, set: &SceneContext<'_>) -> Item {
-        let ([a, b], ring) = (self.ends, set.layout.ring);
-        let reach = 2.6 * set.layout.radius;
+    fn item(&self, ctx: &SceneContext<'_>) -> Item {
+        let ([a, b], ring) = (self.ends, ctx.layout.ring);
+        let reach = 2.6 * ctx.layout.radius;
         let outward = |end: Point| {
             let far = end.toward(ring.center(), -reach / end.distance(ring.center()).max(1.0));
-            let floor = if set.layout.is_narrow() { 182.0 } else { ring.bottom() + 50.0 };
-            let right = (ring.right() + 36.0).min(set.layout.room.area().right() - 4.0);
+            let floor = if ctx.layout.is_narrow() { 182.0 } else { ring.bottom() + 50.0 };
+            let right = (ring.right() + 36.0).min(ctx.layout.room.area().right() - 4.0);
             Point::new(far.x.clamp(ring.x - 36.0, right), far.y.clamp(4.0, floor))
         };
-        let tail = |end: Point| match beside_sensor(set, end) {
+        let tail = |end: Point| match beside_sensor(ctx, end) {
             Some(y) => vec![Point::new(ring.x - 20.0, y), Point::new(2.0, y)],
             None => vec![outward(end)],
         };
@@ -82,20 +82,20 @@ impl Crack {
     }
 
     /// Labels each side in the nearest free corner of the ring.
-    fn add_labels(&self, set: &SceneContext<'_>, scene: &mut Scene) {
-        let (ring, floor) = (set.layout.ring, set.layout.room.area().bottom() - 16.0);
+    fn add_labels(&self, ctx: &SceneContext<'_>, scene: &mut Scene) {
+        let (ring, floor) = (ctx.layout.ring, ctx.layout.room.area().bottom() - 16.0);
         let (left, right) = (ring.x - 6.0, ring.right() - 30.0);
         let corners = [(left, 16.0), (right, floor), (left, floor), (right, 16.0)];
         for side in [true, false] {
-            let is_here = |id: &NodeId| self.is_left(set.layout.nodes[id.index()]) == side;
-            let count = set.voters.iter().filter(is_here).count();
+            let is_here = |id: &NodeId| self.is_left(ctx.layout.nodes[id.index()]) == side;
+            let count = ctx.voters.iter().filter(is_here).count();
             let (name, color) = match 2 * count {
-                _ if count >= set.voters.majority() => ("majority", Color::Answer),
-                double if double == set.voters.count() => ("half", Color::Warn),
+                _ if count >= ctx.voters.majority() => ("majority", Color::Answer),
+                double if double == ctx.voters.count() => ("half", Color::Warn),
                 _ => ("minority", Color::Warn),
             };
-            let is_partial = set.voters.count() < set.layout.nodes.len();
-            let detail = match (self.is_past, count >= set.voters.majority()) {
+            let is_partial = ctx.voters.count() < ctx.layout.nodes.len();
+            let detail = match (self.is_past, count >= ctx.voters.majority()) {
                 (true, true) => "commits".to_string(),
                 (true, false) => "waits".to_string(),
                 (false, _) => many(count as u64, if is_partial { "voter" } else { "node" }),
@@ -115,36 +115,36 @@ impl Crack {
 
 /// Returns the height at which a crack continues from `end` to the left edge, if one of two sensors
 /// is cut off from the node next to the machine.
-fn beside_sensor(set: &SceneContext<'_>, end: Point) -> Option<f64> {
-    let layout = &set.layout;
+fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
+    let layout = &ctx.layout;
     let [upper, lower] = layout.sensors[..] else { return None };
     let x = |id: NodeId| layout.nodes[id.index()].x;
-    let nearest = set.raft.servers().reduce(|left, id| if x(id) < x(left) { id } else { left })?;
+    let nearest = ctx.raft.servers().reduce(|left, id| if x(id) < x(left) { id } else { left })?;
     let (number, y) = if end.y < layout.nodes[nearest.index()].y {
         (1, upper.bottom() + 6.0)
     } else {
         (2, (layout.plate.bottom() + lower.y) / 2.0)
     };
-    let is_beyond = set.shot.is_cut(nearest, set.raft.sensor(number));
+    let is_beyond = ctx.shot.is_cut(nearest, ctx.raft.sensor(number));
     (is_beyond && end.x < layout.ring.center().x).then_some(y)
 }
 
 pub(super) fn add_tracks(
-    set: &SceneContext<'_>,
+    ctx: &SceneContext<'_>,
     counts: &[Count],
     crack: Option<&Crack>,
     scene: &mut Scene,
 ) {
-    for (a, b) in pairs(set, crack) {
-        let (key, track) = (format!("{}-{}", a.0, b.0), set.layout.track(a, b));
+    for (a, b) in pairs(ctx, crack) {
+        let (key, track) = (format!("{}-{}", a.0, b.0), ctx.layout.track(a, b));
         let is_confirmed = counts.iter().filter(|count| count.is_current).any(|count| {
             [(a, b), (b, a)]
                 .iter()
                 .any(|(from, to)| count.leader == *to && count.stored.contains(from))
         });
-        if set.shot.is_cut(a, b) {
+        if ctx.shot.is_cut(a, b) {
             let crossing =
-                crack.filter(|_| b.0 < set.raft.nodes).and_then(|it| it.crossing(&track));
+                crack.filter(|_| b.0 < ctx.raft.nodes).and_then(|it| it.crossing(&track));
             match crossing.map(|share| track.at(share)) {
                 Some(at) => scene.add(track.idle(format!("cut-{key}")).shapes([
                     Shape::circle(at, 8.0).solid(GROUND),
@@ -165,46 +165,46 @@ pub(super) fn add_tracks(
     }
     if let Some(crack) = crack {
         // Insert the crack first, so that the crosses on the tracks are drawn over it.
-        scene.items.insert(0, crack.item(set));
-        if !set.layout.is_narrow() {
-            crack.add_labels(set, scene);
+        scene.items.insert(0, crack.item(ctx));
+        if !ctx.layout.is_narrow() {
+            crack.add_labels(ctx, scene);
         }
     }
 }
 
 /// Returns the connections to draw, each with the lower id first.
-fn pairs(set: &SceneContext<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
-    let (raft, mut pairs) = (set.raft, Vec::new());
-    for (id, server) in set.servers() {
+fn pairs(ctx: &SceneContext<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
+    let (raft, mut pairs) = (ctx.raft, Vec::new());
+    for (id, server) in ctx.servers() {
         match &server.role {
-            _ if set.is_down(id) => {}
+            _ if ctx.is_down(id) => {}
             Role::Leader(lead) => pairs.extend(lead.peers.keys().map(|peer| (id, *peer))),
             Role::Candidate(_) | Role::PreCandidate(_) => {
                 pairs.extend(raft.other_voters(server, id).map(|voter| (id, voter)));
             }
             Role::Follower(_) | Role::Halted => {}
         }
-        let is_cut = |other: &NodeId| crack.is_none() && set.shot.is_cut(id, *other);
+        let is_cut = |other: &NodeId| crack.is_none() && ctx.shot.is_cut(id, *other);
         pairs.extend(raft.others(id).filter(is_cut).map(|other| (id, other)));
     }
     let clients = (1..=raft.sensors).map(|number| raft.sensor(number)).chain([raft.operators()]);
-    for id in clients.filter(|id| *id != raft.operators() || listeners::is_shown(set, *id)) {
-        let Some(client) = set.shot.world.node(id).client() else { continue };
-        let has_asked = set.plant.asked[id.index()].is_some();
-        if !set.is_replicated() {
+    for id in clients.filter(|id| *id != raft.operators() || listeners::is_shown(ctx, *id)) {
+        let Some(client) = ctx.shot.world.node(id).client() else { continue };
+        let has_asked = ctx.plant.asked[id.index()].is_some();
+        if !ctx.is_replicated() {
             let is_wired = id != raft.operators() || has_asked;
             pairs.extend(raft.listeners(id).filter(|_| is_wired).map(|node| (node, id)));
-        } else if has_asked || (set.shot.is_cut(client.leader, id) && crack.is_none()) {
+        } else if has_asked || (ctx.shot.is_cut(client.leader, id) && crack.is_none()) {
             pairs.push((client.leader, id));
         }
     }
     let stream = raft.stream();
-    if listeners::is_shown(set, stream) {
-        let cut_off = set.leaders().filter(|(id, _)| set.shot.is_cut(*id, stream));
+    if listeners::is_shown(ctx, stream) {
+        let cut_off = ctx.leaders().filter(|(id, _)| ctx.shot.is_cut(*id, stream));
         pairs.extend(cut_off.map(|(id, _)| (id, stream)));
         for id in [raft.database(), raft.operators()] {
-            let is_drawn = !set.layout.is_narrow() || set.shot.is_cut(stream, id);
-            pairs.extend((is_drawn && listeners::is_shown(set, id)).then_some((stream, id)));
+            let is_drawn = !ctx.layout.is_narrow() || ctx.shot.is_cut(stream, id);
+            pairs.extend((is_drawn && listeners::is_shown(ctx, id)).then_some((stream, id)));
         }
     }
     let mut unique = Vec::new();

@@ -16,19 +16,19 @@ pub(super) const CROWN: &str = "M-11 7l-2-13 7 5 6-8 6 8 7-5-2 13z";
 const FOLLOWER: &str = "follower";
 
 /// Returns the word under a node, and its color.
-pub(super) fn role(set: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'static str, Color) {
-    if let Some((word, color, _)) = things::outage(set.shot.status(id)) {
+pub(super) fn role(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'static str, Color) {
+    if let Some((word, color, _)) = things::outage(ctx.shot.status(id)) {
         return (word, color);
     }
     let condition = Condition::from(server.machine.view.status);
     match &server.role {
         Role::Halted => ("log lost", Color::Bad),
-        _ if !set.is_replicated() => (condition.word(), condition.color()),
+        _ if !ctx.is_replicated() => (condition.word(), condition.color()),
         Role::Leader(_) => ("leader", Color::Ink),
         Role::Candidate(_) => ("candidate", Color::Ink),
-        Role::PreCandidate(_) if set.voters.has(id) => ("timed out", Color::Warn),
+        Role::PreCandidate(_) if ctx.voters.has(id) => ("timed out", Color::Warn),
         Role::PreCandidate(_) | Role::Follower(_) => {
-            match set.raft.membership_status(set.shot.world, id) {
+            match ctx.raft.membership_status(ctx.shot.world, id) {
                 Seat::Votes => (FOLLOWER, Color::Soft),
                 Seat::Copies => ("joining", Color::Request),
                 Seat::StandsBy => ("standby", Color::Soft),
@@ -39,20 +39,20 @@ pub(super) fn role(set: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'st
 }
 
 /// Returns the term of a node. A crashed node has only the one on its disk.
-pub(super) fn term(set: &SceneContext<'_>, id: NodeId, server: &Server) -> u32 {
-    if set.is_down(id) { server.disk.term } else { server.term }
+pub(super) fn term(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> u32 {
+    if ctx.is_down(id) { server.disk.term } else { server.term }
 }
 
-pub(super) fn node(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Item {
-    let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
-    let (term, outage) = (term(set, id, server), things::outage(set.shot.status(id)));
+pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item {
+    let (center, radius) = (ctx.layout.nodes[id.index()], ctx.layout.radius);
+    let (term, outage) = (term(ctx, id, server), things::outage(ctx.shot.status(id)));
     let color = outage.map_or(term_color(term), |(_, color, _)| color);
-    let leads = server.lead().is_some() && !set.is_down(id);
+    let leads = server.lead().is_some() && !ctx.is_down(id);
     let mut disc = Shape::circle(center, radius).stroke(color, if leads { 3.5 } else { 1.8 });
     if leads || outage.is_some() {
         disc = disc.fill(color.tint());
     }
-    if outage.is_some() || !set.voters.has(id) {
+    if outage.is_some() || !ctx.voters.has(id) {
         disc = disc.dash(Dash::Dashed);
     }
     let has_term = radius > SMALL && term > 0;
@@ -75,46 +75,46 @@ pub(super) fn node(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
     let size = 0.6 + radius / 40.0;
     let disk = Sign::Disk.shape(corner(-1.0), Color::Bad, 1.0).fill(Color::Bad.tint());
     item = item
-        .children(ring(set, id, server).map(|(key, arc)| marked(key, arc)))
-        .children(crown(set, id, server))
+        .children(ring(ctx, id, server).map(|(key, arc)| marked(key, arc)))
+        .children(crown(ctx, id, server))
         .children(outage.map(|(word, _, sign)| marked(word, sign.shape(corner(1.0), color, size))))
         .children(is_damaged.then(|| marked("damaged", disk)))
-        .children(label(set, id, server))
-        .children(second_line(set, id, server));
+        .children(label(ctx, id, server))
+        .children(second_line(ctx, id, server));
     item.bounds = item.children.iter().fold(frame, |all, child| all.union(child.bounds));
     item
 }
 
 /// Returns what remains of a node's election timeout, or of a leader's lease.
-fn ring(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Shape)> {
-    let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
+fn ring(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Shape)> {
+    let (center, radius) = (ctx.layout.nodes[id.index()], ctx.layout.radius);
     let arc = |left: f64, color: Color| {
         let width = if radius > SMALL { 4.0 } else { 3.0 };
         Shape::arc(center, radius + width + 1.0, (0.0, 360.0 * left)).stroke(color, width)
     };
     match server.role {
-        _ if set.is_down(id) || !set.is_replicated() => None,
+        _ if ctx.is_down(id) || !ctx.is_replicated() => None,
         // A full ring would contradict the words “timed out”.
         Role::Halted | Role::PreCandidate(_) => None,
         Role::Leader(_) => {
-            let whole = lasts(set.raft.election, set.raft.drift).as_ms();
-            let left = tally::lease_left(set, id, server)?.as_ms() / whole;
+            let whole = lasts(ctx.raft.election, ctx.raft.drift).as_ms();
+            let left = tally::lease_left(ctx, id, server)?.as_ms() / whole;
             Some(("lease", arc(left.min(1.0), Color::Answer)))
         }
         Role::Follower(_) | Role::Candidate(_) => {
-            let left = set.shot.trace.wait(id, set.shot.event)?.left(set.shot.now());
+            let left = ctx.shot.trace.wait(id, ctx.shot.event)?.left(ctx.shot.now());
             Some(("timer", arc(left, if left < 0.25 { Color::Warn } else { Color::Edge })))
         }
     }
 }
 
-fn crown(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
-    let (center, radius) = (set.layout.nodes[id.index()], set.layout.radius);
+fn crown(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
+    let (center, radius) = (ctx.layout.nodes[id.index()], ctx.layout.radius);
     let scale = 0.25 + radius / 26.0;
     let at = center.offset(0.0, -radius - 5.0 * scale);
     let outline = Shape::path(at, CROWN).scaled(scale);
     let shape = match server.role {
-        _ if set.is_down(id) => return None,
+        _ if ctx.is_down(id) => return None,
         Role::Leader(_) => outline.fill(Color::GOLD),
         Role::Candidate(_) => {
             outline.fill(Color::Panel).stroke(Color::Warn, 1.3).dash(Dash::Dashed)
@@ -125,13 +125,13 @@ fn crown(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
 }
 
 /// Returns the role on a plate that hides the tracks behind it.
-fn label(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
-    let (word, color) = remarks::tag(set, id).unwrap_or_else(|| role(set, id, server));
-    if word == FOLLOWER && set.layout.is_narrow() {
+fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
+    let (word, color) = remarks::tag(ctx, id).unwrap_or_else(|| role(ctx, id, server));
+    if word == FOLLOWER && ctx.layout.is_narrow() {
         return None;
     }
-    let center = set.layout.nodes[id.index()].offset(0.0, set.layout.radius + 16.0);
-    let size = if set.layout.radius >= 30.0 && color != Color::Soft { 15.0 } else { MIN_SIZE };
+    let center = ctx.layout.nodes[id.index()].offset(0.0, ctx.layout.radius + 16.0);
+    let size = if ctx.layout.radius >= 30.0 && color != Color::Soft { 15.0 } else { MIN_SIZE };
     let frame = Rect::around(center, text::width(word, size) + 4.0, 16.0);
     let words = if color == Color::Soft {
         Shape::text(center.offset(0.0, 0.36 * size), word, size).anchor(Anchor::Middle)
@@ -143,18 +143,18 @@ fn label(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
 }
 
 /// Returns the votes of a candidate or a new leader, or else the rate of a clock that drifts.
-fn second_line(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
-    if !set.layout.has_second_line || set.is_down(id) {
+fn second_line(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
+    if !ctx.layout.has_second_line || ctx.is_down(id) {
         return None;
     }
-    let center = set.layout.nodes[id.index()].offset(0.0, set.layout.radius + 32.5);
-    if let Some(votes) = tally::votes(set, server).filter(|_| set.layout.room == Room::Wide) {
-        return Some(pips(center, votes, set.raft.voters(server)));
+    let center = ctx.layout.nodes[id.index()].offset(0.0, ctx.layout.radius + 32.5);
+    if let Some(votes) = tally::votes(ctx, server).filter(|_| ctx.layout.room == Room::Wide) {
+        return Some(pips(center, votes, ctx.raft.voters(server)));
     }
-    let rate = set.shot.world.slot(id).clock.rate_ppm();
+    let rate = ctx.shot.world.slot(id).clock.rate_ppm();
     let words = Shape::label(center, format!("clock {}%", rate / 10_000), MIN_SIZE);
     let clock = Item::of_text("clock", words.fill(Color::Warn));
-    (rate != TRUE_RATE_PPM && set.layout.room.area().contains(clock.bounds)).then_some(clock)
+    (rate != TRUE_RATE_PPM && ctx.layout.room.area().contains(clock.bounds)).then_some(clock)
 }
 
 /// Returns one pip for each voter, with a bar after the majority.
@@ -175,10 +175,10 @@ fn pips(center: Point, votes: usize, voters: Voters) -> Item {
 }
 
 /// Returns the label that explains the ring of the lowest node.
-pub(super) fn timer_label(set: &SceneContext<'_>) -> Option<Item> {
-    let lowest = set.layout.nodes.iter().reduce(|low, it| if it.y > low.y { it } else { low });
-    let center = lowest.filter(|_| set.shot.has_cue(TIMER))?;
-    let start = center.polar(set.layout.radius + 8.0, 110.0);
+pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
+    let lowest = ctx.layout.nodes.iter().reduce(|low, it| if it.y > low.y { it } else { low });
+    let center = lowest.filter(|_| ctx.shot.has_cue(TIMER))?;
+    let start = center.polar(ctx.layout.radius + 8.0, 110.0);
     let words = Shape::text(start.offset(24.0, 19.0), "election timer", MIN_SIZE).bold();
     let line = Shape::path(start, "M0 0l14 14h6").stroke(Color::Soft, 1.2);
     Some(Item::of_text("timer-label", words.fill(Color::Soft)).shape(line))

@@ -45,9 +45,9 @@ fn remark(lines: &[&str], short: &str) -> Option<(Vec<String>, String)> {
     Some((lines.iter().map(|line| line.to_string()).collect(), short.to_string()))
 }
 
-fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
-    let has = |cue: &str| set.shot.has_cue(cue);
-    let tries = set.plant.tries[set.raft.sensor(1).index()];
+fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
+    let has = |cue: &str| ctx.shot.has_cue(cue);
+    let tries = ctx.plant.tries[ctx.raft.sensor(1).index()];
     if has(cue::SAME_LOG) || has(cue::RESTARTED) {
         let lines = ["Same log, same state", "A log lists the inputs in order"];
         remark(&lines[..1 + usize::from(has(cue::SAME_LOG))], "same log,\nsame state")
@@ -74,19 +74,19 @@ fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
     } else if has(cue::CONFIRMED) {
         remark(&["Check mark: reported as stored", "5 mm/s: a vibration reading"], "")
     } else if has(cue::UP_TO_DATE) {
-        let main = format!("{}'s log is up to date", letter(set.leaders().next()?.0));
+        let main = format!("{}'s log is up to date", letter(ctx.leaders().next()?.0));
         remark(&[&main, "Voters refuse an older log"], &main)
     } else if has(cue::STEPS_DOWN) {
-        let id = set.servers().map(|it| it.0).find(|id| steps_down(set, *id))?;
-        let heard = set.voters.iter().filter(|it| *it == id || !set.shot.is_cut(id, *it)).count();
-        let (share, name) = (format!("{heard} of {}", set.voters.count()), letter(id));
+        let id = ctx.servers().map(|it| it.0).find(|id| steps_down(ctx, *id))?;
+        let heard = ctx.voters.iter().filter(|it| *it == id || !ctx.shot.is_cut(id, *it)).count();
+        let (share, name) = (format!("{heard} of {}", ctx.voters.count()), letter(id));
         let main = format!("{name} has only {share} and steps down");
         remark(&[&main], &format!("only\n{share}:\n{name} steps down"))
     } else if has(cue::OVERWRITTEN) {
         let lines = ["The old ALERT was never committed", "The sensor resent it: see entry 5"];
         remark(&lines, "entry 5: sent again")
     } else if has(cue::TRIES) {
-        let ms = set.plant.overheated?.0 / 1_000;
+        let ms = ctx.plant.overheated?.0 / 1_000;
         let main = format!("The ALERT got through on try {tries}");
         let cost = format!("The machine overheated for {ms} ms");
         remark(&[&main, &cost], &format!("{tries} tries,\ntoo hot for\n{ms} ms"))
@@ -100,28 +100,28 @@ fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
 }
 
 /// Returns whether a node has stopped leading in the current event.
-fn steps_down(set: &SceneContext<'_>, id: NodeId) -> bool {
-    let led = set.shot.before.node(id).server().is_some_and(|it| it.lead().is_some());
-    led && set.leaders().all(|it| it.0 != id)
+fn steps_down(ctx: &SceneContext<'_>, id: NodeId) -> bool {
+    let led = ctx.shot.before.node(id).server().is_some_and(|it| it.lead().is_some());
+    led && ctx.leaders().all(|it| it.0 != id)
 }
 
 /// Returns the word that replaces the role of the node that a part is about.
-pub(super) fn tag(set: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
+pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
     let restarts = |event: u32| {
-        let record = set.shot.trace.record(event);
+        let record = ctx.shot.trace.record(event);
         record.node == Some(id) && record.notes.iter().any(|it| it.fact == "restarts")
     };
-    if set.shot.has_cue(cue::RESTARTED) && (0..=set.shot.event).any(restarts) {
+    if ctx.shot.has_cue(cue::RESTARTED) && (0..=ctx.shot.event).any(restarts) {
         return Some(("restarted", Color::Answer));
     }
-    let is_marked = set.shot.has_cue(cue::STEPS_DOWN) && steps_down(set, id);
-    (is_marked && !set.layout.is_narrow()).then_some(("steps down", Color::Warn))
+    let is_marked = ctx.shot.has_cue(cue::STEPS_DOWN) && steps_down(ctx, id);
+    (is_marked && !ctx.layout.is_narrow()).then_some(("steps down", Color::Warn))
 }
 
 /// Returns the remark. It takes the place of the listeners, which these chapters do not show.
-pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
-    let ((lines, short), table) = (wording(set)?, set.layout.grid.frame);
-    let is_narrow = set.layout.is_narrow();
+pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
+    let ((lines, short), table) = (wording(ctx)?, ctx.layout.grid.frame);
+    let is_narrow = ctx.layout.is_narrow();
     let (lines, pitch, frame) = if is_narrow {
         let lines = (!short.is_empty()).then(|| text::wrap(&short, MIN_SIZE, 70.0))?;
         (lines, 18.0, Rect::new(table.right() + 4.0, table.y, 73.0, 0.0))

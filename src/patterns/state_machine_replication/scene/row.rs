@@ -30,9 +30,9 @@ pub(super) struct Window {
 }
 
 impl Window {
-    pub fn of(set: &SceneContext<'_>) -> Window {
-        let grid = &set.layout.grid;
-        let logs: Vec<&Log> = set.servers().map(|(id, server)| set.log_of(id, server)).collect();
+    pub fn of(ctx: &SceneContext<'_>) -> Window {
+        let grid = &ctx.layout.grid;
+        let logs: Vec<&Log> = ctx.servers().map(|(id, server)| ctx.log_of(id, server)).collect();
         let longest = logs.iter().map(|log| log.last().index).max().unwrap_or(0);
         let hidden = longest.saturating_sub(grid.columns);
         let conflict = |a: &Log, b: &Log| {
@@ -66,16 +66,16 @@ enum EntryState {
 
 /// Returns a node's row. `removed` holds the first index and the entries that it just truncated.
 pub(super) fn row(
-    set: &SceneContext<'_>,
+    ctx: &SceneContext<'_>,
     window: &Window,
     (id, server): (NodeId, &Server),
     removed: Option<(u32, &[Entry])>,
     counts: &[Count],
 ) -> Item {
-    let grid = &set.layout.grid;
+    let grid = &ctx.layout.grid;
     let y = grid.cells.y + f64::from(id.0) * grid.pitch;
     let frame = Rect::new(grid.frame.x, y, grid.frame.width, grid.pitch);
-    let (is_down, middle) = (set.is_down(id), frame.center().y);
+    let (is_down, middle) = (ctx.is_down(id), frame.center().y);
     let name = Shape::label(Point::new(grid.cells.x - 9.0, middle), letter(id), 15.0);
     let mut row = Item::new(format!("row-{}", letter(id)), frame).part_of(id);
     row = row.shape(name.fill(if is_down { Color::Bad } else { Color::Ink }));
@@ -85,8 +85,8 @@ pub(super) fn row(
         row = row.child(Item::new("crown", frame).shape(crown).backdrop());
     }
     let cells = Rect { x: grid.cells.x, width: grid.cells.width, ..frame };
-    let struck = removed.filter(|_| set.shot.has_cue(OVERWRITTEN));
-    let tiles = tiles(set, window, cells, (id, server), struck);
+    let struck = removed.filter(|_| ctx.shot.has_cue(OVERWRITTEN));
+    let tiles = tiles(ctx, window, cells, (id, server), struck);
     let opacity = if is_down { 0.5 } else { 1.0 };
     row = row.child(Item { opacity, ..Item::new("log", cells).children(tiles) });
     let checked = counts.iter().filter(|it| it.is_current && it.stored.contains(&id));
@@ -101,17 +101,17 @@ pub(super) fn row(
         row = row.child(check.backdrop());
     }
     let rest = Rect { x: cells.right(), width: frame.right() - cells.right(), ..frame };
-    row.child(state(set, rest, (id, server)))
+    row.child(state(ctx, rest, (id, server)))
 }
 
 fn tiles(
-    set: &SceneContext<'_>,
+    ctx: &SceneContext<'_>,
     window: &Window,
     cells: Rect,
     (id, server): (NodeId, &Server),
     struck: Option<(u32, &[Entry])>,
 ) -> Vec<Item> {
-    let (log, committed) = (set.log_of(id, server), set.shot.world.history().committed());
+    let (log, committed) = (ctx.log_of(id, server), ctx.shot.world.history().committed());
     let span = |from: u32, to: u32| Rect {
         x: window.edge(from - 1),
         width: window.edge(to) - window.edge(from - 1),
@@ -121,7 +121,7 @@ fn tiles(
     if last < window.first {
         let wordings = match last {
             _ if server.role == Role::Halted => ["log is unreadable".into(), "unreadable".into()],
-            0 if !set.is_replicated() => ["nothing".to_string(), String::new()],
+            0 if !ctx.is_replicated() => ["nothing".to_string(), String::new()],
             0 if window.first == 1 => return Vec::new(),
             0 => ["log is empty".to_string(), String::new()],
             _ => [format!("ends at entry {last}"), format!("ends at {last}")],
@@ -135,7 +135,7 @@ fn tiles(
     for index in window.indexes() {
         let (entry, entry_state) = match struck.filter(|(from, _)| index >= *from) {
             Some((from, entries)) => (entries.get((index - from) as usize), EntryState::Removed),
-            None if !set.is_replicated() || log.get(index) == committed.get(index as usize - 1) => {
+            None if !ctx.is_replicated() || log.get(index) == committed.get(index as usize - 1) => {
                 (log.get(index), EntryState::Committed)
             }
             None => (log.get(index), EntryState::Uncommitted),
@@ -216,11 +216,11 @@ fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item
 }
 
 /// Returns the state of the node's own copy of the machine.
-fn state(set: &SceneContext<'_>, frame: Rect, (id, server): (NodeId, &Server)) -> Item {
-    let at = if set.is_replicated() { frame.center() } else { frame.at(30.0, frame.height / 2.0) };
+fn state(ctx: &SceneContext<'_>, frame: Rect, (id, server): (NodeId, &Server)) -> Item {
+    let at = if ctx.is_replicated() { frame.center() } else { frame.at(30.0, frame.height / 2.0) };
     let scale = (frame.height / 24.0).min(1.1);
     let condition = Condition::from(server.machine.view.status);
-    let (word, color, shapes) = if set.is_down(id) {
+    let (word, color, shapes) = if ctx.is_down(id) {
         ("crashed", Color::Bad, vec![Sign::Bolt.shape(at, Color::Bad, 0.9 * scale)])
     } else if server.role == Role::Halted {
         ("unknown", Color::Bad, vec![Sign::Cross.shape(at, Color::Bad, scale)])
@@ -228,5 +228,5 @@ fn state(set: &SceneContext<'_>, frame: Rect, (id, server): (NodeId, &Server)) -
         (condition.word(), condition.color(), factory::sign(condition, at, scale).to_vec())
     };
     let words = Shape::label(at.offset(18.0, 0.0), word, 15.0).anchor(Anchor::Start).fill(color);
-    Item::new(word, frame).shapes(shapes).shapes((!set.is_replicated()).then_some(words))
+    Item::new(word, frame).shapes(shapes).shapes((!ctx.is_replicated()).then_some(words))
 }

@@ -8,38 +8,38 @@ use super::{GROUND, SceneContext};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
-pub(super) fn table(set: &SceneContext<'_>, counts: &[Count]) -> Item {
-    let (frame, window) = (set.layout.grid.frame, Window::of(set));
-    let title = match (set.is_replicated(), window.is_dense) {
-        _ if set.layout.is_narrow() => "",
+pub(super) fn table(ctx: &SceneContext<'_>, counts: &[Count]) -> Item {
+    let (frame, window) = (ctx.layout.grid.frame, Window::of(ctx));
+    let title = match (ctx.is_replicated(), window.is_dense) {
+        _ if ctx.layout.is_narrow() => "",
         (false, _) => "What each node has heard",
         (true, false) => "Logs",
         (true, true) => "Log terms",
     };
-    let is_contradicted = matches!(set.plant.news, Some(News::Contradiction(..)));
+    let is_contradicted = matches!(ctx.plant.news, Some(News::Contradiction(..)));
     let border = if is_contradicted { Color::Bad } else { Color::Edge };
     let mut table = things::inset("logs", frame, title, border);
     table.shapes.retain(|shape| shape.as_text().is_none_or(|text| !text.content.is_empty()));
-    if set.is_replicated() {
-        table = table.child(slots(set, &window)).children(column(set, &window, counts));
+    if ctx.is_replicated() {
+        table = table.child(slots(ctx, &window)).children(column(ctx, &window, counts));
     }
-    table = table.children(headings(set, &window));
-    let removed = tally::removed(set);
-    let rows = set.servers().map(|(id, server)| {
+    table = table.children(headings(ctx, &window));
+    let removed = tally::removed(ctx);
+    let rows = ctx.servers().map(|(id, server)| {
         let removed = removed.iter().find(|it| it.0 == id).map(|it| (it.1, it.2));
-        row::row(set, &window, (id, server), removed, counts)
+        row::row(ctx, &window, (id, server), removed, counts)
     });
     table = table.children(rows);
-    if !set.is_replicated() {
+    if !ctx.is_replicated() {
         return table;
     }
-    table.children(commit_line(set, &window, title)).children(footer(set, counts))
+    table.children(commit_line(ctx, &window, title)).children(footer(ctx, counts))
 }
 
 /// Returns the tint behind the entry that a leader is counting.
-fn column(set: &SceneContext<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
+fn column(ctx: &SceneContext<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
     let count = counts.iter().find(|it| it.is_current && window.indexes().contains(&it.index))?;
-    let cells = set.layout.grid.cells;
+    let cells = ctx.layout.grid.cells;
     let x = window.edge(count.index - 1);
     let frame = Rect::new(x, cells.y - 17.0, window.cell, cells.height + 18.0);
     let color = if count.is_committed { Color::Answer } else { Color::Warn };
@@ -48,11 +48,11 @@ fn column(set: &SceneContext<'_>, window: &Window, counts: &[Count]) -> Option<I
 }
 
 /// Returns the empty slots of all logs as one shape.
-fn slots(set: &SceneContext<'_>, window: &Window) -> Item {
-    let grid = &set.layout.grid;
+fn slots(ctx: &SceneContext<'_>, window: &Window) -> Item {
+    let grid = &ctx.layout.grid;
     let (width, height) = (window.cell as i32 - 10, grid.pitch as i32 - 10);
     let mut d = String::new();
-    for row in 0..set.raft.nodes {
+    for row in 0..ctx.raft.nodes {
         let y = (f64::from(row) * grid.pitch) as i32 + 5;
         for column in 0..window.columns {
             let x = (f64::from(column) * window.cell) as i32 + 5;
@@ -63,18 +63,18 @@ fn slots(set: &SceneContext<'_>, window: &Window) -> Item {
     Item::new("slots", grid.cells).shape(shape).backdrop()
 }
 
-fn headings(set: &SceneContext<'_>, window: &Window) -> Vec<Item> {
-    let (frame, cells) = (set.layout.grid.frame, set.layout.grid.cells);
+fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
+    let (frame, cells) = (ctx.layout.grid.frame, ctx.layout.grid.cells);
     let heading = |words: String, x: f64| {
         let text = Shape::text(Point::new(x, cells.y - 4.0), words.clone(), MIN_SIZE);
         Item::of_text(format!("heading-{words}"), text.anchor(Anchor::Middle).fill(Color::Soft))
     };
     let state = heading("State".to_string(), (cells.right() + frame.right()) / 2.0);
-    if !set.is_replicated() {
+    if !ctx.is_replicated() {
         return vec![state, heading("Inputs".to_string(), cells.x + 24.0)];
     }
     let mut headings = vec![state];
-    if !(window.is_dense && set.layout.is_narrow()) {
+    if !(window.is_dense && ctx.layout.is_narrow()) {
         headings.push(heading("Index".to_string(), (frame.x + cells.x) / 2.0 + 4.0));
     }
     // Three-digit indexes fit above narrow columns only if most columns are unlabeled.
@@ -86,13 +86,13 @@ fn headings(set: &SceneContext<'_>, window: &Window) -> Vec<Item> {
 }
 
 /// Returns the line after the last committed entry. It steps back around a conflicting entry.
-fn commit_line(set: &SceneContext<'_>, window: &Window, title: &str) -> Option<Item> {
-    let (grid, committed) = (&set.layout.grid, set.shot.world.history().committed());
+fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<Item> {
+    let (grid, committed) = (&ctx.layout.grid, ctx.shot.world.history().committed());
     let last = (committed.len() as u32).min(window.indexes().end - 1);
     if last == 0 || last + 1 < window.first {
         return None;
     }
-    let removed = tally::removed(set);
+    let removed = tally::removed(ctx);
     let mut item = Item::new("commit-line", grid.frame).backdrop();
     let (mut previous, mut y) = (window.edge(last), grid.cells.y);
     let bar = |frame: Rect| Shape::rect(frame.grown(1.2), 1.2).solid(Color::Ink);
@@ -105,12 +105,12 @@ fn commit_line(set: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
         item = item.shape(label.bold().anchor(Anchor::End));
     }
     item = item.shape(bar(Rect::new(previous, top, 0.0, y - top)));
-    for (id, server) in set.servers() {
-        let log = set.log_of(id, server);
+    for (id, server) in ctx.servers() {
+        let log = ctx.log_of(id, server);
         let conflicts = |index: &u32| {
             let is_struck = removed.iter().any(|it| it.0 == id && it.1 == *index);
             let differs = log.get(*index).is_some_and(|it| *it != committed[*index as usize - 1]);
-            differs || (is_struck && set.shot.has_cue(OVERWRITTEN))
+            differs || (is_struck && ctx.shot.has_cue(OVERWRITTEN))
         };
         let x = window.edge((window.first..=last).find(conflicts).map_or(last, |index| index - 1));
         item = item.shapes([
@@ -123,15 +123,15 @@ fn commit_line(set: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
 }
 
 /// Returns up to two counts. A phone has one line, which two leaders share.
-fn footer(set: &SceneContext<'_>, counts: &[Count]) -> Vec<Item> {
-    let (frame, cells) = (set.layout.grid.frame, set.layout.grid.cells);
-    let (height, gap, margin) = match set.layout.room {
+fn footer(ctx: &SceneContext<'_>, counts: &[Count]) -> Vec<Item> {
+    let (frame, cells) = (ctx.layout.grid.frame, ctx.layout.grid.cells);
+    let (height, gap, margin) = match ctx.layout.room {
         Room::Wide => (25.0, 4.0, 46.0),
         Room::Presenting => (20.0, 2.5, 12.0),
         Room::Narrow => (18.0, 1.5, 8.0),
     };
     let whole = frame.width - margin - 6.0;
-    let (shown, width, step) = match (set.layout.is_narrow(), counts.len()) {
+    let (shown, width, step) = match (ctx.layout.is_narrow(), counts.len()) {
         (false, _) => (2, whole, Point::new(0.0, height + gap)),
         (true, 2..) => (2, whole / 2.0, Point::new(whole / 2.0, 0.0)),
         (true, _) => (1, whole, Point::default()),
@@ -139,7 +139,7 @@ fn footer(set: &SceneContext<'_>, counts: &[Count]) -> Vec<Item> {
     let slot = |at: f64| {
         Rect::new(frame.x + margin + at * step.x, cells.bottom() + gap + at * step.y, width, height)
     };
-    let lines = tally::lines(set, counts).into_iter().take(shown);
+    let lines = tally::lines(ctx, counts).into_iter().take(shown);
     lines.zip([0.0, 1.0]).map(|(line, at)| footer_line(&line, slot(at))).collect()
 }
 

@@ -52,9 +52,9 @@ fn share(count: usize, voters: Voters) -> String {
 
 /// Returns each leader's replica count for the entry that it has just committed, or else for the
 /// next entry to commit, or else for its last entry.
-pub(super) fn counts(set: &SceneContext<'_>) -> Vec<Count> {
+pub(super) fn counts(ctx: &SceneContext<'_>) -> Vec<Count> {
     let count = |(leader, server): (NodeId, &Server)| {
-        let before = set.shot.before.node(leader).server()?.commit;
+        let before = ctx.shot.before.node(leader).server()?.commit;
         let is_fresh = before < server.commit;
         let is_committed = is_fresh || server.commit >= server.log.last().index;
         let index = server.commit + u32::from(!is_committed);
@@ -63,17 +63,17 @@ pub(super) fn counts(set: &SceneContext<'_>) -> Vec<Count> {
             Some(peer) => peer.matched >= Some(index),
             None => *id == leader && server.saved >= index,
         };
-        let stored = set.raft.voters(server).iter().filter(has_it).collect();
+        let stored = ctx.raft.voters(server).iter().filter(has_it).collect();
         let is_current = is_fresh || !is_committed;
         (index > 0).then_some(Count { leader, index, stored, is_committed, is_current })
     };
-    set.leaders().filter_map(count).collect()
+    ctx.leaders().filter_map(count).collect()
 }
 
 /// Returns the votes that a candidate has counted. For a new leader, returns a majority until it
 /// appends anything after its no-op or commits an entry of its term.
-pub(super) fn votes(set: &SceneContext<'_>, server: &Server) -> Option<usize> {
-    let voters = set.raft.voters(server);
+pub(super) fn votes(ctx: &SceneContext<'_>, server: &Server) -> Option<usize> {
+    let voters = ctx.raft.voters(server);
     match &server.role {
         Role::Candidate(votes) => {
             Some(voters.iter().filter(|id| votes.get(id) == Some(&Answer::Yes)).count())
@@ -88,14 +88,14 @@ pub(super) fn votes(set: &SceneContext<'_>, server: &Server) -> Option<usize> {
 }
 
 /// Returns what remains of a leader's lease by its own clock.
-pub(super) fn lease_left(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Span> {
-    server.lead()?.lease.0.left(set.shot.world.slot(id).clock.stopwatch(set.shot.now()))
+pub(super) fn lease_left(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Span> {
+    server.lead()?.lease.0.left(ctx.shot.world.slot(id).clock.stopwatch(ctx.shot.now()))
 }
 
 /// Returns the entries that nodes have removed at the current instant, each with the first index.
-pub(super) fn removed<'s>(set: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
-    let recent = set.shot.notes().iter().rev();
-    let recent = recent.take_while(|it| set.shot.trace.record(it.0).time == set.shot.now());
+pub(super) fn removed<'s>(ctx: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
+    let recent = ctx.shot.notes().iter().rev();
+    let recent = recent.take_while(|it| ctx.shot.trace.record(it.0).time == ctx.shot.now());
     let cuts = recent.filter_map(|(_, who, note)| match note {
         Note::Cut { from, entries } => Some((*who, *from, entries.as_slice())),
         _ => None,
@@ -104,36 +104,36 @@ pub(super) fn removed<'s>(set: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [Entr
 }
 
 /// Returns the lines to show, the most important first.
-pub(super) fn lines(set: &SceneContext<'_>, counts: &[Count]) -> Vec<Line> {
-    let copies = counts.iter().filter_map(|count| copies(set, count, counts.len()));
-    let (mut lines, mut settled) = (Vec::from_iter(overwritten(set)), Vec::new());
+pub(super) fn lines(ctx: &SceneContext<'_>, counts: &[Count]) -> Vec<Line> {
+    let copies = counts.iter().filter_map(|count| copies(ctx, count, counts.len()));
+    let (mut lines, mut settled) = (Vec::from_iter(overwritten(ctx)), Vec::new());
     if counts.len() < 2 {
-        lines.extend(elections(set));
+        lines.extend(elections(ctx));
     }
     // While one leader is counting, show a rival leader's count next to it.
     let is_current = counts.iter().any(|count| count.is_current);
     if is_current { &mut lines } else { &mut settled }.extend(copies);
-    for (id, server) in set.leaders() {
-        lines.extend(read(set, id, server).or_else(|| lease(set, id, server)));
+    for (id, server) in ctx.leaders() {
+        lines.extend(read(ctx, id, server).or_else(|| lease(ctx, id, server)));
     }
-    if lines.is_empty() && set.leaders().next().is_none() {
+    if lines.is_empty() && ctx.leaders().next().is_none() {
         let words = ["new inputs must wait", "inputs wait"];
         lines.push(line("no-leader", "no leader".to_string(), words, OPEN));
     }
-    lines.extend(membership(set));
-    lines.extend(failures(set));
+    lines.extend(membership(ctx));
+    lines.extend(failures(ctx));
     lines.extend(settled);
     lines
 }
 
-fn overwritten(set: &SceneContext<'_>) -> Option<Line> {
-    let removed = removed(set);
+fn overwritten(ctx: &SceneContext<'_>) -> Option<Line> {
+    let removed = removed(ctx);
     let (_, index, entries) = removed.first()?;
     let is_same = |it: &&(NodeId, u32, &[Entry])| it.1 == *index && it.2.first() == entries.first();
     let nodes: Vec<String> =
         removed.iter().rev().filter(is_same).map(|it| letter(it.0).to_string()).collect();
     let words = format!("removed from {}", listed(&nodes));
-    let age = if set.shot.has_cue(OVERWRITTEN) { "old " } else { "" };
+    let age = if ctx.shot.has_cue(OVERWRITTEN) { "old " } else { "" };
     Some(line(
         "removed",
         format!("{age}{}", names::entry(entries.first()?)),
@@ -142,9 +142,9 @@ fn overwritten(set: &SceneContext<'_>) -> Option<Line> {
     ))
 }
 
-fn elections(set: &SceneContext<'_>) -> Vec<Line> {
+fn elections(ctx: &SceneContext<'_>) -> Vec<Line> {
     let election = |(id, server): (NodeId, &Server)| {
-        let figure = share(votes(set, server)?, set.raft.voters(server));
+        let figure = share(votes(ctx, server)?, ctx.raft.voters(server));
         let (words, look) = if server.lead().is_some() {
             (format!("votes: {} leads term {}", letter(id), server.term), GOOD)
         } else {
@@ -152,17 +152,17 @@ fn elections(set: &SceneContext<'_>) -> Vec<Line> {
         };
         Some(line(&format!("votes-{}", id.0), figure, [&words, "votes"], look))
     };
-    set.servers().filter(|(id, _)| !set.is_down(*id)).filter_map(election).collect()
+    ctx.servers().filter(|(id, _)| !ctx.is_down(*id)).filter_map(election).collect()
 }
 
-fn copies(set: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line> {
-    let server = set.shot.world.node(count.leader).server()?;
-    let (voters, entry) = (set.raft.voters(server), server.log.get(count.index));
-    if count.stored.is_empty() && leaders == 1 && votes(set, server).is_some() {
+fn copies(ctx: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line> {
+    let server = ctx.shot.world.node(count.leader).server()?;
+    let (voters, entry) = (ctx.raft.voters(server), server.log.get(count.index));
+    if count.stored.is_empty() && leaders == 1 && votes(ctx, server).is_some() {
         // Show the votes instead until the new leader has its no-op on disk.
         return None;
     }
-    if set.shot.has_cue(OVERWRITTEN) {
+    if ctx.shot.has_cue(OVERWRITTEN) {
         // The new entry has the same name as the removed one, which this part is about.
         return None;
     }
@@ -172,7 +172,7 @@ fn copies(set: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line>
         stored if stored >= voters.majority() && is_old => {
             (", from an older term", "from an older term", OPEN)
         }
-        _ if !set.reaches_majority(count.leader, voters) => (": too few", "stuck", OPEN),
+        _ if !ctx.reaches_majority(count.leader, voters) => (": too few", "stuck", OPEN),
         _ => (" so far", "waiting", OPEN),
     };
     let named = entry.filter(|entry| !matches!(entry.what, What::Voters(_)));
@@ -190,8 +190,8 @@ fn copies(set: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line>
     Some(line(&key, figure, [&format!("stored {name}{ending}"), &short, state], look))
 }
 
-fn read(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {
-    let (lead, voters) = (server.lead()?, set.raft.voters(server));
+fn read(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {
+    let (lead, voters) = (server.lead()?, ctx.raft.voters(server));
     let round = lead.reads.first()?.round;
     let confirms = |it: &NodeId| lead.peers.get(it).map_or(*it == id, |peer| peer.round >= round);
     let figure = share(voters.iter().filter(confirms).count(), voters);
@@ -199,10 +199,10 @@ fn read(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {
     Some(line(&format!("read-{}", id.0), figure, [&words, "for a read"], OPEN))
 }
 
-fn lease(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {
+fn lease(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {
     server.lead()?.lease.0.until?;
     let (key, owner) = (format!("lease-{}", id.0), text::node(id));
-    Some(match lease_left(set, id, server) {
+    Some(match lease_left(ctx, id, server) {
         Some(left) => {
             let figure = format!("{} ms", left.0.div_ceil(1_000));
             line(&key, figure, [&format!("left of {owner}'s lease"), "lease"], GOOD)
@@ -211,21 +211,21 @@ fn lease(set: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Line> {
     })
 }
 
-fn membership(set: &SceneContext<'_>) -> Option<Line> {
-    let count = set.voters.count();
+fn membership(ctx: &SceneContext<'_>) -> Option<Line> {
+    let count = ctx.voters.count();
     let figure = format!("{count} {}", if count == 1 { "voter" } else { "voters" });
     let look = (Color::Ink, Sign::Check);
-    let is_partial = count < usize::from(set.raft.nodes);
-    is_partial.then(|| line("voters", figure, [&text::letters(set.voters), ""], look))
+    let is_partial = count < usize::from(ctx.raft.nodes);
+    is_partial.then(|| line("voters", figure, [&text::letters(ctx.voters), ""], look))
 }
 
-fn failures(set: &SceneContext<'_>) -> Option<Line> {
-    let working = set.voters.iter().filter(|id| set.works(*id)).count();
-    let (words, look) = if working >= set.voters.majority() {
+fn failures(ctx: &SceneContext<'_>) -> Option<Line> {
+    let working = ctx.voters.iter().filter(|id| ctx.works(*id)).count();
+    let (words, look) = if working >= ctx.voters.majority() {
         ("nodes up: a majority", GOOD)
     } else {
         ("nodes up: no majority", BAD)
     };
-    let figure = share(working, set.voters);
-    (working < set.voters.count()).then(|| line("running", figure, [words, "nodes up"], look))
+    let figure = share(working, ctx.voters);
+    (working < ctx.voters.count()).then(|| line("running", figure, [words, "nodes up"], look))
 }

@@ -28,19 +28,19 @@ pub(super) fn amount_within(full: String, amount: i64, room: f64) -> String {
 }
 
 /// Returns the state of a participant in wordings from long to short, with its color and sign.
-pub(super) fn state(set: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
+pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
     let plain = |words: &[&str]| words.iter().map(ToString::to_string).collect::<Vec<_>>();
-    if let Some((word, color, sign)) = things::outage(set.shot.status(id)) {
+    if let Some((word, color, sign)) = things::outage(ctx.shot.status(id)) {
         return Some((plain(&[word]), color, sign));
     }
-    let bank = view(set.lesson, set.shot.world, id);
+    let bank = view(ctx.lesson, ctx.shot.world, id);
     if let Some((tx, _)) = bank.held.iter().find(|(_, hold)| hold.in_doubt()) {
         let mut wordings = plain(&["in doubt", "doubt"]);
-        let deed = set.shot.world.history().deeds().find(|(of, _)| of == tx);
+        let deed = ctx.shot.world.history().deeds().find(|(of, _)| of == tx);
         if let Some(stay) =
-            deed.and_then(|(_, deed)| deed.doubt.get(&id)).filter(|_| set.has_asked(id, *tx))
+            deed.and_then(|(_, deed)| deed.doubt.get(&id)).filter(|_| ctx.has_asked(id, *tx))
         {
-            wordings.insert(0, format!("in doubt {}", stay.until(set.shot.now())));
+            wordings.insert(0, format!("in doubt {}", stay.until(ctx.shot.now())));
         }
         return Some((wordings, Color::Warn, Sign::Wait));
     }
@@ -52,9 +52,9 @@ pub(super) fn state(set: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
 }
 
 /// Returns the change that is prepared, or in a saga the money that cannot be spent yet.
-fn open_change(set: &SceneContext<'_>, bank: &Bank, room: f64) -> Option<String> {
+fn open_change(ctx: &SceneContext<'_>, bank: &Bank, room: f64) -> Option<String> {
     let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
-    let pending: i64 = set.lesson.pending(bank).values().sum();
+    let pending: i64 = ctx.lesson.pending(bank).values().sum();
     if prepared != 0 {
         return Some(amount_within(format!("{}?", signed(prepared)), prepared, room));
     }
@@ -62,16 +62,16 @@ fn open_change(set: &SceneContext<'_>, bank: &Bank, room: f64) -> Option<String>
     (pending != 0).then(|| text::first_fitting(&wordings, MIN_SIZE, room).to_string())
 }
 
-pub(super) fn bank(set: &SceneContext<'_>, id: NodeId) -> Item {
-    let bank = view(set.lesson, set.shot.world, id);
-    let item = if set.layout.is_spacious() { large(set, id, &bank) } else { small(set, id, &bank) };
+pub(super) fn bank(ctx: &SceneContext<'_>, id: NodeId) -> Item {
+    let bank = view(ctx.lesson, ctx.shot.world, id);
+    let item = if ctx.layout.is_spacious() { large(ctx, id, &bank) } else { small(ctx, id, &bank) };
     item.node(id)
 }
 
 /// Draws the roof with the name, the hall and the base. Returns the hall and the base, too.
-fn building(set: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) {
-    let (frame, [roof, base]) = (set.layout.node(id), heights);
-    let outage = things::outage(set.shot.status(id));
+fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) {
+    let (frame, [roof, base]) = (ctx.layout.node(id), heights);
+    let outage = things::outage(ctx.shot.status(id));
     let paint = |shape: Shape, fill: Color| match outage {
         Some((_, color, _)) => shape.tinted(color).dash(Dash::Dashed),
         None => shape.fill(fill),
@@ -93,7 +93,7 @@ fn building(set: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rec
     ];
     let pillar = |x| paint(Shape::rect(hall.part(x, 0.0, column, hall.height), 0.0), Color::WALL);
     let name = Shape::text(frame.at(frame.width / 2.0, roof - 6.0), node(id), 15.0).bold();
-    let name_color = if set.shot.status(id) == Status::Down { Color::Bad } else { color(id) };
+    let name_color = if ctx.shot.status(id) == Status::Down { Color::Bad } else { color(id) };
     let item = Item::new(format!("bank-{}", id.0), frame).shapes([
         paint(Shape::polygon(&gable), Color::ROOF),
         name.anchor(Anchor::Middle).fit(frame.width - 14.0).fill(name_color),
@@ -105,17 +105,17 @@ fn building(set: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rec
     (item, hall.part(column, 0.0, hall.width - 2.0 * column, hall.height), base)
 }
 
-fn large(set: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
-    let roof = if set.layout.room == Room::Wide { 46.0 } else { 42.0 };
-    let (item, hall, base) = building(set, id, [roof, 44.0]);
+fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
+    let roof = if ctx.layout.room == Room::Wide { 46.0 } else { 42.0 };
+    let (item, hall, base) = building(ctx, id, [roof, 44.0]);
     let room = hall.width - 176.0;
     let title = Shape::text(hall.at(12.0, 24.0), format!("Account {}", account(id)), 14.0);
     let balance = Shape::text(hall.at(12.0, 57.0), money(bank.balance), 30.0).bold().fit(112.0);
-    let change = open_change(set, bank, room).map(|words| {
+    let change = open_change(ctx, bank, room).map(|words| {
         let words = Shape::text(hall.at(128.0, 55.0), words, 16.0).bold().fit(room);
         Item::of_text("change", words.fill(Color::Warn))
     });
-    let chip = state(set, id).map(|(wordings, color, sign)| {
+    let chip = state(ctx, id).map(|(wordings, color, sign)| {
         let words = text::first_fitting(&wordings, MIN_SIZE, 140.0);
         let width = things::chip_width(words, Some(sign));
         let center = base.at(base.width - 8.0 - width / 2.0, base.height / 2.0);
@@ -125,15 +125,15 @@ fn large(set: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     item.shapes([title.fill(Color::Soft), balance.counting()])
         .children(change)
         .children(bank.lock.map(|_| things::padlock("lock", hall.at(hall.width - 24.0, 28.0), 1.7)))
-        .children(banknotes(set, bank, hall.part(12.0, 74.0, hall.width - 20.0, 22.0)))
-        .children(log::tail(set, id, base.part(10.0, 0.0, base.width - 18.0 - taken, base.height)))
+        .children(banknotes(ctx, bank, hall.part(12.0, 74.0, hall.width - 20.0, 22.0)))
+        .children(log::tail(ctx, id, base.part(10.0, 0.0, base.width - 18.0 - taken, base.height)))
         .children(chip)
 }
 
 /// Returns the banknotes of an account. Those that will leave are amber; those that will arrive are
 /// dashed.
-fn banknotes(set: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
-    let total = opening(set.lesson).max(1);
+fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
+    let total = opening(ctx.lesson).max(1);
     let count = |amount: i64| ((2 * amount * NOTES + total) / (2 * total)).clamp(0, NOTES);
     let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
     let (now, then) = (count(bank.balance), count(bank.balance + prepared));
@@ -155,12 +155,12 @@ fn banknotes(set: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
 }
 
 /// Draws a bank without banknotes, which can be as narrow as 66 units.
-fn small(set: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
-    let (heights, size) = match set.layout.room {
+fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
+    let (heights, size) = match ctx.layout.room {
         Room::Wide => ([32.0, 52.0], 26.0),
         Room::Presenting | Room::Narrow => ([24.0, 46.0], 19.0),
     };
-    let (item, hall, base) = building(set, id, heights);
+    let (item, hall, base) = building(ctx, id, heights);
     let room = hall.width - 4.0;
     let line = |share: f64| Point::new(hall.center().x, hall.y + hall.height * share);
     let titles = [format!("Account {}", account(id)), account(id).to_string()];
@@ -168,10 +168,10 @@ fn small(set: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let title = Shape::text(line(0.27), title, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
     let balance = amount_within(money(bank.balance), bank.balance, room);
     let balance = Shape::label(line(0.51), balance, size).fit(room).counting();
-    let change = open_change(set, bank, room).map(|words| {
+    let change = open_change(ctx, bank, room).map(|words| {
         Item::of_text("change", Shape::label(line(0.84), words, MIN_SIZE).fill(Color::Warn))
     });
-    let state = state(set, id).map(|(wordings, color, _)| {
+    let state = state(ctx, id).map(|(wordings, color, _)| {
         let words = text::first_fitting(&wordings, MIN_SIZE, base.width - 6.0);
         let center = base.at(base.width / 2.0, (base.height + 29.0) / 2.0 - 1.0);
         Item::of_text("state", Shape::label(center, words, MIN_SIZE).fill(color).counting())
@@ -180,6 +180,6 @@ fn small(set: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     item.shapes([title, balance])
         .children(change)
         .children(bank.lock.map(|_| things::padlock("lock", hall.at(room - 7.0, 10.0), 0.85)))
-        .children(log::tail(set, id, base.part(margin, 3.0, base.width - 2.0 * margin, 26.0)))
+        .children(log::tail(ctx, id, base.part(margin, 3.0, base.width - 2.0 * margin, 26.0)))
         .children(state)
 }

@@ -5,8 +5,8 @@ use crate::draw::{Cargo, Color};
 use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::text::Names;
 
-pub(super) fn cargo(set: &SceneContext<'_>, message: &Message) -> Cargo {
-    let names = Names::Words(set.lesson, set.shot.world.history());
+pub(super) fn cargo(ctx: &SceneContext<'_>, message: &Message) -> Cargo {
+    let names = Names::Words(ctx.lesson, ctx.shot.world.history());
     let cargo = Cargo::new(names.message(message), names.short_message(message));
     match message {
         Message::No { .. } | Message::Abort { .. } | Message::Refused { .. } => {

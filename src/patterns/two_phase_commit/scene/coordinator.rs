@@ -13,18 +13,18 @@ use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
 use crate::patterns::two_phase_commit::record::{Decision, account, money, node};
 use crate::sim::{NodeId, Status};
 
-pub(super) fn coordinator(set: &SceneContext<'_>) -> Item {
-    let (frame, status) = (set.layout.coordinator(), set.shot.status(COORDINATOR));
+pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
+    let (frame, status) = (ctx.layout.coordinator(), ctx.shot.status(COORDINATOR));
     let item = things::server("coordinator", frame, "Coordinator", Color::Ink, status);
-    let desk = set.shot.world.node(COORDINATOR).desk().filter(|_| status != Status::Down);
+    let desk = ctx.shot.world.node(COORDINATOR).desk().filter(|_| status != Status::Down);
     let deal = desk.and_then(|desk| desk.deals.values().next());
-    let children = match set.layout.room {
+    let children = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
             let gap = (frame.height - TITLE_HEIGHT - 52.0) / 3.0;
             let row = frame.part(12.0, TITLE_HEIGHT + gap, frame.width - 24.0, 26.0);
-            let mut children = deal.map_or_else(|| vec![remark(set, row)], |it| tally(it, row));
+            let mut children = deal.map_or_else(|| vec![remark(ctx, row)], |it| tally(it, row));
             let shelf = row.part(0.0, 26.0 + gap, row.width, 26.0);
-            children.extend(log::tail_or_empty(set, COORDINATOR, shelf));
+            children.extend(log::tail_or_empty(ctx, COORDINATOR, shelf));
             children
         }
         Room::Narrow => {
@@ -32,7 +32,7 @@ pub(super) fn coordinator(set: &SceneContext<'_>) -> Item {
             let mut children = deal.map_or_else(Vec::new, |deal| pips(deal, row.at(0.0, 13.0)));
             let taken = children.last().map_or(0.0, |pip| pip.bounds.right() - row.x + 6.0);
             let rest = row.part(taken, 0.0, row.width - taken, row.height);
-            children.extend(log::tail_or_empty(set, COORDINATOR, rest));
+            children.extend(log::tail_or_empty(ctx, COORDINATOR, rest));
             children
         }
     };
@@ -40,45 +40,45 @@ pub(super) fn coordinator(set: &SceneContext<'_>) -> Item {
 }
 
 /// Returns the first account that never got its credit, when no protocol is used.
-fn uncredited(set: &SceneContext<'_>) -> Option<NodeId> {
-    if set.lesson.variant != Variant::None || set.missing() <= 0 {
+fn uncredited(ctx: &SceneContext<'_>) -> Option<NodeId> {
+    if ctx.lesson.variant != Variant::None || ctx.missing() <= 0 {
         return None;
     }
-    let (tx, deed) = set.shot.world.history().deeds().last()?;
-    let is_done = |id: NodeId| view(set.lesson, set.shot.world, id).done.contains_key(&tx);
+    let (tx, deed) = ctx.shot.world.history().deeds().last()?;
+    let is_done = |id: NodeId| view(ctx.lesson, ctx.shot.world, id).done.contains_key(&tx);
     deed.changes.iter().find(|(id, change)| **change > 0 && !is_done(**id)).map(|(id, _)| *id)
 }
 
 /// Returns a label on the track that the forgotten credit should have taken.
-pub(super) fn missing_credit(set: &SceneContext<'_>) -> Option<Item> {
-    let is_down = set.shot.status(COORDINATOR) == Status::Down;
-    let to = uncredited(set).filter(|_| is_down && set.layout.is_spacious())?;
-    let at = set.layout.track(COORDINATOR, to).at(0.2);
-    let shift = if set.layout.room == Room::Wide { 0.5 } else { -0.5 };
-    let at = Point::new(at.x + (at.x - set.layout.room.area().center().x) * shift, at.y);
+pub(super) fn missing_credit(ctx: &SceneContext<'_>) -> Option<Item> {
+    let is_down = ctx.shot.status(COORDINATOR) == Status::Down;
+    let to = uncredited(ctx).filter(|_| is_down && ctx.layout.is_spacious())?;
+    let at = ctx.layout.track(COORDINATOR, to).at(0.2);
+    let shift = if ctx.layout.room == Room::Wide { 0.5 } else { -0.5 };
+    let at = Point::new(at.x + (at.x - ctx.layout.room.area().center().x) * shift, at.y);
     Some(things::chip("no-credit", at, "No CREDIT arrived", Color::Bad, Some(Sign::Cross)))
 }
 
 /// Returns a label across the tracks that shows the nodes' dependence on the coordinator.
-pub(super) fn dependence(set: &SceneContext<'_>) -> Item {
-    let frame = set.layout.coordinator();
-    let below = if set.layout.room == Room::Presenting { 20.0 } else { 34.0 };
+pub(super) fn dependence(ctx: &SceneContext<'_>) -> Item {
+    let frame = ctx.layout.coordinator();
+    let below = if ctx.layout.room == Room::Presenting { 20.0 } else { 34.0 };
     let center = frame.at(frame.width / 2.0, frame.height + below);
     things::chip("dependence", center, "Both nodes depend on it", Color::Warn, Some(Sign::Alert))
 }
 
 /// Returns a line about a coordinator that has no open transaction in memory.
-fn remark(set: &SceneContext<'_>, row: Rect) -> Item {
-    let (lesson, world) = (set.lesson, set.shot.world);
+fn remark(ctx: &SceneContext<'_>, row: Rect) -> Item {
+    let (lesson, world) = (ctx.lesson, ctx.shot.world);
     let in_doubt = |id| view(lesson, world, id).held.values().any(|hold| hold.in_doubt());
     let decides_alone = matches!(lesson.variant, Variant::Basic | Variant::PresumedAbort)
         && !lesson.is_replicated();
-    let latest = set.shot.notes().iter().rev().find_map(|(.., note)| match note {
+    let latest = ctx.shot.notes().iter().rev().find_map(|(.., note)| match note {
         Note::Audited { sum, .. } => Some(Some(*sum)),
         Note::Begun { .. } => Some(None),
         _ => None,
     });
-    let (words, color) = match (set.shot.status(COORDINATOR), uncredited(set), latest.flatten()) {
+    let (words, color) = match (ctx.shot.status(COORDINATOR), uncredited(ctx), latest.flatten()) {
         (Status::Down, Some(id), _) => {
             (format!("Crashed before {} was credited", account(id)), Color::Bad)
         }
@@ -87,19 +87,19 @@ fn remark(set: &SceneContext<'_>, row: Rect) -> Item {
         }
         (Status::Down, ..) => ("Its memory is lost".to_string(), Color::Bad),
         (_, _, Some(sum)) => (format!("The audit found {}", money(sum)), Color::Ink),
-        _ if has_presumed_abort(set) => ("No decision on disk: ABORT".to_string(), Color::Warn),
-        _ if set.shot.has_cue(GOAL) => ("Goal: both accounts or neither".to_string(), Color::Ink),
-        _ if set.shot.has_cue(DEPENDS) => ("Only this machine decides".to_string(), Color::Warn),
+        _ if has_presumed_abort(ctx) => ("No decision on disk: ABORT".to_string(), Color::Warn),
+        _ if ctx.shot.has_cue(GOAL) => ("Goal: both accounts or neither".to_string(), Color::Ink),
+        _ if ctx.shot.has_cue(DEPENDS) => ("Only this machine decides".to_string(), Color::Warn),
         _ => ("No open transfer".to_string(), Color::Soft),
     };
     Item::of_text(words.clone(), Shape::label(row.center(), words, 14.5).fill(color))
 }
 
 /// Returns whether the coordinator's latest answer was ABORT although its log has no decision.
-fn has_presumed_abort(set: &SceneContext<'_>) -> bool {
-    let mut delivered = set.shot.deliveries().map(|(_, sent)| sent);
+fn has_presumed_abort(ctx: &SceneContext<'_>) -> bool {
+    let mut delivered = ctx.shot.deliveries().map(|(_, sent)| sent);
     let latest = delivered.rfind(|sent| sent.from == COORDINATOR).map(|sent| sent.message);
-    let log = set.shot.world.node(COORDINATOR).journal();
+    let log = ctx.shot.world.node(COORDINATOR).journal();
     matches!(latest, Some(Message::Abort { tx }) if log.decided(*tx).is_none())
 }
 
@@ -176,13 +176,13 @@ fn pips(deal: &Deal, left: Point) -> Vec<Item> {
 }
 
 /// Draws a backup coordinator.
-pub(super) fn backup(set: &SceneContext<'_>, id: NodeId) -> Item {
-    let (frame, status) = (set.layout.node(id), set.shot.status(id));
+pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
+    let (frame, status) = (ctx.layout.node(id), ctx.shot.status(id));
     let names = [node(id), format!("N{}", id.0)];
     let name = text::first_fitting(&names, MIN_SIZE, frame.width - 40.0);
-    let log = set.shot.world.node(id).journal();
+    let log = ctx.shot.world.node(id).journal();
     let latest = log.durable().last().map(|record| record.tx());
-    let leads = match set.shot.world.node(id) {
+    let leads = match ctx.shot.world.node(id) {
         Node::Backup(backup) => backup.leads.values().any(|lead| lead.ballot > 0),
         Node::Desk(_) | Node::Bank(_) => false,
     };
@@ -200,6 +200,6 @@ pub(super) fn backup(set: &SceneContext<'_>, id: NodeId) -> Item {
     things::server(&format!("backup-{}", id.0), frame, name, Color::Ink, status)
         .shape(Shape::label(line(18.0), role, MIN_SIZE))
         .child(Item::of_text("state", Shape::label(line(42.0), state, MIN_SIZE).fill(color)))
-        .children(log::tail_or_empty(set, id, shelf))
+        .children(log::tail_or_empty(ctx, id, shelf))
         .node(id)
 }

@@ -6,21 +6,21 @@ use crate::draw::{Color, Item, Point, Rect, Room, Track};
 use crate::patterns::two_phase_commit::guarantees::view;
 use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, account, money};
 
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let (feet, slot) = match set.layout.room {
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let (feet, slot) = match ctx.layout.room {
         Room::Wide => (Point::new(60.0, 104.0), Rect::new(104.0, 38.0, 190.0, 56.0)),
         Room::Presenting => (Point::new(42.0, 92.0), Rect::new(86.0, 30.0, 166.0, 56.0)),
         Room::Narrow => (Point::new(36.0, 62.0), Rect::new(80.0, 2.0, 150.0, 52.0)),
     };
-    let speech = speech(set);
+    let speech = speech(ctx);
     let mood = speech.as_ref().map_or(Mood::Plain, |(_, mood, _)| *mood);
     let look = (Color::Id(3), Outfit::Casual);
     let mut items = vec![things::person("customer", feet, "Customer", look, mood)];
     if let Some((words, _, color)) = speech {
         items.push(things::bubble("speech", slot, &words, color, Tail::Left));
-        if set.layout.room != Room::Narrow {
+        if ctx.layout.room != Room::Narrow {
             let start = slot.at(slot.width + 8.0, slot.height / 2.0);
-            let end = Point::new(set.layout.coordinator().x - 2.0, start.y);
+            let end = Point::new(ctx.layout.coordinator().x - 2.0, start.y);
             let line = Track::from(start).line_to(end);
             items.push(line.idle("order"));
         }
@@ -28,9 +28,9 @@ pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
     items
 }
 
-fn speech(set: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
-    let (lesson, world) = (set.lesson, set.shot.world);
-    if set.shot.has_cue(DEPENDS) {
+fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
+    let (lesson, world) = (ctx.lesson, ctx.shot.world);
+    if ctx.shot.has_cue(DEPENDS) {
         let words = format!("I am about to\nsend {}.", money(lesson.amount));
         return Some((words, Mood::Plain, Color::Ink));
     }
@@ -43,8 +43,8 @@ fn speech(set: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
         .changes
         .keys()
         .zip(&banks)
-        .any(|(id, bank)| bank.lock.is_some_and(|holder| set.has_asked(*id, holder)));
-    Some(match set.missing() {
+        .any(|(id, bank)| bank.lock.is_some_and(|holder| ctx.has_asked(*id, holder)));
+    Some(match ctx.missing() {
         missing @ 1.. => (format!("Where is my\n{}?", money(missing)), Mood::Sad, Color::Bad),
         ..=-1 => ("These balances\nare wrong.".to_string(), Mood::Sad, Color::Bad),
         _ if is_blocked => ("Why is my\naccount locked?".to_string(), Mood::Sad, Color::Warn),

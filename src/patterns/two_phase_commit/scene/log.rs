@@ -21,9 +21,9 @@ fn look(record: &Record) -> (String, Color) {
 }
 
 /// Returns a disk sign and as many of the newest records as fit into one row of `slot`.
-pub(super) fn tail(set: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
-    let is_down = set.shot.status(node) == Status::Down;
-    let lines = set.shot.world.node(node).journal().lines();
+pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
+    let is_down = ctx.shot.status(node) == Status::Down;
+    let lines = ctx.shot.world.node(node).journal().lines();
     let has_disk = slot.width >= 118.0;
     let indent = if has_disk { DISK_WIDTH } else { 0.0 };
     let (mut newest, mut used) = (Vec::new(), indent - GAP);
@@ -64,11 +64,11 @@ pub(super) fn tail(set: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
 }
 
 /// Like [`tail`], but shows a label if the disk is empty.
-pub(super) fn tail_or_empty(set: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
+pub(super) fn tail_or_empty(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     const EMPTY: &str = "nothing on disk";
-    let items = tail(set, node, slot);
+    let items = tail(ctx, node, slot);
     let has_room = text::width(EMPTY, 14.0) + DISK_WIDTH <= slot.width;
-    let is_empty = set.shot.world.node(node).journal().durable().next().is_none();
+    let is_empty = ctx.shot.world.node(node).journal().durable().next().is_none();
     if !(items.is_empty() && is_empty && has_room) {
         return items;
     }

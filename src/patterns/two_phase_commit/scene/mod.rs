@@ -48,24 +48,24 @@ pub(super) fn draw(
     let under_way = flights.iter().filter(|(flight, _)| flight.is_under_way());
     let under_way: Vec<_> = under_way.map(|(_, sent)| (sent.to, sent.message)).collect();
     let total = transit::total_with(lesson, shot.world, &under_way);
-    let set = SceneContext { lesson, shot, layout: Layout::new(lesson, room)?, total };
+    let ctx = SceneContext { lesson, shot, layout: Layout::new(lesson, room)?, total };
     let mut scene = Scene::new(room);
-    set.add_tracks(&mut scene);
-    scene.items.extend(customer::items(&set));
-    if let Some(card) = notice::card(&set) {
+    ctx.add_tracks(&mut scene);
+    scene.items.extend(customer::items(&ctx));
+    if let Some(card) = notice::card(&ctx) {
         scene.items.retain(|item| room != Room::Narrow || item.key != "speech");
         scene.add(card);
     }
-    scene.add(coordinator::coordinator(&set));
-    scene.add(if shot.has_cue(REMEDIES) { remedies::inset(&set) } else { total::inset(&set) });
-    scene.items.extend(lesson.banks().map(|id| bank::bank(&set, id)));
-    scene.items.extend(lesson.backups().map(|id| coordinator::backup(&set, id)));
-    scene.items.extend(coordinator::missing_credit(&set));
-    scene.items.extend(shot.has_cue(DEPENDS).then(|| coordinator::dependence(&set)));
+    scene.add(coordinator::coordinator(&ctx));
+    scene.add(if shot.has_cue(REMEDIES) { remedies::inset(&ctx) } else { total::inset(&ctx) });
+    scene.items.extend(lesson.banks().map(|id| bank::bank(&ctx, id)));
+    scene.items.extend(lesson.backups().map(|id| coordinator::backup(&ctx, id)));
+    scene.items.extend(coordinator::missing_credit(&ctx));
+    scene.items.extend(shot.has_cue(DEPENDS).then(|| coordinator::dependence(&ctx)));
     for (flight, sent) in flights {
-        scene.send(flight, set.layout.track(sent.from, sent.to), cargo::cargo(&set, sent.message));
+        scene.send(flight, ctx.layout.track(sent.from, sent.to), cargo::cargo(&ctx, sent.message));
     }
-    scene.summary = set.summary();
+    scene.summary = ctx.summary();
     Some(scene)
 }
 

@@ -22,9 +22,9 @@ pub(crate) const PHASE_TWO: &str = "phase-two";
 /// Cue: say how long the accounts were locked.
 pub(crate) const LOCK_TIME: &str = "lock-time";
 
-pub(super) fn card(set: &SceneContext<'_>) -> Option<Item> {
-    let (heading, wordings, color) = content(set)?;
-    let frame = set.layout.notice();
+pub(super) fn card(ctx: &SceneContext<'_>) -> Option<Item> {
+    let (heading, wordings, color) = content(ctx)?;
+    let frame = ctx.layout.notice();
     let (middle, room) = (frame.width / 2.0, frame.width - 12.0);
     let words = first_fitting(&wordings, MIN_SIZE, room);
     Some(Item::new("notice", frame).shapes([
@@ -35,8 +35,8 @@ pub(super) fn card(set: &SceneContext<'_>) -> Option<Item> {
 }
 
 /// Returns the heading, the second line in wordings from long to short, and the color.
-fn content(set: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
-    let (lesson, shot) = (set.lesson, set.shot);
+fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
+    let (lesson, shot) = (ctx.lesson, ctx.shot);
     let say = |heading: &str, wordings: &[&str], color| {
         Some((heading.to_string(), wordings.iter().map(ToString::to_string).collect(), color))
     };

@@ -4,10 +4,10 @@ use super::SceneContext;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 
-pub(super) fn inset(set: &SceneContext<'_>) -> Item {
-    let frame = set.layout.inset();
+pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
+    let frame = ctx.layout.inset();
     let line = |at: Point, words: &str| Shape::text(at, words, MIN_SIZE).bold();
-    if set.layout.room == Room::Narrow {
+    if ctx.layout.room == Room::Narrow {
         return things::inset("remedies", frame, "Use backups", Color::Request)
             .shape(line(frame.at(12.0, 41.0), "or a saga").fill(Color::Soft));
     }

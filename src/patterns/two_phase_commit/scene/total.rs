@@ -19,48 +19,48 @@ struct Segment {
 }
 
 /// Returns the sum, and how it compares with the start.
-pub(super) fn verdict(set: &SceneContext<'_>) -> String {
-    let sum = money(opening(set.lesson) - set.missing());
-    let balances = set.lesson.banks().map(|id| view(set.lesson, set.shot.world, id).balance);
-    let moving = (opening(set.lesson) - balances.sum::<i64>()).abs();
-    match set.missing() {
+pub(super) fn verdict(ctx: &SceneContext<'_>) -> String {
+    let sum = money(opening(ctx.lesson) - ctx.missing());
+    let balances = ctx.lesson.banks().map(|id| view(ctx.lesson, ctx.shot.world, id).balance);
+    let moving = (opening(ctx.lesson) - balances.sum::<i64>()).abs();
+    match ctx.missing() {
         0 if moving > 0 => {
             let moving = money(moving);
             let wordings =
                 [format!("{sum} with {moving} in transit"), format!("{sum}, {moving} moving")];
             text::first_fitting(&wordings, 14.0, VERDICT_WIDTH).to_string()
         }
-        0 if set.shot.world.history().deeds().next().is_none() => format!("{sum} in total"),
+        0 if ctx.shot.world.history().deeds().next().is_none() => format!("{sum} in total"),
         0 => format!("{sum}, as before"),
         missing @ 1.. => format!("{sum}: {} is gone", money(missing)),
         extra => format!("{sum}: {} too much", money(-extra)),
     }
 }
 
-pub(super) fn inset(set: &SceneContext<'_>) -> Item {
-    let (border, ink, sign) = match set.missing() {
+pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
+    let (border, ink, sign) = match ctx.missing() {
         0 => (Color::Edge, Color::Answer, Sign::Check),
         _ => (Color::Bad, Color::Bad, Sign::Cross),
     };
-    let (frame, sum) = (set.layout.inset(), opening(set.lesson) - set.missing());
-    let (title, words, size) = match set.layout.room {
-        Room::Wide | Room::Presenting => ("All money in the bank", verdict(set), 17.0),
+    let (frame, sum) = (ctx.layout.inset(), opening(ctx.lesson) - ctx.missing());
+    let (title, words, size) = match ctx.layout.room {
+        Room::Wide | Room::Presenting => ("All money in the bank", verdict(ctx), 17.0),
         Room::Narrow => ("All money", amount_within(money(sum), sum, 76.0), 16.0),
     };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
     let words = Shape::text(frame.at(36.0, baseline), words, size).bold().fit(frame.width - 42.0);
     let item = things::inset("total", frame, title, border)
         .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), words.fill(ink).counting()]);
-    if set.layout.room == Room::Narrow {
+    if ctx.layout.room == Room::Narrow {
         return item;
     }
-    item.children(bar(set, frame.part(12.0, 36.0, frame.width - 24.0, 24.0)))
+    item.children(bar(ctx, frame.part(12.0, 36.0, frame.width - 24.0, 24.0)))
 }
 
 /// Returns the bar's segments: the accounts, the money in transit and the lost money. A change that
 /// is committed at one node counts as applied at the others, where it is drawn dashed.
-fn segments(set: &SceneContext<'_>) -> Vec<Segment> {
-    let (lesson, world) = (set.lesson, set.shot.world);
+fn segments(ctx: &SceneContext<'_>) -> Vec<Segment> {
+    let (lesson, world) = (ctx.lesson, ctx.shot.world);
     let banks: Vec<_> = lesson.banks().map(|id| (id, view(lesson, world, id))).collect();
     let is_committed =
         |tx: &Tx| banks.iter().any(|(_, bank)| bank.done.get(tx) == Some(&Decision::Commit));
@@ -73,9 +73,9 @@ fn segments(set: &SceneContext<'_>) -> Vec<Segment> {
         all.push(Segment { label, amount: bank.balance + due, color: color(*id), dash });
     }
     let in_accounts: i64 = all.iter().map(|segment| segment.amount).sum();
-    let moving = opening(lesson) - set.missing() - in_accounts;
+    let moving = opening(lesson) - ctx.missing() - in_accounts;
     for (label, amount, color) in
-        [("moving", moving, Color::Warn), ("?", set.missing(), Color::Bad)]
+        [("moving", moving, Color::Warn), ("?", ctx.missing(), Color::Bad)]
     {
         all.push(Segment { label: label.to_string(), amount, color, dash: Dash::Dashed });
     }
@@ -83,8 +83,8 @@ fn segments(set: &SceneContext<'_>) -> Vec<Segment> {
     all
 }
 
-fn bar(set: &SceneContext<'_>, frame: Rect) -> Vec<Item> {
-    let segments = segments(set);
+fn bar(ctx: &SceneContext<'_>, frame: Rect) -> Vec<Item> {
+    let segments = segments(ctx);
     let whole: i64 = segments.iter().map(|segment| segment.amount).sum();
     let mut left = 0.0;
     let draw = |Segment { label, amount, color, dash }| {

@@ -10,12 +10,12 @@ use crate::patterns::vector_clock::message::Body;
 /// Maximum width of a comment that is quoted in a message capsule.
 const QUOTE_WIDTH: f64 = 170.0;
 
-pub(super) fn cargo(set: &SceneContext<'_>, flight: Flight, body: &Body) -> Cargo {
+pub(super) fn cargo(ctx: &SceneContext<'_>, flight: Flight, body: &Body) -> Cargo {
     match body {
         Body::State { feed, .. } => {
             let count = number(feed.post.likes.count(), 48.0);
             let mut cargo = Cargo { sign: Some(Sign::Heart), ..Cargo::new(&count, &count) };
-            if set.shows_clocks() {
+            if ctx.shows_clocks() {
                 let entries = feed.post.clock.slots().into_iter();
                 cargo.cells =
                     entries.map(|(it, value)| (value.to_string(), color(it.server))).collect();
@@ -27,9 +27,9 @@ pub(super) fn cargo(set: &SceneContext<'_>, flight: Flight, body: &Body) -> Carg
         Body::Have { .. } => {
             // With many servers, labeled ACKs would crowd out the state messages.
             let is_routine =
-                set.lesson.servers > 2 && matches!(flight.progress, Progress::Moving(_));
+                ctx.lesson.servers > 2 && matches!(flight.progress, Progress::Moving(_));
             let label = if is_routine { "" } else { "ACK" };
-            let explained = if set.lesson.servers == 2 { "ACK: got it" } else { label };
+            let explained = if ctx.lesson.servers == 2 { "ACK: got it" } else { label };
             Cargo::new(explained, label).colored(Color::Soft)
         }
         Body::Comment(comment) => {

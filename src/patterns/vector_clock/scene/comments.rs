@@ -17,11 +17,11 @@ enum State {
 }
 
 /// Returns the comments of a running server in causal order, the waiting ones last.
-fn comments<'s>(set: &SceneContext<'s>, id: NodeId) -> Vec<(&'s Comment, State)> {
-    if set.is_down(id) {
+fn comments<'s>(ctx: &SceneContext<'s>, id: NodeId) -> Vec<(&'s Comment, State)> {
+    if ctx.is_down(id) {
         return Vec::new();
     }
-    let server = set.world.node(id);
+    let server = ctx.world.node(id);
     let thread = &server.feed.thread;
     let shown = thread.comments().map(|comment| {
         let is_early = comment.answers.is_some_and(|dot| !thread.shows(&dot));
@@ -35,21 +35,21 @@ fn comments<'s>(set: &SceneContext<'s>, id: NodeId) -> Vec<(&'s Comment, State)>
     all
 }
 
-pub(super) fn summary(set: &SceneContext<'_>, id: NodeId) -> Option<String> {
-    let all = comments(set, id);
+pub(super) fn summary(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
+    let all = comments(ctx, id);
     let waiting = all.iter().filter(|(_, state)| *state == State::Waiting).count();
     let shown = all.len() - waiting;
     (!all.is_empty()).then(|| format!("comments: {shown} shown and {waiting} waiting"))
 }
 
 /// Returns the latest comments of a server as a short list near its phone.
-pub(super) fn beside_phone(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
+pub(super) fn beside_phone(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     const PITCH: f64 = 23.0;
-    let (area, all) = (set.layout.site(id).comments?, comments(set, id));
+    let (area, all) = (ctx.layout.site(id).comments?, comments(ctx, id));
     let (omitted, listed) = latest(&all, (area.height / PITCH) as usize);
     let rows = (listed.len() + usize::from(omitted > 0)) as f64;
     // The list grows away from its phone.
-    let is_above = area.bottom() <= set.layout.site(id).phone.y;
+    let is_above = area.bottom() <= ctx.layout.site(id).phone.y;
     let top = if is_above { area.height - rows * PITCH } else { 0.0 };
     let frame = area.part(0.0, top, area.width, rows * PITCH);
     let mut places =
@@ -73,8 +73,8 @@ pub(super) fn beside_phone(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
 }
 
 /// Returns the inset that lists one server's comments, each with a status label.
-pub(super) fn inset(set: &SceneContext<'_>, id: NodeId) -> Item {
-    let (frame, layout, all) = (set.layout.inset(), &set.layout, comments(set, id));
+pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId) -> Item {
+    let (frame, layout, all) = (ctx.layout.inset(), &ctx.layout, comments(ctx, id));
     let has = |wanted: State| all.iter().any(|(_, state)| *state == wanted);
     let border = if has(State::Early) { Color::Bad } else { Color::Edge };
     let title = format!("Comments at {}", slot::server(id));

@@ -14,7 +14,7 @@ use std::cmp::Ordering;
 
 /// A comparison and its layout in the inset.
 pub(super) struct Sheet<'a, 's> {
-    pub(super) set: &'a SceneContext<'s>,
+    pub(super) ctx: &'a SceneContext<'s>,
     /// The server that compares.
     pub(super) id: NodeId,
     pub(super) comparison: &'a Comparison,
@@ -37,20 +37,20 @@ pub(super) fn verdict(found: Found) -> (&'static str, Color) {
     }
 }
 
-pub(super) fn inset(set: &SceneContext<'_>, id: NodeId, comparison: &Comparison) -> Item {
-    let sheet = Sheet::new(set, id, comparison);
-    let is_wrong = set.accuracy(id) == Accuracy::Wrong && !set.shot.has_cue(cue::SAFE_MERGE);
+pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId, comparison: &Comparison) -> Item {
+    let sheet = Sheet::new(ctx, id, comparison);
+    let is_wrong = ctx.accuracy(id) == Accuracy::Wrong && !ctx.shot.has_cue(cue::SAFE_MERGE);
     let border = if is_wrong { Color::Bad } else { Color::Edge };
     things::inset(INSET, sheet.frame, &sheet.title(), border)
         .children(sheet.clocks())
         .children(sheet.verdict())
-        .child(rule(sheet.frame, set.layout.pick(176.0, 96.0)))
+        .child(rule(sheet.frame, ctx.layout.pick(176.0, 96.0)))
         .children(merge::items(&sheet))
 }
 
 impl<'a, 's> Sheet<'a, 's> {
-    fn new(set: &'a SceneContext<'s>, id: NodeId, comparison: &'a Comparison) -> Self {
-        let (frame, layout) = (set.layout.inset(), &set.layout);
+    fn new(ctx: &'a SceneContext<'s>, id: NodeId, comparison: &'a Comparison) -> Self {
+        let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
         let clocks = [&comparison.theirs, &comparison.mine];
         let is_short = slots(&clocks, &[]).len() == 2;
         let (left, width) = if is_short {
@@ -62,15 +62,15 @@ impl<'a, 's> Sheet<'a, 's> {
         let columns = Columns::new(&clocks, &[], area, layout.pick(44.0, 28.0));
         let tops = layout.pick([60.0, 127.0, 188.0], [30.0, 68.0, 110.0]).map(|top| frame.y + top);
         let row_height = layout.pick(36.0, 22.0);
-        Sheet { set, id, comparison, frame, columns, is_short, tops, row_height }
+        Sheet { ctx, id, comparison, frame, columns, is_short, tops, row_height }
     }
 
     fn title(&self) -> String {
         let name = slot::server(self.id);
         let has_news = matches!(self.comparison.found, Found::Newer | Found::Concurrent);
-        if self.set.shot.has_cue(cue::SAFE_MERGE) {
+        if self.ctx.shot.has_cue(cue::SAFE_MERGE) {
             "What a safe merge would give".to_string()
-        } else if !(self.is_short && self.set.layout.is_wide()) {
+        } else if !(self.is_short && self.ctx.layout.is_wide()) {
             format!("{name} compares")
         } else if has_news && self.comparison.merges == Merges::By(Merge::Add) {
             format!("{name} compares, then adds the totals")
@@ -81,7 +81,7 @@ impl<'a, 's> Sheet<'a, 's> {
 
     /// Returns the label of a row.
     pub(super) fn row_name(&self, row: usize, name: &str) -> Item {
-        let (indent, size) = self.set.layout.pick((16.0, 14.0), (12.0, MIN_SIZE));
+        let (indent, size) = self.ctx.layout.pick((16.0, 14.0), (12.0, MIN_SIZE));
         let start = self.frame.at(indent, self.tops[row] - self.frame.y + self.row_height / 2.0);
         Item::of_text(name, caption(start, name, size))
     }
@@ -89,7 +89,7 @@ impl<'a, 's> Sheet<'a, 's> {
     /// Returns both clocks with comparison signs between them. Each column's larger cell is filled.
     fn clocks(&self) -> Vec<Item> {
         let Comparison { theirs, mine, .. } = self.comparison;
-        let (layout, height) = (&self.set.layout, self.row_height);
+        let (layout, height) = (&self.ctx.layout, self.row_height);
         let order = |slot| theirs.counts().get(slot).cmp(&mine.counts().get(slot));
         let mut items = vec![self.row_name(0, "Received"), self.row_name(1, "Its own")];
         if layout.is_wide() {
@@ -120,7 +120,7 @@ impl<'a, 's> Sheet<'a, 's> {
     /// Returns whether a broken rule has made the server misjudge the two clocks.
     pub(super) fn is_misjudged(&self) -> bool {
         let Comparison { theirs, mine, .. } = self.comparison;
-        !self.set.lesson.is_enabled(Line::ByEntry) && theirs.relation(mine).is_none()
+        !self.ctx.lesson.is_enabled(Line::ByEntry) && theirs.relation(mine).is_none()
     }
 
     /// Returns the verdict. It appears beside the clocks if they have two entries, and otherwise
@@ -130,7 +130,7 @@ impl<'a, 's> Sheet<'a, 's> {
         let color = if self.is_misjudged() { Color::Bad } else { color };
         let (frame, key) = (self.frame, format!("verdict-{word}"));
         let middle = (self.tops[0] + self.tops[1] + self.row_height) / 2.0 - frame.y;
-        if !self.set.layout.is_wide() {
+        if !self.ctx.layout.is_wide() {
             let (x, y) = if self.is_short {
                 (146.0 + text::width(word, MIN_SIZE), middle)
             } else {

@@ -16,8 +16,8 @@ use crate::sim::Dot;
 pub(super) fn items(sheet: &Sheet<'_, '_>) -> Vec<Item> {
     let Comparison { found, merges, count, .. } = *sheet.comparison;
     match (found, merges) {
-        _ if sheet.set.shot.has_cue(cue::COMPARE) => sheet.differences(),
-        _ if sheet.set.shot.has_cue(cue::SAFE_MERGE) => sheet.safe_merge(),
+        _ if sheet.ctx.shot.has_cue(cue::COMPARE) => sheet.differences(),
+        _ if sheet.ctx.shot.has_cue(cue::SAFE_MERGE) => sheet.safe_merge(),
         (Found::Same | Found::Older, _) if sheet.is_misjudged() => {
             sheet.statement(&["Compared by their sums, so it is ignored", "Ignored by its sum"])
         }
@@ -44,17 +44,17 @@ fn is_among(click: &Click<'_>, others: &[&Click<'_>]) -> bool {
 
 impl<'s> Sheet<'_, 's> {
     fn received(&self) -> Vec<&Click<'s>> {
-        self.set.clicks_in(&self.comparison.theirs, self.comparison.from)
+        self.ctx.clicks_in(&self.comparison.theirs, self.comparison.from)
     }
 
     fn own(&self) -> Vec<&Click<'s>> {
-        self.set.clicks_in(&self.comparison.mine, self.id)
+        self.ctx.clicks_in(&self.comparison.mine, self.id)
     }
 
     /// Returns the clicks of the merged copy. A set has at most one for each user.
     fn merged(&self) -> Vec<&Click<'s>> {
-        let mut clicks = self.set.clicks_in(&self.comparison.clock, self.id);
-        if let Likes::Users(users) = &self.set.post(self.id).likes {
+        let mut clicks = self.ctx.clicks_in(&self.comparison.clock, self.id);
+        if let Likes::Users(users) = &self.ctx.post(self.id).likes {
             clicks.retain(|click| {
                 let dot = Dot { who: click.slot, count: click.ordinal };
                 click.is_like && users.dots(&click.user.to_string()).first() == Some(&dot)
@@ -64,7 +64,7 @@ impl<'s> Sheet<'_, 's> {
     }
 
     fn count_color(&self) -> Color {
-        match self.set.accuracy(self.id) {
+        match self.ctx.accuracy(self.id) {
             Accuracy::Behind => Color::Ink,
             Accuracy::Right => Color::Answer,
             Accuracy::Wrong => Color::Bad,
@@ -73,7 +73,7 @@ impl<'s> Sheet<'_, 's> {
 
     /// Returns the resulting count at the right edge, centered on `y`.
     fn result(&self, y: f64, count: i128, color: Color) -> Item {
-        let (margin, room, size) = self.set.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
+        let (margin, room, size) = self.ctx.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
         let start = Point::new(self.frame.right() - margin - room, y);
         let words = caption(start, likes_within(count, room), size).fit(room);
         Item::of_text("result", words.fill(color).counting())
@@ -88,8 +88,8 @@ impl<'s> Sheet<'_, 's> {
     /// Returns a remark below the result.
     fn footnote(&self, words: String) -> Item {
         let end = self.frame.at(
-            self.frame.width - self.set.layout.pick(18.0, 10.0),
-            self.set.layout.pick(261.0, 141.0),
+            self.frame.width - self.ctx.layout.pick(18.0, 10.0),
+            self.ctx.layout.pick(261.0, 141.0),
         );
         let note = Shape::text(end, &words, MIN_SIZE).anchor(Anchor::End).fill(Color::Soft);
         Item::of_text(words, note)
@@ -104,7 +104,7 @@ impl<'s> Sheet<'_, 's> {
     /// Shows the likes that only one of the copies has.
     fn differences(&self) -> Vec<Item> {
         let Comparison { theirs, mine, .. } = self.comparison;
-        let layout = &self.set.layout;
+        let layout = &self.ctx.layout;
         let rows = self.merged_row(self.tops[0]).into_iter().zip(self.merged_row(self.tops[1]));
         let larger = rows.zip(&self.columns.slots).map(|((received, own), slot)| {
             hidden(if theirs.counts().get(*slot) > mine.counts().get(*slot) {
@@ -140,7 +140,7 @@ impl<'s> Sheet<'_, 's> {
 
     /// Shows the maximum of each entry, with the likes that it counts.
     fn maximum(&self, count: i128, color: Color) -> Vec<Item> {
-        let (layout, top) = (&self.set.layout, self.tops[2]);
+        let (layout, top) = (&self.ctx.layout, self.tops[2]);
         let mut items = self.merged_row(top);
         items.push(self.row_name(2, layout.pick("Max of each", "Max")));
         let below = top + self.row_height + 6.0;
@@ -175,14 +175,14 @@ impl<'s> Sheet<'_, 's> {
             let first = items.iter().find(|item| item.key == click.key()).cloned();
             items.extend(first.map(|first| hidden(Item { key: second_key(click), ..first })));
         }
-        let (words, shown) = (self.set.layout.pick("instead of", "not"), self.comparison.count);
+        let (words, shown) = (self.ctx.layout.pick("instead of", "not"), self.comparison.count);
         items.push(self.footnote(format!("{words} {}", number(shown, 30.0))));
         items
     }
 
     /// Shows a sentence about the server's action, and the resulting count.
     fn statement<S: AsRef<str>>(&self, wordings: &[S]) -> Vec<Item> {
-        let (layout, frame) = (&self.set.layout, self.frame);
+        let (layout, frame) = (&self.ctx.layout, self.frame);
         let (indent, size, room) =
             layout.pick((16.0, 14.0, frame.width - 32.0), (12.0, MIN_SIZE, frame.width - 80.0));
         let words = first_fitting(wordings, size, room);
@@ -206,7 +206,7 @@ impl<'s> Sheet<'_, 's> {
 
     fn later_write(&self) -> Vec<Item> {
         let mut wordings = vec!["Later write wins".to_string()];
-        if let Likes::Register(Some(register)) = &self.set.post(self.id).likes {
+        if let Likes::Register(Some(register)) = &self.ctx.post(self.id).likes {
             wordings.insert(0, format!("It keeps the later write, from {}", register.written));
         }
         self.statement(&wordings)
@@ -216,7 +216,7 @@ impl<'s> Sheet<'_, 's> {
     /// the number of its likes.
     fn addition(&self) -> Vec<Item> {
         let Comparison { had, count, .. } = *self.comparison;
-        let (layout, frame) = (&self.set.layout, self.frame);
+        let (layout, frame) = (&self.ctx.layout, self.frame);
         let (received, own) = (self.received(), self.own());
         let (indent, sign, largest) = layout.pick((16.0, 28.0, 46.0), (8.0, 17.0, 30.0));
         let area = frame.part(
@@ -227,8 +227,8 @@ impl<'s> Sheet<'_, 's> {
         );
         let y = area.center().y;
         let mut items = vec![self.result(y, count, self.count_color())];
-        if self.set.accuracy(self.id) == Accuracy::Wrong && self.set.given() < 1_000 {
-            let given = self.set.given();
+        if self.ctx.accuracy(self.id) == Accuracy::Wrong && self.ctx.given() < 1_000 {
+            let given = self.ctx.given();
             let words = layout.pick(format!("Likes given: {given}"), format!("{given} given"));
             items.push(self.footnote(words));
         }
@@ -273,7 +273,7 @@ impl<'s> Sheet<'_, 's> {
     fn same_like(&self, marks: &[Rect]) -> Option<Item> {
         let (first, last) = (marks.first()?, marks.last()?);
         let (left, right) = (first.center().x, last.center().x);
-        let y = self.frame.y + self.set.layout.pick(256.0, 137.0);
+        let y = self.frame.y + self.ctx.layout.pick(256.0, 137.0);
         let words = if marks.len() > 2 { "same likes" } else { "same like" };
         let words = Shape::label(Point::new((left + right) / 2.0, y), words, MIN_SIZE);
         let item = Item::of_text("same", words.fill(Color::Bad));

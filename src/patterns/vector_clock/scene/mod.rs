@@ -77,7 +77,7 @@ enum Accuracy {
 pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: Room) -> Scene {
     let is_before_merge = shot.has_cue(cue::COMPARE);
     let world = if is_before_merge { shot.before } else { shot.world };
-    let set = SceneContext {
+    let ctx = SceneContext {
         lesson,
         shot,
         world,
@@ -85,14 +85,14 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
         clicks: clicks::all(shot),
     };
     let mut scene = Scene::new(room);
-    set.add_tracks(&mut scene);
+    ctx.add_tracks(&mut scene);
     for id in lesson.ids() {
-        scene.add(server::server(&set, id));
-        scene.items.extend(phone::items(&set, id));
-        scene.items.extend(comments::beside_phone(&set, id));
+        scene.add(server::server(&ctx, id));
+        scene.items.extend(phone::items(&ctx, id));
+        scene.items.extend(comments::beside_phone(&ctx, id));
     }
-    scene.items.extend(users::items(&set));
-    scene.items.extend(set.inset());
+    scene.items.extend(users::items(&ctx));
+    scene.items.extend(ctx.inset());
     for (flight, sent) in shot.flights() {
         // Hide a new ACK while the state before the merge is shown, because the ACK follows the
         // merge. Also hide it in a small, crowded room, where it would cover the copy that has just
@@ -104,12 +104,12 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
             Room::Narrow => lesson.servers > 2,
         };
         if !(is_new_ack && (is_before_merge || is_crowded)) {
-            let cargo = cargo::cargo(&set, flight, &sent.message.body);
-            scene.send(flight, set.layout.track(sent.from, sent.to), cargo);
+            let cargo = cargo::cargo(&ctx, flight, &sent.message.body);
+            scene.send(flight, ctx.layout.track(sent.from, sent.to), cargo);
         }
     }
-    scene.summary = set.summary();
-    scene.verdict = Some(set.verdict());
+    scene.summary = ctx.summary();
+    scene.verdict = Some(ctx.verdict());
     scene
 }
 

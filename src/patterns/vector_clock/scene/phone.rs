@@ -10,12 +10,12 @@ use crate::sim::NodeId;
 /// Size of the heart that travels from the phone to the server.
 const TAP: f64 = 34.0;
 
-pub(super) fn items(set: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
-    let site = set.layout.site(id);
+pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
+    let site = ctx.layout.site(id);
     let key = format!("phone-{}", id.0 + 1);
     let body = Item::new(key, site.phone).part_of(id);
-    let phone = if set.layout.is_spacious() { large(set, id, body) } else { small(set, id, body) };
-    let (link, fresh) = (format!("link-{}", id.0 + 1), set.fresh_click(id));
+    let phone = if ctx.layout.is_spacious() { large(ctx, id, body) } else { small(ctx, id, body) };
+    let (link, fresh) = (format!("link-{}", id.0 + 1), ctx.fresh_click(id));
     let mut items = vec![phone];
     items.push(if fresh.is_some() {
         site.link.used(link, color(id))
@@ -24,7 +24,7 @@ pub(super) fn items(set: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     });
     if site.link.length() > 2.0 * TAP {
         // Keep the next heart hidden at the phone, so that its animation starts there.
-        let number = set.clicks.iter().filter(|click| click.server == id).count();
+        let number = ctx.clicks.iter().filter(|click| click.server == id).count();
         let key = |number: usize| format!("tap-{}-{number}", id.0 + 1);
         items.push(hidden(heart(
             key(number + 1),
@@ -39,7 +39,7 @@ pub(super) fn items(set: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     items
 }
 
-fn large(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
+fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let frame = item.bounds;
     let item = item
         .shapes([
@@ -49,27 +49,27 @@ fn large(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
         ])
         .shapes(post(frame.at(16.0, 40.0), frame.at(16.0, 98.0)));
     let row = frame.part(13.0, 159.0, 108.0, 38.0);
-    if set.is_down(id) {
+    if ctx.is_down(id) {
         let words = Shape::label(row.center(), "no connection", MIN_SIZE).fill(Color::Bad);
         return item.child(Item::of_text("offline", words));
     }
     let mut back = Shape::rect(row, 9.0).solid(Color::Panel);
-    if set.accuracy(id) == Accuracy::Wrong {
+    if ctx.accuracy(id) == Accuracy::Wrong {
         back = back.tinted(Color::Bad);
     }
-    let words = caption(row.at(37.0, 19.0), likes_within(set.count(id), 68.0), 18.0).fit(68.0);
+    let words = caption(row.at(37.0, 19.0), likes_within(ctx.count(id), 68.0), 18.0).fit(68.0);
     item.child(Item::new("count", row).shapes([
         back,
         Sign::Heart.shape(row.at(19.0, 18.0), HEART, 1.4),
-        words.fill(set.ink(id)).counting(),
+        words.fill(ctx.ink(id)).counting(),
     ]))
 }
 
-fn small(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
-    let (frame, ink) = (item.bounds, set.ink(id));
+fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
+    let (frame, ink) = (item.bounds, ctx.ink(id));
     let screen = Shape::rect(frame.grown(-3.5), 6.0).tinted(ink).stroke(ink, 1.0);
     let item = item.shapes([Shape::rect(frame, 9.0).fill(Color::METAL), screen]);
-    if set.is_down(id) {
+    if ctx.is_down(id) {
         let cross = Sign::Cross.shape(frame.center(), Color::Bad, 1.0);
         return item.child(Item::new("offline", frame).shape(cross));
     }
@@ -84,7 +84,7 @@ fn small(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     } else {
         (center.offset(0.0, -13.0), center.offset(0.0, 12.0), frame.width - 8.0, 19.0)
     };
-    let value = Shape::label(value, number(set.count(id), room), size);
+    let value = Shape::label(value, number(ctx.count(id), room), size);
     item.child(Item::new("count", frame).shapes([
         Sign::Heart.shape(heart, HEART, size / 17.3),
         value.fit(room).fill(ink).counting(),

@@ -12,17 +12,17 @@ use crate::sim::NodeId;
 /// Minimum width of a cell that shows hearts.
 const HEARTS_FROM: f64 = 70.0;
 
-pub(super) fn inset(set: &SceneContext<'_>) -> Item {
-    let (frame, layout) = (set.layout.inset(), &set.layout);
+pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
+    let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
     let (margin, left, top) = layout.pick((16.0, 92.0, 68.0), (10.0, 72.0, 52.0));
     let area = frame.part(left, top, frame.width - left - margin, frame.height - top - margin);
-    let intact = || set.lesson.ids().filter(|id| !set.has_lost_disk(*id));
-    let clocks: Vec<_> = intact().map(|id| &set.post(id).clock).collect();
-    let own: Vec<Slot> = intact().map(|id| set.world.node(id).slot).collect();
+    let intact = || ctx.lesson.ids().filter(|id| !ctx.has_lost_disk(*id));
+    let clocks: Vec<_> = intact().map(|id| &ctx.post(id).clock).collect();
+    let own: Vec<Slot> = intact().map(|id| ctx.world.node(id).slot).collect();
     let columns = Columns::new(&clocks, &own, area, 130.0);
     let prefix =
-        if set.clicks.iter().all(|click| click.is_like) { "Likes at " } else { "Clicks at " };
-    let shows_rule = set.lesson.merge == Merge::Add && layout.is_spacious();
+        if ctx.clicks.iter().all(|click| click.is_like) { "Likes at " } else { "Clicks at " };
+    let shows_rule = ctx.lesson.merge == Merge::Add && layout.is_spacious();
     let titles = ["Vector clocks: what each server has seen", "Each server’s vector clock"];
     let room = frame.width - if shows_rule { 160.0 } else { 24.0 };
     let mut item = things::inset(INSET, frame, first_fitting(&titles, MIN_SIZE, room), Color::Edge)
@@ -32,22 +32,22 @@ pub(super) fn inset(set: &SceneContext<'_>) -> Item {
         let center = frame.at(frame.width - 12.0 - things::chip_width(RULE, None) / 2.0, 21.0);
         item = item.child(things::chip("rule", center, RULE, Color::Warn, None));
     }
-    let rows = f64::from(set.lesson.servers);
-    let gap = if set.lesson.servers == 2 { layout.pick(12.0, 4.0) } else { layout.pick(4.0, 2.0) };
+    let rows = f64::from(ctx.lesson.servers);
+    let gap = if ctx.lesson.servers == 2 { layout.pick(12.0, 4.0) } else { layout.pick(4.0, 2.0) };
     let height = (area.height + gap) / rows - gap;
-    for id in set.lesson.ids() {
+    for id in ctx.lesson.ids() {
         let row = area.part(0.0, f64::from(id.0) * (height + gap), area.width, height);
         let start = row.at(margin - left, height / 2.0);
         let name = caption(start, slot::server(id), layout.pick(15.0, MIN_SIZE)).fill(color(id));
         item = item.child(Item::of_text(format!("row-{}", id.0), name));
-        if set.has_lost_disk(id) {
+        if ctx.has_lost_disk(id) {
             let lost = Shape::label(row.center(), "disk lost", MIN_SIZE).fill(Color::Bad);
             item = item.child(Item::of_text(format!("lost-{}", id.0), lost));
             continue;
         }
-        let clicks = set.clicks_in(&set.post(id).clock, id);
+        let clicks = ctx.clicks_in(&ctx.post(id).clock, id);
         for (slot, frame) in columns.cells(row.y, height) {
-            item = item.children(cell(set, id, slot, frame, &clicks));
+            item = item.children(cell(ctx, id, slot, frame, &clicks));
         }
         item = item.children(columns.more(&format!("row-{}", id.0), row.y, height));
     }
@@ -56,18 +56,18 @@ pub(super) fn inset(set: &SceneContext<'_>) -> Item {
 
 /// Returns one entry of a server's clock, with its hearts beside the number if they fit.
 fn cell(
-    set: &SceneContext<'_>,
+    ctx: &SceneContext<'_>,
     id: NodeId,
     slot: Slot,
     frame: Rect,
     seen: &[&Click<'_>],
 ) -> Vec<Item> {
-    let (value, color) = (set.post(id).clock.counts().get(slot), color(slot.server));
+    let (value, color) = (ctx.post(id).clock.counts().get(slot), color(slot.server));
     let size = (0.45 * frame.height).round().clamp(15.0, 30.0);
     let indent = if value < 10 { 0.9 * size + 0.06 * frame.width - 3.0 } else { 1.5 * size };
     let room = frame.part(indent, 0.0, frame.width - indent - 2.0, frame.height);
     let room =
-        Rect::around(room.center(), room.width, room.height.min(set.layout.pick(42.0, 32.0)));
+        Rect::around(room.center(), room.width, room.height.min(ctx.layout.pick(42.0, 32.0)));
     let clicks: Vec<&Click<'_>> = seen.iter().copied().filter(|it| it.slot == slot).collect();
     let key = |click: &Click<'_>| {
         if click.server == id { click.key() } else { format!("{}-at-{}", click.key(), id.0) }

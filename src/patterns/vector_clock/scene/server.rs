@@ -12,8 +12,8 @@ use crate::sim::NodeId;
 /// Minimum width of a title bar that has room for the word "crashed".
 const TITLE_WITH_STATUS: f64 = 164.0;
 
-pub(super) fn server(set: &SceneContext<'_>, id: NodeId) -> Item {
-    let (frame, status) = (set.layout.site(id).server, set.shot.status(id));
+pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
+    let (frame, status) = (ctx.layout.site(id).server, ctx.shot.status(id));
     let key = format!("server-{}", id.0 + 1);
     let mut item = things::server(&key, frame, &slot::server(id), color(id), status).node(id);
     let body = frame.part(0.0, TITLE_HEIGHT, frame.width, frame.height - TITLE_HEIGHT);
@@ -22,32 +22,32 @@ pub(super) fn server(set: &SceneContext<'_>, id: NodeId) -> Item {
         let word = Shape::label(body.at(body.width / 2.0, 10.0), word, MIN_SIZE);
         item = item.child(Item::of_text("status", word.fill(color)));
     }
-    if set.has_lost_disk(id) {
+    if ctx.has_lost_disk(id) {
         let center = body.center().offset(0.0, if outage.is_some() { 8.0 } else { 0.0 });
         return item.child(things::chip("lost", center, "disk lost", Color::Bad, Some(Sign::Disk)));
     }
-    if set.layout.is_spacious() || !set.shows_clocks() {
-        item = item.child(count(set, id, body));
+    if ctx.layout.is_spacious() || !ctx.shows_clocks() {
+        item = item.child(count(ctx, id, body));
     }
-    if !set.shows_clocks() {
-        return item.children(written(set, id, body));
+    if !ctx.shows_clocks() {
+        return item.children(written(ctx, id, body));
     }
-    let (names, cells) = clock(set, id, body);
+    let (names, cells) = clock(ctx, id, body);
     item.children(names.into_iter().filter(|_| outage.is_none())).children(cells)
 }
 
-fn count(set: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
+fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
     let frame = body.part(14.0, body.height / 2.0 - 20.0, 0.38 * body.width - 4.0, 40.0);
     let room = frame.width - 37.0;
-    let value = caption(frame.at(37.0, 20.0), number(set.count(id), room), 30.0).fit(room);
+    let value = caption(frame.at(37.0, 20.0), number(ctx.count(id), room), 30.0).fit(room);
     Item::new("count", frame).shapes([
         Sign::Heart.shape(frame.at(16.0, 19.0), HEART, 1.6),
-        value.fill(set.ink(id)).counting(),
+        value.fill(ctx.ink(id)).counting(),
     ])
 }
 
-fn written(set: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
-    let Likes::Register(Some(register)) = &set.post(id).likes else { return Vec::new() };
+fn written(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
+    let Likes::Register(Some(register)) = &ctx.post(id).likes else { return Vec::new() };
     let end = body.at(body.width - 16.0, body.height / 2.0);
     let label = Shape::text(end.offset(0.0, -5.0), "written at", 14.0).fill(Color::Soft);
     let time = Shape::text(end.offset(0.0, 16.0), register.written.to_string(), 18.0);
@@ -58,17 +58,17 @@ fn written(set: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
 }
 
 /// Returns the names of the entries and their cells. Entries that have just grown are filled.
-fn clock(set: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item>) {
-    let (area, name_y) = if set.layout.is_spacious() {
+fn clock(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item>) {
+    let (area, name_y) = if ctx.layout.is_spacious() {
         (body.part(114.0, 28.0, 116.0, 36.0), 17.0)
     } else {
         let margin = (body.height - 42.0) / 3.0;
         (body.part(6.0, 17.0 + margin, body.width - 12.0, 24.0), 7.5 + margin)
     };
-    let now = &set.post(id).clock;
-    let before = set.shot.before.node(id).feed.post.clock.counts();
-    let clicked = set.fresh_click(id).map(|click| click.slot);
+    let now = &ctx.post(id).clock;
+    let before = ctx.shot.before.node(id).feed.post.clock.counts();
+    let clicked = ctx.fresh_click(id).map(|click| click.slot);
     let has_grown = |slot| now.counts().get(slot) > before.get(slot) || clicked == Some(slot);
-    let columns = Columns::new(&[now], &[set.world.node(id).slot], area, 44.0);
+    let columns = Columns::new(&[now], &[ctx.world.node(id).slot], area, 44.0);
     (columns.names("", body.y + name_y), columns.row("entry", now, &has_grown, area.y, area.height))
 }

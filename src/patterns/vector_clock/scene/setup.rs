@@ -8,15 +8,15 @@ use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::vector_clock::USERS;
 use crate::sim::NodeId;
 
-pub(super) fn inset(set: &SceneContext<'_>) -> Item {
-    let (frame, layout) = (set.layout.inset(), &set.layout);
-    let fans = &USERS[1..usize::from(set.lesson.users)];
+pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
+    let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
+    let fans = &USERS[1..usize::from(ctx.lesson.users)];
     let title = format!("{} users will like the post", fans.len());
     let (size, y) = layout.pick((52.0, 80.0), (30.0, 45.0));
     let like = |(place, user): (u16, &&str)| {
         let offset = f64::from(place) - (fans.len() - 1) as f64 / 2.0;
         let center = frame.at(frame.width / 2.0 + 1.3 * size * offset, y);
-        let color = color(NodeId(place % set.lesson.servers));
+        let color = color(NodeId(place % ctx.lesson.servers));
         heart(format!("fan-{user}"), center, size, user, color, Dash::Dashed)
     };
     let heading = frame.at(12.0, layout.pick(152.0, 80.0));

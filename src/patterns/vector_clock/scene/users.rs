@@ -12,20 +12,20 @@ use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 /// Maximum width of the name below a user.
 const NAME_WIDTH: f64 = 54.0;
 
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let homes = homes(set);
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let homes = homes(ctx);
     let mut items = Vec::new();
-    for id in set.lesson.ids() {
-        let site = set.layout.site(id);
+    for id in ctx.lesson.ids() {
+        let site = ctx.layout.site(id);
         let here = homes.iter().filter(|(_, (home, _))| *home == id);
         let mut here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
         // If there are too few seats, the most recently active users get them.
         sort_by_key(&mut here, |(_, event)| u32::MAX - event);
         here.truncate(site.seats.len().max(1));
         sort_by_key(&mut here, |(user, _)| *user);
-        let mood = match set.accuracy(id) {
+        let mood = match ctx.accuracy(id) {
             Accuracy::Wrong => Mood::Sad,
-            Accuracy::Right if set.given() > 0 => Mood::Glad,
+            Accuracy::Right if ctx.given() > 0 => Mood::Glad,
             _ => Mood::Plain,
         };
         for ((user, _), feet) in here.iter().zip(&site.seats) {
@@ -39,7 +39,7 @@ pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
         }
         if let Some(slot) = site.speech.filter(|_| mood == Mood::Sad) {
             let key = format!("speech-{}", id.0 + 1);
-            items.push(things::bubble(&key, slot, &complaint(set, id), Color::Bad, Tail::Down));
+            items.push(things::bubble(&key, slot, &complaint(ctx, id), Color::Bad, Tail::Down));
         }
     }
     items
@@ -52,11 +52,11 @@ fn name(user: &str) -> String {
 
 /// Returns each user's server and last event. A user who has not acted yet stands at the server
 /// that the script assigns.
-fn homes<'s>(set: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
-    let fans = (0..).zip(&USERS[1..usize::from(set.lesson.users)]);
+fn homes<'s>(ctx: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
+    let fans = (0..).zip(&USERS[1..usize::from(ctx.lesson.users)]);
     let mut homes: SortedMap<&str, (NodeId, u32)> =
-        fans.map(|(number, user)| (*user, (NodeId(number % set.lesson.servers), 0))).collect();
-    for (event, id, note) in set.shot.notes() {
+        fans.map(|(number, user)| (*user, (NodeId(number % ctx.lesson.servers), 0))).collect();
+    for (event, id, note) in ctx.shot.notes() {
         let user = match note {
             Note::Liked(counted) | Note::Unliked(counted) => &counted.user,
             Note::NotLiked { user } => user,
@@ -68,11 +68,11 @@ fn homes<'s>(set: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
     homes
 }
 
-fn complaint(set: &SceneContext<'_>, id: NodeId) -> String {
-    let (shown, given) = (set.count(id), set.given());
-    let people: SortedSet<&str> = set.clicks.iter().map(|click| click.user).collect();
-    let is_one_each = people.len() == set.clicks.len() && people.len() as i128 == given;
-    let is_shared = set.lesson.ids().all(|id| set.accuracy(id) == Accuracy::Wrong);
+fn complaint(ctx: &SceneContext<'_>, id: NodeId) -> String {
+    let (shown, given) = (ctx.count(id), ctx.given());
+    let people: SortedSet<&str> = ctx.clicks.iter().map(|click| click.user).collect();
+    let is_one_each = people.len() == ctx.clicks.len() && people.len() as i128 == given;
+    let is_shared = ctx.lesson.ids().all(|id| ctx.accuracy(id) == Accuracy::Wrong);
     match (shown, given) {
         (1, 2) if is_one_each && is_shared && id.0 == 0 => "We both\nliked it!".to_string(),
         (1..100, _) if shown < given => format!("Only {shown}?"),

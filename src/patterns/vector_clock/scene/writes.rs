@@ -10,34 +10,34 @@ use crate::patterns::vector_clock::message::Note;
 use crate::patterns::vector_clock::slot;
 use crate::sim::NodeId;
 
-pub(super) fn inset(set: &SceneContext<'_>) -> Option<Item> {
-    let (frame, layout) = (set.layout.inset(), &set.layout);
-    if set.clicks.is_empty() {
+pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
+    let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
+    if ctx.clicks.is_empty() {
         // Small phones have no room for the post.
         let post = phone::post(frame.at(10.0, 58.0), frame.at(frame.width - 112.0, 52.0));
         let card = things::inset("post", frame, "The post", Color::Edge).shapes(post);
         return (!layout.is_spacious()).then_some(card);
     }
-    let mut notes = set.shot.notes().iter();
+    let mut notes = ctx.shot.notes().iter();
     let merger = notes.rfind(|(.., note)| matches!(note, Note::Compared(_))).map(|(_, id, _)| *id);
-    let is_wrong = set.lesson.ids().all(|id| set.accuracy(id) == Accuracy::Wrong);
+    let is_wrong = ctx.lesson.ids().all(|id| ctx.accuracy(id) == Accuracy::Wrong);
     let title = if merger.is_some() { "The later write wins" } else { "What each server wrote" };
     let mut item =
         things::inset(INSET, frame, title, if is_wrong { Color::Bad } else { Color::Edge });
     let (top, pitch) = layout.pick((48.0, 58.0), (29.0, 32.0));
-    for id in set.lesson.ids().take(2) {
+    for id in ctx.lesson.ids().take(2) {
         let row = frame.part(0.0, top + pitch * f64::from(id.0), frame.width, pitch);
-        if let Some(click) = set.clicks.iter().rfind(|click| click.server == id) {
-            item = item.children(write(set, click, row, merger));
+        if let Some(click) = ctx.clicks.iter().rfind(|click| click.server == id) {
+            item = item.children(write(ctx, click, row, merger));
         }
     }
     let ink = if is_wrong { Color::Bad } else { Color::Ink };
     let shown = match merger {
         None => ("Phones will show".to_string(), "?".to_string()),
-        Some(id) if is_wrong => ("Likes shown".to_string(), number(set.count(id), 40.0)),
-        Some(id) => (format!("{} keeps", slot::server(id)), number(set.count(id), 40.0)),
+        Some(id) if is_wrong => ("Likes shown".to_string(), number(ctx.count(id), 40.0)),
+        Some(id) => (format!("{} keeps", slot::server(id)), number(ctx.count(id), 40.0)),
     };
-    let given = ("Likes given".to_string(), number(set.given(), 40.0));
+    let given = ("Likes given".to_string(), number(ctx.given(), 40.0));
     let (label_y, value_y, size) = layout.pick((205.0, 240.0, 36.0), (109.0, 130.0, 21.0));
     for (key, share, (label, value), ink) in [
         ("given", layout.pick(0.26, 0.21), given, Color::Ink),
@@ -64,21 +64,21 @@ pub(super) fn inset(set: &SceneContext<'_>) -> Option<Item> {
 
 /// Returns the row of one write: its server, time, heart and outcome.
 fn write(
-    set: &SceneContext<'_>,
+    ctx: &SceneContext<'_>,
     click: &Click<'_>,
     row: Rect,
     merger: Option<NodeId>,
 ) -> Vec<Item> {
-    let (layout, key) = (&set.layout, click.key());
+    let (layout, key) = (&ctx.layout, click.key());
     let at = |x: f64| row.at(x, row.height / 2.0);
     let holds = |id: NodeId| {
         let written = (click.slot, click.ordinal);
-        matches!(set.post(id).likes, Likes::Register(Some(it)) if (it.by, it.ordinal) == written)
+        matches!(ctx.post(id).likes, Likes::Register(Some(it)) if (it.by, it.ordinal) == written)
     };
-    let is_lost = !set.lesson.ids().any(holds);
+    let is_lost = !ctx.lesson.ids().any(holds);
     let name = layout.pick(slot::server(click.server), slot::code(click.server));
     let name = caption(at(layout.pick(16.0, 12.0)), name, 14.0).fill(color(click.server));
-    let time = set.shot.trace.record(click.event).time.to_string();
+    let time = ctx.shot.trace.record(click.event).time.to_string();
     let time = caption(at(layout.pick(100.0, 36.0)), time, layout.pick(16.0, MIN_SIZE));
     let (center, size) = layout.pick((at(196.0), 42.0), (at(96.0), 30.0));
     let mut items = vec![

@@ -9,7 +9,7 @@ use crate::patterns::version_vector::text::message_name;
 use crate::patterns::version_vector::version::{Value, Vector, signed};
 use crate::sim::NodeId;
 
-pub(super) fn cargo(set: &SceneContext<'_>, from: NodeId, message: &Message) -> Cargo {
+pub(super) fn cargo(ctx: &SceneContext<'_>, from: NodeId, message: &Message) -> Cargo {
     let name = message_name(message);
     let stock = |value: Option<&Value>, versions: usize| {
         value.map_or_else(|| format!("{versions} siblings"), |it| amount(it.stock, 48.0))
@@ -17,12 +17,12 @@ pub(super) fn cargo(set: &SceneContext<'_>, from: NodeId, message: &Message) -> 
     match message {
         Message::Sync { record, .. } | Message::Back { record, .. } => {
             let versions = record.versions();
-            let value = set.lesson.value(from, &versions).filter(|_| versions.len() < 2);
+            let value = ctx.lesson.value(from, &versions).filter(|_| versions.len() < 2);
             let figure = stock(value.as_ref(), versions.len());
             // A single digit would look like one more entry of the vector.
             let is_digit = value.is_some_and(|it| it.stock.unsigned_abs() < 10);
             let short = if is_digit { format!("stock {figure}") } else { figure.clone() };
-            let has_room = set.layout.room == Room::Wide && set.layout.is_large();
+            let has_room = ctx.layout.room == Room::Wide && ctx.layout.is_large();
             let is_named = has_room && !is_digit && matches!(message, Message::Sync { .. });
             let label = if is_named { format!("{name} {figure}") } else { short.clone() };
             match record.newness() {

@@ -67,13 +67,13 @@ pub(super) fn wooden(frame: Rect) -> [Shape; 2] {
 }
 
 /// Returns the legend that gives the items per crate, if the warehouses show crates.
-pub(super) fn legend(set: &SceneContext<'_>) -> Option<Item> {
-    let stage = set.layout.stage;
-    let words = format!("= {}", many(set.unit.unsigned_abs(), "item"));
+pub(super) fn legend(ctx: &SceneContext<'_>) -> Option<Item> {
+    let stage = ctx.layout.stage;
+    let words = format!("= {}", many(ctx.unit.unsigned_abs(), "item"));
     let words = if words.len() > 16 { "= many items" } else { &words };
     let text = caption(stage.at(stage.width / 2.0 + 10.0, 10.0), words);
     let bounds = text.as_text()?.bounds();
     let icon = Rect::new(bounds.x - 20.0, stage.y + 3.0, 14.0, 14.0);
     let legend = Item::new("legend", bounds.union(icon)).shapes(wooden(icon)).shape(text);
-    set.layout.is_large().then_some(legend)
+    ctx.layout.is_large().then_some(legend)
 }

@@ -46,28 +46,28 @@ pub(super) struct Compared {
 }
 
 /// Returns the warehouse that acted last, and the finding about it.
-pub(super) fn latest(set: &SceneContext<'_>) -> (NodeId, Finding) {
-    let Some((id, note)) = set.latest() else { return (NodeId(0), Finding::Balance) };
-    let stock = set.stock(id);
+pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
+    let Some((id, note)) = ctx.latest() else { return (NodeId(0), Finding::Balance) };
+    let stock = ctx.stock(id);
     let finding = match note {
-        _ if stock.siblings().is_some() => Some(Finding::Conflict(conflict(set, id))),
+        _ if stock.siblings().is_some() => Some(Finding::Conflict(conflict(ctx, id))),
         _ if stock.accuracy == Accuracy::Wrong => None,
         Note::Booked(booking) if booking.gone.len() > 1 => {
             Some(Finding::Settled(booking.gone.len()))
         }
-        _ => compared(set, note).map(Finding::Compared),
+        _ => compared(ctx, note).map(Finding::Compared),
     };
     (id, finding.unwrap_or(Finding::Balance))
 }
 
-fn compared(set: &SceneContext<'_>, note: &Note) -> Option<Compared> {
+fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<Compared> {
     const NEWER: ((&str, Color), &str) = (("newer", Color::Answer), "keeps the newer one");
     let (rows, (verdict, reason)) = match note {
         Note::Booked(booking) => {
             let ([old], Some(Tag::Vector(new))) = (booking.gone.as_slice(), &booking.tag) else {
                 return None;
             };
-            let old = set.shot.notes().iter().rev().skip(1).find_map(|(.., note)| match note {
+            let old = ctx.shot.notes().iter().rev().skip(1).find_map(|(.., note)| match note {
                 Note::Booked(it) if it.dot == *old => Some(&it.tag),
                 _ => None,
             });
@@ -97,8 +97,8 @@ fn compared(set: &SceneContext<'_>, note: &Note) -> Option<Compared> {
     Some(Compared { rows, verdict, reason })
 }
 
-fn conflict(set: &SceneContext<'_>, id: NodeId) -> Conflict {
-    let (record, lesson, history) = (set.stock(id).record, set.lesson, set.shot.world.history());
+fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
+    let (record, lesson, history) = (ctx.stock(id).record, ctx.lesson, ctx.shot.world.history());
     let siblings = record.dots();
     let versions = record.versions();
     let descent = versions.iter().find_map(|new| {
@@ -117,13 +117,13 @@ fn conflict(set: &SceneContext<'_>, id: NodeId) -> Conflict {
             let describe_entry = |dot: Dot, id, sign, end| {
                 let ((left, right), entry) = (entries(id), letter(id));
                 let version = versions.iter().find(|it| it.dot == dot);
-                let words = match version.filter(|_| set.shot.has_cue(cue::UNRESOLVED)) {
+                let words = match version.filter(|_| ctx.shot.has_cue(cue::UNRESOLVED)) {
                     Some(it) => format!("{} has more from {entry}{end}", number(it.value.stock)),
                     None => format!("{entry}: {left} {sign} {right}{end}"),
                 };
                 (words, color(id))
             };
-            reason = if set.shot.has_cue(cue::CHANGES) || set.shot.has_cue(cue::NO_ACKS) {
+            reason = if ctx.shot.has_cue(cue::CHANGES) || ctx.shot.has_cue(cue::NO_ACKS) {
                 // The story has already compared the entries.
                 vec![("neither is newer".to_string(), Color::Soft)]
             } else {
@@ -149,8 +149,8 @@ fn conflict(set: &SceneContext<'_>, id: NodeId) -> Conflict {
 
 /// Returns the arithmetic that turns the siblings at `id` into its stock, in a form that fits
 /// `room`.
-pub(super) fn calculation(set: &SceneContext<'_>, id: NodeId, room: f64) -> Option<Words> {
-    let (lesson, stock) = (set.lesson, set.stock(id));
+pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Option<Words> {
+    let (lesson, stock) = (ctx.lesson, ctx.stock(id));
     let (versions, shown) = (stock.record.versions(), amount(stock.shown?, 48.0));
     let result = (format!("= {shown}"), stock.ink());
     let term = |delta: i64, who: NodeId| {
@@ -176,7 +176,7 @@ pub(super) fn calculation(set: &SceneContext<'_>, id: NodeId, room: f64) -> Opti
         let counted = vec![(format!("+ {} movements", movements.len()), Color::Soft)];
         let opening = (number(lesson.opening), Color::Ink);
         let framed = |terms: Words| [vec![opening.clone()], terms, vec![result.clone()]].concat();
-        if set.shot.has_cue(cue::CUSTOMERS) {
+        if ctx.shot.has_cue(cue::CUSTOMERS) {
             let sold: u64 = movements.values().map(|delta| delta.min(&0).unsigned_abs()).sum();
             let words = format!("{} in stock − {sold} sold {}", opening.0, result.0);
             return Some(vec![(words, result.1)]);
@@ -189,9 +189,9 @@ pub(super) fn calculation(set: &SceneContext<'_>, id: NodeId, room: f64) -> Opti
 }
 
 /// Describes the damage, if the record at `id` is wrong.
-pub(super) fn harm(set: &SceneContext<'_>, id: NodeId) -> Option<String> {
-    let oversold = amount(set.truth.saturating_neg(), 48.0);
-    (set.stock(id).accuracy == Accuracy::Wrong).then(|| match set.truth {
+pub(super) fn harm(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
+    let oversold = amount(ctx.truth.saturating_neg(), 48.0);
+    (ctx.stock(id).accuracy == Accuracy::Wrong).then(|| match ctx.truth {
         -1 => "1 item too many was sold".to_string(),
         ..0 => format!("{oversold} items too many sold"),
         truth => format!("the true stock is {}", amount(truth, 48.0)),
@@ -199,8 +199,8 @@ pub(super) fn harm(set: &SceneContext<'_>, id: NodeId) -> Option<String> {
 }
 
 /// Returns the color of the card on which the siblings at `id` join.
-pub(super) fn outcome(set: &SceneContext<'_>, id: NodeId) -> Color {
-    match (set.stock(id).shown, set.stock(id).accuracy) {
+pub(super) fn outcome(ctx: &SceneContext<'_>, id: NodeId) -> Color {
+    match (ctx.stock(id).shown, ctx.stock(id).accuracy) {
         (None, _) => Color::Warn,
         (_, Accuracy::Pending) => Color::Ink,
         (_, Accuracy::Right) => Color::Answer,

@@ -22,61 +22,61 @@ pub(super) fn building(frame: Rect, eaves: f64, color: Color, status: Status) ->
     }
 }
 
-pub(super) fn house(set: &SceneContext<'_>, id: NodeId) -> Item {
-    let frame = set.layout.frame(id);
+pub(super) fn house(ctx: &SceneContext<'_>, id: NodeId) -> Item {
+    let frame = ctx.layout.frame(id);
     let item = Item::new(format!("warehouse-{}", letter(id)), frame).node(id);
-    if set.layout.is_large() { large(set, id, item) } else { small(set, id, item) }
+    if ctx.layout.is_large() { large(ctx, id, item) } else { small(ctx, id, item) }
 }
 
-fn large(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
-    let (frame, stock) = (item.bounds, set.stock(id));
+fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
+    let (frame, stock) = (item.bounds, ctx.stock(id));
     let figure = figures::stock(frame.at(17.0, 70.0), stock.shown, 30.0, frame.width - 124.0);
     let base = frame.part(0.0, frame.height - 6.0, frame.width, 6.0);
     let mut item = item
-        .shapes(building(frame, 32.0, color(id), set.shot.status(id)))
+        .shapes(building(frame, 32.0, color(id), ctx.shot.status(id)))
         .shape(Shape::rect(base, 2.0).fill(Color::WALL))
         .shape(Shape::label(frame.at(frame.width / 2.0, 20.0), warehouse(id), 15.0).fill(color(id)))
         .shape(Shape::text(frame.at(17.0, 49.0), "Copy of total", MIN_SIZE).fill(Color::Soft))
         .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
-        .child(pile(set, stock, frame));
-    let width = 30.0 * f64::from(set.lesson.warehouses);
+        .child(pile(ctx, stock, frame));
+    let width = 30.0 * f64::from(ctx.lesson.warehouses);
     let place = frame.part(frame.width - 13.0 - width, 55.0, width, 28.0);
     let time = frame.part(frame.width - 103.0, 55.0, 90.0, 28.0);
     item = match stock.record.newness() {
         Some(Tag::Vector(_)) => {
-            item.shapes(letters(place, set.lesson.warehouses)).child(version(set, id, place))
+            item.shapes(letters(place, ctx.lesson.warehouses)).child(version(ctx, id, place))
         }
-        _ => item.shape(caption(time.at(45.0, -11.0), "timestamp")).child(version(set, id, time)),
+        _ => item.shape(caption(time.at(45.0, -11.0), "timestamp")).child(version(ctx, id, time)),
     };
-    item.children(state(set, id, frame.width - 60.0).map(|(words, color, sign)| {
+    item.children(state(ctx, id, frame.width - 60.0).map(|(words, color, sign)| {
         things::chip("state", frame.at(frame.width / 2.0, 100.0), &words, color, sign)
     }))
 }
 
-fn small(set: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
-    let (frame, stock) = (item.bounds, set.stock(id));
+fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
+    let (frame, stock) = (item.bounds, ctx.stock(id));
     let middle = frame.width / 2.0;
     let names = [warehouse(id), letter(id).to_string()];
     let name = first_fitting(&names, MIN_SIZE, frame.width * 0.66);
     let figure = figures::stock(frame.at(middle - 10.0, 37.0), stock.shown, 20.0, middle);
-    let width = (24.0 * f64::from(set.lesson.warehouses)).max(72.0).min(frame.width - 13.0);
-    let state = state(set, id, frame.width - 13.0).map(|(words, color, _)| {
+    let width = (24.0 * f64::from(ctx.lesson.warehouses)).max(72.0).min(frame.width - 13.0);
+    let state = state(ctx, id, frame.width - 13.0).map(|(words, color, _)| {
         Item::of_text("state", Shape::label(frame.at(middle, 83.0), words, MIN_SIZE).fill(color))
     });
-    item.shapes(building(frame, 24.0, color(id), set.shot.status(id)))
+    item.shapes(building(frame, 24.0, color(id), ctx.shot.status(id)))
         .shape(Shape::label(frame.at(middle, 15.0), name, MIN_SIZE).fill(color(id)))
         .shapes(wooden(frame.part(middle - 32.0, 29.0, 16.0, 16.0)))
         .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
-        .child(version(set, id, Rect::around(frame.at(middle, 62.0), width, 21.0)))
+        .child(version(ctx, id, Rect::around(frame.at(middle, 62.0), width, 21.0)))
         .children(state)
 }
 
-fn pile(set: &SceneContext<'_>, stock: &Stock<'_>, frame: Rect) -> Item {
+fn pile(ctx: &SceneContext<'_>, stock: &Stock<'_>, frame: Rect) -> Item {
     let corner = frame.at(frame.width / 2.0 - 89.0, frame.height - 7.0);
-    let pile = Pile { corner, pitch: 18.0, columns: 10, unit: set.unit };
+    let pile = Pile { corner, pitch: 18.0, columns: 10, unit: ctx.unit };
     match stock.shown {
         Some(shown @ ..0) => pile.item(shown.saturating_neg(), 0),
-        Some(shown) if stock.accuracy == Accuracy::Wrong => pile.item(shown, set.truth),
+        Some(shown) if stock.accuracy == Accuracy::Wrong => pile.item(shown, ctx.truth),
         Some(shown) => pile.item(shown, shown),
         None => {
             let least = stock.siblings().and_then(|all| all.into_iter().min()).unwrap_or(0);
@@ -86,14 +86,14 @@ fn pile(set: &SceneContext<'_>, stock: &Stock<'_>, frame: Rect) -> Item {
 }
 
 /// Returns the vector of a record, or the time of its write.
-fn version(set: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
-    let words = match set.stock(id).record.newness() {
-        Some(Tag::Vector(vector)) => match cells(frame, &vector, &grown(set, id)) {
+fn version(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
+    let words = match ctx.stock(id).record.newness() {
+        Some(Tag::Vector(vector)) => match cells(frame, &vector, &grown(ctx, id)) {
             Some(cells) => return cells,
             None => format!("{} writes", vector.entries().iter().sum::<u64>()),
         },
         Some(tag) => tag.to_string(),
-        None if set.layout.is_large() => "none yet".to_string(),
+        None if ctx.layout.is_large() => "none yet".to_string(),
         None => "no writes".to_string(),
     };
     let wordings = [words.as_str(), "see Inspect"];
@@ -103,27 +103,27 @@ fn version(set: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
 }
 
 /// Returns the entries of a warehouse's vector that the current event has increased.
-fn grown(set: &SceneContext<'_>, id: NodeId) -> Vec<NodeId> {
-    let Some(before) = set.shot.before.node(id).as_warehouse() else { return Vec::new() };
-    let (before, now) = (before.record.context().counts.0, set.stock(id).record.context().counts.0);
-    set.lesson.ids().filter(|entry| now.get(*entry) > before.get(*entry)).collect()
+fn grown(ctx: &SceneContext<'_>, id: NodeId) -> Vec<NodeId> {
+    let Some(before) = ctx.shot.before.node(id).as_warehouse() else { return Vec::new() };
+    let (before, now) = (before.record.context().counts.0, ctx.stock(id).record.context().counts.0);
+    ctx.lesson.ids().filter(|entry| now.get(*entry) > before.get(*entry)).collect()
 }
 
 /// Returns the most important status of a warehouse, in words that fit into `room`.
-fn state(set: &SceneContext<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<Sign>)> {
-    let stock = set.stock(id);
+fn state(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<Sign>)> {
+    let stock = ctx.stock(id);
     let fitting = |all: &[&str]| first_fitting(all, MIN_SIZE, room).to_string();
-    if let Some((word, color, sign)) = things::outage(set.shot.status(id)) {
+    if let Some((word, color, sign)) = things::outage(ctx.shot.status(id)) {
         return Some((word.to_string(), color, Some(sign)));
     }
-    if set.rejects(id) {
+    if ctx.rejects(id) {
         return Some((fitting(&["order rejected", "rejected"]), Color::Warn, Some(Sign::Cross)));
     }
     if let Some(all) = stock.siblings() {
         let each: Vec<String> = all.iter().copied().map(number).collect();
         let counted = format!("{} siblings", all.len());
         let listed = match each.as_slice() {
-            [_, _] if set.shot.has_cue(cue::CUSTOMERS) => {
+            [_, _] if ctx.shot.has_cue(cue::CUSTOMERS) => {
                 let sellers = stock.record.dots().into_iter().map(|it| letter(it.who).to_string());
                 format!("sold at {}", sellers.collect::<Vec<_>>().join(" and at "))
             }
@@ -131,31 +131,31 @@ fn state(set: &SceneContext<'_>, id: NodeId, room: f64) -> Option<(String, Color
         };
         return Some((fitting(&[&listed, &counted]), Color::Warn, None));
     }
-    if let Some((event, at, Note::Pruned { .. })) = set.shot.notes().last()
-        && (*event, *at) == (set.shot.event, id)
+    if let Some((event, at, Note::Pruned { .. })) = ctx.shot.notes().last()
+        && (*event, *at) == (ctx.shot.event, id)
     {
         return Some((fitting(&["vector pruned", "pruned"]), Color::Warn, None));
     }
-    if stock.accuracy == Accuracy::Wrong && !set.layout.is_large() {
+    if stock.accuracy == Accuracy::Wrong && !ctx.layout.is_large() {
         let word = if stock.shown < Some(0) { "below zero" } else { "wrong" };
         return Some((word.to_string(), Color::Bad, None));
     }
-    if set.shot.has_cue(cue::ENTRIES) {
-        let all: Vec<String> = set.lesson.ids().map(|id| letter(id).to_string()).collect();
+    if ctx.shot.has_cue(cue::ENTRIES) {
+        let all: Vec<String> = ctx.lesson.ids().map(|id| letter(id).to_string()).collect();
         let from =
-            if set.layout.is_large() { format!(" from {}", all.join(", ")) } else { String::new() };
+            if ctx.layout.is_large() { format!(" from {}", all.join(", ")) } else { String::new() };
         return Some((format!("writes seen{from}"), Color::Soft, None));
     }
     if let [dot] = stock.record.dots()[..]
         && dot.who != id
-        && set.shot.has_cue(cue::SOURCE)
+        && ctx.shot.has_cue(cue::SOURCE)
     {
         let from = format!("from {}", letter(dot.who));
         return Some((fitting(&[&format!("copied {from}"), &from]), color(dot.who), None));
     }
     let write = stock.write.filter(|write| stock.record.dots() == [write.dot])?;
     let words = match write.what {
-        What::Movement(_) if set.layout.road(id).is_some() => return None,
+        What::Movement(_) if ctx.layout.road(id).is_some() => return None,
         What::Movement(delta @ ..0) => fitting(&[&format!("shipped {}", -delta), "shipped"]),
         What::Movement(delta) => fitting(&[&format!("received {delta}"), "received"]),
         What::Counted(_) => fitting(&["shelves counted", "counted"]),

@@ -18,7 +18,7 @@ const NOT_EQUAL: &str = "M-11-4h22M-11 4h22M5-12L-5 12";
 
 /// The inset under construction.
 struct Panel<'p> {
-    set: &'p SceneContext<'p>,
+    ctx: &'p SceneContext<'p>,
     /// The warehouse that the finding is about.
     id: NodeId,
     frame: Rect,
@@ -27,24 +27,24 @@ struct Panel<'p> {
     scale: f64,
 }
 
-pub(super) fn inset(set: &SceneContext<'_>) -> Item {
-    let frame = set.layout.inset;
-    let scale = if set.layout.room == Room::Wide { 1.0 } else { 0.83 };
-    if set.shot.has_cue(cue::LEADER) {
+pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
+    let frame = ctx.layout.inset;
+    let scale = if ctx.layout.room == Room::Wide { 1.0 } else { 0.83 };
+    if ctx.shot.has_cue(cue::LEADER) {
         return leader::inset(frame);
     }
-    let (id, finding) = finding::latest(set);
+    let (id, finding) = finding::latest(ctx);
     let rows = match finding {
-        Finding::Settled(_) if set.shot.has_cue(cue::MERGED) => 5,
+        Finding::Settled(_) if ctx.shot.has_cue(cue::MERGED) => 5,
         Finding::Settled(_) => 4,
         _ => 3,
     };
-    let cards = versions::recent(set, finding.siblings());
+    let cards = versions::recent(ctx, finding.siblings());
     let graph = Graph::new(cards, finding.siblings(), rows, LANES_MAX);
     let is_whole = graph.placed.first().is_some_and(|it| it.card.dot.is_none());
     let title = if is_whole { "History of the record" } else { "Latest versions of the record" };
-    let border = if set.stock(id).accuracy == Accuracy::Wrong { Color::Bad } else { Color::Edge };
-    let panel = Panel { set, id, frame, graph, scale };
+    let border = if ctx.stock(id).accuracy == Accuracy::Wrong { Color::Bad } else { Color::Edge };
+    let panel = Panel { ctx, id, frame, graph, scale };
     let below = match &finding {
         Finding::Conflict(conflict) => panel.conflict(conflict),
         Finding::Settled(siblings) => panel.settled(*siblings),
@@ -142,7 +142,7 @@ impl Panel<'_> {
         if branches > 1 && fates.is_empty() {
             let center = self.middle(68.0 * f64::from(self.graph.rows) + 26.0);
             let all_shipped = self.graph.tips().all(|it| it.card.change.starts_with('−'));
-            let (words, ink) = if branches == 2 && all_shipped && self.set.truth < 0 {
+            let (words, ink) = if branches == 2 && all_shipped && self.ctx.truth < 0 {
                 ("sold on both branches".to_string(), Color::Warn)
             } else {
                 (format!("{branches} separate branches"), Color::Soft)
@@ -156,7 +156,7 @@ impl Panel<'_> {
     }
 
     fn balance(&self) -> Vec<Item> {
-        let (stock, truth) = (self.set.stock(self.id), self.set.truth);
+        let (stock, truth) = (self.ctx.stock(self.id), self.ctx.truth);
         let column = |key: &str, side: f64, label: &str, value: Option<i64>, ink: Color| {
             let at = |y: f64| self.middle(y).offset(side * 74.0, 0.0);
             let figure = figures::stock(at(336.0), value, 36.0, 100.0).fill(ink);
@@ -166,7 +166,7 @@ impl Panel<'_> {
         let sign = if stock.shown == Some(truth) { EQUAL } else { NOT_EQUAL };
         let sign = Shape::path(self.middle(336.0), sign).stroke(stock.ink(), 2.6);
         let mut items = self.fates();
-        if let Some([heading, words]) = remarks::introduction(self.set) {
+        if let Some([heading, words]) = remarks::introduction(self.ctx) {
             items.extend([
                 Item::of_text("heading", Shape::label(self.middle(180.0), heading, 15.0)),
                 Item::of_text("remark", caption(self.middle(206.0), &words)),
@@ -206,11 +206,11 @@ impl Panel<'_> {
             compared.rows.iter().zip([upper, lower]).zip([Ordering::Greater, Ordering::Less])
         {
             let filled: Vec<NodeId> =
-                self.set.lesson.ids().filter(|id| order(*id) == wins).collect();
+                self.ctx.lesson.ids().filter(|id| order(*id) == wins).collect();
             grid = grid.child(Item { key: label.clone(), ..cells(frame, vector, &filled)? });
             grid = grid.shape(caption(frame.at(-24.0, 13.0), label));
         }
-        for id in self.set.lesson.ids() {
+        for id in self.ctx.lesson.ids() {
             let (sign, ink) = match order(id) {
                 Ordering::Greater => (">", color(id)),
                 Ordering::Less => ("<", color(id)),
@@ -243,12 +243,12 @@ impl Panel<'_> {
     }
 
     fn conflict(&self, conflict: &Conflict) -> Vec<Item> {
-        let (set, id, room) = (self.set, self.id, self.frame.width - 20.0);
+        let (ctx, id, room) = (self.ctx, self.id, self.frame.width - 20.0);
         let last = 68.0 * f64::from(self.graph.rows) - 12.0;
         let at = |y: f64| self.middle(last + y);
         let verdict = chip("verdict", at(64.0), conflict.name, Color::Warn, Some(Sign::Alert));
         let found = [figures::line("reason", at(36.0), &conflict.reason, 14.0, room), verdict];
-        if set.shot.has_cue(cue::UNRESOLVED) {
+        if ctx.shot.has_cue(cue::UNRESOLVED) {
             let lines = ["Each has a write that the other lacks,", "so both are kept as siblings."];
             let line = |(y, words)| Item::of_text(words, caption(at(y), words));
             return found
@@ -257,7 +257,7 @@ impl Panel<'_> {
                 .collect();
         }
         let (join, ink) =
-            (Rect::around(at(128.0), CARD_WIDTH, self.card_height()), finding::outcome(set, id));
+            (Rect::around(at(128.0), CARD_WIDTH, self.card_height()), finding::outcome(ctx, id));
         let is_sibling =
             |it: &&Placed| it.card.dot.is_some_and(|it| conflict.siblings.contains(&it));
         let arrow = |placed: &Placed| {
@@ -271,17 +271,17 @@ impl Panel<'_> {
         };
         let mut items: Vec<Item> = self.graph.tips().filter(is_sibling).map(arrow).collect();
         items.extend(found);
-        let (stock, writers) = (set.stock(id), conflict.siblings.iter().map(|dot| dot.who));
+        let (stock, writers) = (ctx.stock(id), conflict.siblings.iter().map(|dot| dot.who));
         let writers: Vec<NodeId> = writers.collect();
         let vector = tag_place(join).and_then(|it| cells(it, &stock.record.context(), &writers));
         let card =
             Item::new("join", join).shape(Shape::rect(join, 8.0).tinted(ink).stroke(ink, 2.0));
         items.push(with_stock(card, stock.shown, ink, vector));
-        let sum = finding::calculation(set, id, room);
+        let sum = finding::calculation(ctx, id, room);
         items.extend(sum.map(|words| figures::line("sum", at(161.0), &words, 18.0, room)));
         items.push(Item::of_text("rule-used", caption(at(183.0), &conflict.rule)));
-        let harm = finding::harm(set, id).map(|harm| (harm, Color::Bad));
-        let remark = harm.or_else(|| Some((remarks::changes(set, id)?, Color::Ink)));
+        let harm = finding::harm(ctx, id).map(|harm| (harm, Color::Bad));
+        let remark = harm.or_else(|| Some((remarks::changes(ctx, id)?, Color::Ink)));
         items.extend(remark.map(|it| figures::line("remark", at(206.0), &vec![it], 15.0, room)));
         items
     }

@@ -101,15 +101,15 @@ pub(super) fn draw(
     shot: &Shot<'_, VersionVectors>,
     room: Room,
 ) -> Option<Scene> {
-    let set = SceneContext::new(lesson, shot, room)?;
+    let ctx = SceneContext::new(lesson, shot, room)?;
     let mut scene = Scene::new(room);
-    network::add(&set, &mut scene);
-    scene.items.extend(lesson.ids().map(|id| house::house(&set, id)));
-    scene.items.extend(crates::legend(&set));
-    scene.items.extend(people::items(&set));
-    scene.add(if room == Room::Narrow { strip::strip(&set) } else { inset::inset(&set) });
-    scene.summary = set.summary();
-    scene.verdict = Some(set.verdict());
+    network::add(&ctx, &mut scene);
+    scene.items.extend(lesson.ids().map(|id| house::house(&ctx, id)));
+    scene.items.extend(crates::legend(&ctx));
+    scene.items.extend(people::items(&ctx));
+    scene.add(if room == Room::Narrow { strip::strip(&ctx) } else { inset::inset(&ctx) });
+    scene.summary = ctx.summary();
+    scene.verdict = Some(ctx.verdict());
     Some(scene)
 }
 

@@ -10,15 +10,15 @@ use crate::sim::NodeId;
 /// With more nodes than this, only the tracks in use are drawn.
 const SPARSE_MAX: u16 = 4;
 
-pub(super) fn add(set: &SceneContext<'_>, scene: &mut Scene) {
-    let (shot, flights) = (set.shot, set.shot.flights());
-    let nodes = set.lesson.warehouses + set.lesson.clerks;
-    if set.layout.plan == Plan::Triangle {
-        scene.items.extend(partition(set));
+pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    let (shot, flights) = (ctx.shot, ctx.shot.flights());
+    let nodes = ctx.lesson.warehouses + ctx.lesson.clerks;
+    if ctx.layout.plan == Plan::Triangle {
+        scene.items.extend(partition(ctx));
     }
-    for from in set.lesson.ids() {
+    for from in ctx.lesson.ids() {
         for to in (from.0 + 1..nodes).map(NodeId) {
-            let (key, track) = (format!("track-{}-{}", from.0, to.0), set.layout.track(from, to));
+            let (key, track) = (format!("track-{}-{}", from.0, to.0), ctx.layout.track(from, to));
             let mut ends = flights.iter().map(|(_, sent)| (sent.from, sent.to));
             if shot.is_cut(from, to) {
                 scene.add_cut(&key, &track);
@@ -35,11 +35,11 @@ pub(super) fn add(set: &SceneContext<'_>, scene: &mut Scene) {
         if matches!(sent.message, Message::Have { .. }) && shot.has_cue(cue::NO_ACKS) {
             continue;
         }
-        let mut track = set.layout.track(sent.from, sent.to);
+        let mut track = ctx.layout.track(sent.from, sent.to);
         if !shot.world.reaches(sent.from, sent.to) && flight.progress != Progress::Arrived {
-            track = up_to_cut(&track, set.layout.room);
+            track = up_to_cut(&track, ctx.layout.room);
         }
-        scene.send(*flight, track, cargo(set, sent.from, sent.message));
+        scene.send(*flight, track, cargo(ctx, sent.from, sent.message));
         if flight.progress == Progress::Arrived
             && shot.has_cue(cue::ABSORBED)
             && let Some(capsule) = scene.capsules.last_mut()
@@ -59,20 +59,20 @@ fn up_to_cut(track: &Track, room: Room) -> Track {
 }
 
 /// Returns a label for cut connections, and a crack around Warehouse A or B if it is cut off.
-fn partition(set: &SceneContext<'_>) -> Vec<Item> {
-    let (layout, ids) = (&set.layout, || set.lesson.ids());
-    if !ids().any(|a| set.lesson.others(a).any(|b| set.shot.is_cut(a, b))) {
+fn partition(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let (layout, ids) = (&ctx.layout, || ctx.lesson.ids());
+    if !ids().any(|a| ctx.lesson.others(a).any(|b| ctx.shot.is_cut(a, b))) {
         return Vec::new();
     }
     let (words, y) =
         if layout.is_large() { ("network partition", 38.0) } else { ("partition", 14.0) };
     let top = layout.stage.at(layout.stage.width / 2.0, y);
     let mut items = vec![things::chip("partition", top, words, Color::Bad, Some(Sign::Bolt))];
-    let is_alone = |id: &NodeId| set.lesson.others(*id).all(|other| set.shot.is_cut(*id, other));
+    let is_alone = |id: &NodeId| ctx.lesson.others(*id).all(|other| ctx.shot.is_cut(*id, other));
     let Some(alone) = ids().take(2).find(is_alone) else { return items };
     let mut corners = vec![top.offset(0.0, 13.0), layout.track(NodeId(0), NodeId(1)).at(0.5)];
     let mut x = top.x;
-    if set.lesson.warehouses > 2 {
+    if ctx.lesson.warehouses > 2 {
         let (lower, crossing) = (layout.frame(NodeId(2)), layout.track(alone, NodeId(2)).at(0.5));
         x = if alone.0 == 0 { lower.x - 8.0 } else { lower.right() + 8.0 };
         if layout.is_large() {

@@ -12,33 +12,33 @@ use crate::patterns::version_vector::version::{letter, signed};
 use crate::patterns::version_vector::warehouse::Node;
 use crate::sim::{NodeId, Status};
 
-pub(super) fn items(set: &SceneContext<'_>) -> Vec<Item> {
-    let mut items: Vec<Item> = set.lesson.ids().filter_map(|id| truck(set, id)).collect();
-    if set.layout.plan == Plan::Triangle && set.layout.is_large() {
-        items.extend([NodeId(0), NodeId(1)].into_iter().flat_map(|id| person(set, id)));
+pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
+    let mut items: Vec<Item> = ctx.lesson.ids().filter_map(|id| truck(ctx, id)).collect();
+    if ctx.layout.plan == Plan::Triangle && ctx.layout.is_large() {
+        items.extend([NodeId(0), NodeId(1)].into_iter().flat_map(|id| person(ctx, id)));
     }
-    let first = set.lesson.warehouses;
-    items.extend((first..first + set.lesson.clerks).filter_map(|id| clerk(set, NodeId(id))));
+    let first = ctx.lesson.warehouses;
+    items.extend((first..first + ctx.lesson.clerks).filter_map(|id| clerk(ctx, NodeId(id))));
     items
 }
 
 /// Returns whether the latest write was a shipment at `id`, of items that turn out not to exist.
-fn has_oversold(set: &SceneContext<'_>, id: NodeId) -> bool {
-    let latest = set.shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Booked(_)));
-    let is_known = set.truth < 0 && set.stocks.iter().any(|it| it.shown.is_some_and(|it| it < 0));
-    let has_shipped = set.stock(id).movement().is_some_and(|delta| delta < 0);
+fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
+    let latest = ctx.shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Booked(_)));
+    let is_known = ctx.truth < 0 && ctx.stocks.iter().any(|it| it.shown.is_some_and(|it| it < 0));
+    let has_shipped = ctx.stock(id).movement().is_some_and(|delta| delta < 0);
     is_known && has_shipped && latest.is_some_and(|(_, at, _)| *at == id)
 }
 
 /// Returns the truck with the latest delivery or shipment of a warehouse.
-fn truck(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
-    let (road, stock, own) = (set.layout.road(id)?, set.stock(id), color(id));
+fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
+    let (road, stock, own) = (ctx.layout.road(id)?, ctx.stock(id), color(id));
     let (delta, write) = (stock.movement()?, stock.write?.dot.count);
-    let crates = delta.unsigned_abs().div_ceil(set.unit.unsigned_abs());
+    let crates = delta.unsigned_abs().div_ceil(ctx.unit.unsigned_abs());
     let columns = if crates <= 4 { 4 } else { 8 };
     let pitch = 76.0 / f64::from(columns);
-    let pile = Pile { corner: road.offset(-53.0, -14.5), pitch, columns, unit: set.unit };
-    let missing = if has_oversold(set, id) { set.truth } else { 0 };
+    let pile = Pile { corner: road.offset(-53.0, -14.5), pitch, columns, unit: ctx.unit };
+    let missing = if has_oversold(ctx, id) { ctx.truth } else { 0 };
     // The warehouse is above the truck, or on its left in the lower row.
     let (outer, inner, degrees, label) = if id.0 < 2 {
         (road.offset(-14.0, -46.0), road.offset(-14.0, -76.0), 0.0, road.offset(-2.0, -62.0))
@@ -66,10 +66,10 @@ fn truck(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
 }
 
 /// Returns the person in front of Warehouse A or B, and what that person says.
-fn person(set: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
-    let (stage, is_left) = (set.layout.stage, id.0 == 0);
+fn person(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
+    let (stage, is_left) = (ctx.layout.stage, id.0 == 0);
     let from_edge = |x: f64| if is_left { stage.x + x } else { stage.right() - x };
-    let (feet, slot, tail) = if set.layout.room == Room::Wide {
+    let (feet, slot, tail) = if ctx.layout.room == Room::Wide {
         let feet = Point::new(from_edge(94.0), stage.bottom() - 20.0);
         (feet, Rect::around(feet.offset(0.0, -96.0), 172.0, 56.0), Tail::Down)
     } else {
@@ -77,8 +77,8 @@ fn person(set: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         let slot = Rect::around(Point::new(from_edge(133.0), feet.y - 28.0), 108.0, 56.0);
         (feet, slot, if is_left { Tail::Left } else { Tail::Right })
     };
-    let is_customer = set.shot.has_cue(cue::CUSTOMERS);
-    let speech = if is_customer { Some(customer(set, id)) } else { worker(set, id) };
+    let is_customer = ctx.shot.has_cue(cue::CUSTOMERS);
+    let speech = if is_customer { Some(customer(ctx, id)) } else { worker(ctx, id) };
     let mood = speech.as_ref().map_or(Mood::Plain, |(.., mood)| *mood);
     let key = format!("person-{}", letter(id));
     let person = if is_customer {
@@ -94,21 +94,21 @@ fn person(set: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     [person.part_of(id)].into_iter().chain(bubble).collect()
 }
 
-fn customer(set: &SceneContext<'_>, id: NodeId) -> (String, Color, Mood) {
-    let (words, color, mood) = match set.stock(id).movement() {
+fn customer(ctx: &SceneContext<'_>, id: NodeId) -> (String, Color, Mood) {
+    let (words, color, mood) = match ctx.stock(id).movement() {
         None => ("I want the last one.", Color::Ink, Mood::Plain),
-        Some(_) if has_oversold(set, id) => ("But I paid for it!", Color::Bad, Mood::Sad),
+        Some(_) if has_oversold(ctx, id) => ("But I paid for it!", Color::Bad, Mood::Sad),
         Some(_) => ("I got the last one!", Color::Ink, Mood::Glad),
     };
     (words.to_string(), color, mood)
 }
 
-fn worker(set: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
-    let (stock, short) = (set.stock(id), |value: i64| amount(value, 40.0));
-    if set.shot.status(id) != Status::Up {
+fn worker(ctx: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
+    let (stock, short) = (ctx.stock(id), |value: i64| amount(value, 40.0));
+    if ctx.shot.status(id) != Status::Up {
         return None;
     }
-    if set.rejects(id) {
+    if ctx.rejects(id) {
         return Some(("Not enough in stock.".to_string(), Color::Warn, Mood::Sad));
     }
     let Some(shown) = stock.shown else {
@@ -122,9 +122,9 @@ fn worker(set: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
     };
     let (write, delta) = (stock.write?, stock.movement()?);
     let did = format!("I {} {}.", if delta < 0 { "shipped" } else { "received" }, delta.abs());
-    let value = set.lesson.value(id, &stock.record.versions())?;
+    let value = ctx.lesson.value(id, &stock.record.versions())?;
     if stock.accuracy == Accuracy::Wrong && !value.movements.contains_key(&write.dot) {
-        let did = if set.layout.room == Room::Wide || delta.abs() < 100 { &did } else { "" };
+        let did = if ctx.layout.room == Room::Wide || delta.abs() < 100 { &did } else { "" };
         let words = format!("{did}\nWhy does it say\u{a0}{}?", short(shown));
         Some((words.trim_start().to_string(), Color::Bad, Mood::Sad))
     } else if stock.accuracy == Accuracy::Right && stock.siblings().is_some() {
@@ -142,21 +142,21 @@ fn worker(set: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
 }
 
 /// Returns a clerk with the stock and the vector that the clerk has read.
-fn clerk(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
-    let Node::Clerk(clerk) = set.shot.world.node(id) else { return None };
-    let (frame, status) = (set.layout.frame(id), set.shot.status(id));
+fn clerk(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
+    let Node::Clerk(clerk) = ctx.shot.world.node(id) else { return None };
+    let (frame, status) = (ctx.layout.frame(id), ctx.shot.status(id));
     let read = clerk.read.as_ref().filter(|_| status != Status::Down);
     let (words, ink) = match (things::outage(status), read.map(|it| &it.value)) {
         (Some((word, color, _)), _) => (word.to_string(), color),
-        _ if set.rejects(id) => ("rejected".to_string(), Color::Warn),
+        _ if ctx.rejects(id) => ("rejected".to_string(), Color::Warn),
         (_, None) => ("has not read".to_string(), Color::Soft),
         (_, Some(None)) => ("read siblings".to_string(), Color::Warn),
         (_, Some(Some(value))) => (format!("read {}", amount(value.stock, 48.0)), Color::Ink),
     };
     let has_clipboard = frame.width >= 170.0;
     let feet = frame.at(if has_clipboard { 30.0 } else { frame.width / 2.0 }, 56.0);
-    let number = id.0 - set.lesson.warehouses;
-    let name = set.lesson.writer(id).to_string();
+    let number = id.0 - ctx.lesson.warehouses;
+    let name = ctx.lesson.writer(id).to_string();
     let look = (Color::Id([3, 4, 2][usize::from(number) % 3]), Outfit::Casual);
     let mood = if status == Status::Up { Mood::Plain } else { Mood::Sad };
     let item = Item::new(format!("clerk-{}", number + 1), frame).node(id);
@@ -167,7 +167,7 @@ fn clerk(set: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     }
     let board = frame.part(62.0, 8.0, frame.width - 66.0, 68.0);
     let place = |width: f64| Rect::around(board.at(board.width / 2.0, 47.0), width, 22.0);
-    let width = (26.0 * f64::from(set.lesson.warehouses)).min(board.width - 6.0);
+    let width = (26.0 * f64::from(ctx.lesson.warehouses)).min(board.width - 6.0);
     let vector = read.filter(|it| it.context.warehouses > 0);
     let vector = vector.and_then(|it| cells(place(width), &it.context, &[]));
     let source = read.filter(|_| vector.is_none()).map(|it| {

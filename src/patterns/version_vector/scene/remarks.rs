@@ -5,22 +5,22 @@ use crate::patterns::version_vector::version::{letter, number, signed};
 use crate::sim::NodeId;
 
 /// Returns two lines that introduce the record. They fill the space that the history needs later.
-pub(super) fn introduction(set: &SceneContext<'_>) -> Option<[String; 2]> {
-    if set.shot.has_cue(cue::COPIES) {
-        let total = format!("{} items in the whole company", number(set.truth));
+pub(super) fn introduction(ctx: &SceneContext<'_>) -> Option<[String; 2]> {
+    if ctx.shot.has_cue(cue::COPIES) {
+        let total = format!("{} items in the whole company", number(ctx.truth));
         Some([total, "Each record is a copy of this total.".to_string()])
     } else {
         let lines = ["Version vector", "One count of writes per warehouse"];
-        set.shot.has_cue(cue::ENTRIES).then(|| lines.map(str::to_string))
+        ctx.shot.has_cue(cue::ENTRIES).then(|| lines.map(str::to_string))
     }
 }
 
 /// Returns the changes that are listed in the sibling that `id` has received.
-pub(super) fn changes(set: &SceneContext<'_>, id: NodeId) -> Option<String> {
-    if !set.shot.has_cue(cue::CHANGES) {
+pub(super) fn changes(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
+    if !ctx.shot.has_cue(cue::CHANGES) {
         return None;
     }
-    let versions = set.stock(id).record.versions();
+    let versions = ctx.stock(id).record.versions();
     let received = versions.iter().find(|it| it.dot.who != id)?;
     let each: Vec<String> = received.value.movements.values().map(|delta| signed(*delta)).collect();
     Some(format!("{} also sent its changes: {}", letter(received.dot.who), each.join(", ")))

@@ -13,10 +13,10 @@ use crate::sim::NodeId;
 /// Minimum height of a strip that has room for the history.
 const HISTORY_HEIGHT: f64 = 100.0;
 
-pub(super) fn strip(set: &SceneContext<'_>) -> Item {
-    let (frame, (id, finding)) = (set.layout.inset, finding::latest(set));
-    let (room, is_remedy) = (frame.width - 12.0, set.shot.has_cue(cue::LEADER));
-    let (border, width) = match set.stock(id).accuracy {
+pub(super) fn strip(ctx: &SceneContext<'_>) -> Item {
+    let (frame, (id, finding)) = (ctx.layout.inset, finding::latest(ctx));
+    let (room, is_remedy) = (frame.width - 12.0, ctx.shot.has_cue(cue::LEADER));
+    let (border, width) = match ctx.stock(id).accuracy {
         _ if is_remedy => (Color::Answer, 2.0),
         Accuracy::Wrong => (Color::Bad, 2.0),
         _ => (Color::Edge, 1.0),
@@ -37,33 +37,33 @@ pub(super) fn strip(set: &SceneContext<'_>) -> Item {
         let lines = lines.map(|(key, y, words, ink)| (key, y, vec![(words.to_string(), ink)]));
         return strip.children(lines.into_iter().filter_map(line));
     }
-    let [first, second] = lines(set, id, &finding, room);
+    let [first, second] = lines(ctx, id, &finding, room);
     let lines = [("finding", 14.0, first), ("result", frame.height - 14.0, second)];
     let strip = strip.children(lines.into_iter().filter_map(line));
-    if frame.height < HISTORY_HEIGHT { strip } else { strip.children(history(set, id, &finding)) }
+    if frame.height < HISTORY_HEIGHT { strip } else { strip.children(history(ctx, id, &finding)) }
 }
 
-fn lines(set: &SceneContext<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] {
+fn lines(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding, room: f64) -> [Words; 2] {
     let piece = |words: &str, color: Color| (words.to_string(), color);
-    let (stock, name) = (set.stock(id), letter(id));
+    let (stock, name) = (ctx.stock(id), letter(id));
     let shown = stock.shown.map_or("?".to_string(), |shown| amount(shown, 48.0));
-    let sign = if stock.shown == Some(set.truth) { '=' } else { '·' };
+    let sign = if stock.shown == Some(ctx.truth) { '=' } else { '·' };
     let balance = vec![
         (format!("Record at {name}: {shown}"), stock.ink()),
-        (format!("{sign} true stock: {}", amount(set.truth, 48.0)), Color::Ink),
+        (format!("{sign} true stock: {}", amount(ctx.truth, 48.0)), Color::Ink),
     ];
     match finding {
         Finding::Conflict(conflict) => {
             let heading = vec![(format!("{} ·", conflict.name), Color::Warn)];
-            let harm = finding::harm(set, id).map(|harm| vec![(harm, Color::Bad)]);
-            let result = match harm.or_else(|| finding::calculation(set, id, room)) {
+            let harm = finding::harm(ctx, id).map(|harm| vec![(harm, Color::Bad)]);
+            let result = match harm.or_else(|| finding::calculation(ctx, id, room)) {
                 Some(words) => words,
-                None if set.shot.has_cue(cue::UNRESOLVED) => {
+                None if ctx.shot.has_cue(cue::UNRESOLVED) => {
                     vec![piece("both are kept as siblings", Color::Soft)]
                 }
                 None => vec![piece(&conflict.rule, Color::Soft)],
             };
-            match remarks::changes(set, id) {
+            match remarks::changes(ctx, id) {
                 Some(changes) => [vec![(changes, Color::Ink)], result],
                 None => [[heading, conflict.reason.clone()].concat(), result],
             }
@@ -83,22 +83,22 @@ fn lines(set: &SceneContext<'_>, id: NodeId, finding: &Finding, room: f64) -> [W
             }
             [words, vec![(format!("Warehouse {name} {reason}"), Color::Soft)]]
         }
-        Finding::Balance if set.layout.inset.height < HISTORY_HEIGHT => [
+        Finding::Balance if ctx.layout.inset.height < HISTORY_HEIGHT => [
             balance[..1].to_vec(),
-            vec![(format!("True stock: {}", amount(set.truth, 48.0)), Color::Ink)],
+            vec![(format!("True stock: {}", amount(ctx.truth, 48.0)), Color::Ink)],
         ],
-        Finding::Balance => match remarks::introduction(set) {
+        Finding::Balance => match remarks::introduction(ctx) {
             Some([heading, words]) => [vec![(heading, Color::Ink)], vec![(words, Color::Soft)]],
             None => [vec![piece("History of the record", Color::Soft)], balance],
         },
     }
 }
 
-fn history(set: &SceneContext<'_>, id: NodeId, finding: &Finding) -> Vec<Item> {
-    let (frame, siblings) = (set.layout.inset, finding.siblings());
-    let has_join = !siblings.is_empty() && !set.shot.has_cue(cue::UNRESOLVED);
+fn history(ctx: &SceneContext<'_>, id: NodeId, finding: &Finding) -> Vec<Item> {
+    let (frame, siblings) = (ctx.layout.inset, finding.siblings());
+    let has_join = !siblings.is_empty() && !ctx.shot.has_cue(cue::UNRESOLVED);
     let columns = if siblings.is_empty() { 4 } else { 3 };
-    let graph = Graph::new(versions::recent(set, siblings), siblings, columns, 2);
+    let graph = Graph::new(versions::recent(ctx, siblings), siblings, columns, 2);
     let place = |column: u32, side: f64| {
         Rect::around(frame.at(35.0 + 94.0 * f64::from(column), 56.0 + 14.5 * side), 50.0, 24.0)
     };
@@ -123,14 +123,14 @@ fn history(set: &SceneContext<'_>, id: NodeId, finding: &Finding) -> Vec<Item> {
         cards.push(it.item(frame, &[]));
     }
     if has_join {
-        let (join, ink) = (place(graph.rows, 0.0), finding::outcome(set, id));
+        let (join, ink) = (place(graph.rows, 0.0), finding::outcome(ctx, id));
         let arrow =
             |it: &Placed| edge(format!("join-{}", it.card.event), card(it), join, it.card.color());
         edges.extend(graph.tips().map(arrow));
         let outline = Shape::rect(join, 8.0).tinted(ink).stroke(ink, 2.0);
         cards.push(with_stock(
             Item::new("join", join).shape(outline),
-            set.stock(id).shown,
+            ctx.stock(id).shown,
             ink,
             None,
         ));

@@ -31,10 +31,10 @@ pub(super) struct Card {
 }
 
 /// Returns the recent versions, oldest first. With `siblings`, returns only their ancestors.
-pub(super) fn recent(set: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
-    let (history, notes) = (set.shot.world.history(), set.shot.notes());
-    let records: Vec<Vec<Dot>> = set.stocks.iter().map(|it| it.record.dots()).collect();
-    let heard: Vec<_> = set.lesson.ids().map(|id| history.heard(id)).collect();
+pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
+    let (history, notes) = (ctx.shot.world.history(), ctx.shot.notes());
+    let records: Vec<Vec<Dot>> = ctx.stocks.iter().map(|it| it.record.dots()).collect();
+    let heard: Vec<_> = ctx.lesson.ids().map(|id| history.heard(id)).collect();
     let leads_to = |dot: Dot, tips: &[Dot]| tips.iter().any(|tip| history.is_past(dot, *tip));
     let mut held = if siblings.is_empty() { records.concat() } else { siblings.to_vec() };
     let mut cards = Vec::new();
@@ -47,25 +47,25 @@ pub(super) fn recent(set: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
             let mut states = heard.iter().zip(&records);
             let is_overwritten = siblings.is_empty()
                 && states.any(|(heard, tips)| heard.contains(&dot) && !leads_to(dot, tips));
-            let card = card(set, *event, booking, &notes[..index]);
+            let card = card(ctx, *event, booking, &notes[..index]);
             cards.push(Card { is_held, is_overwritten, ..card });
         }
         if cards.len() >= RECENT && held.is_empty() {
             break;
         }
     }
-    cards.push(opening(set, set.stocks[0].record));
+    cards.push(opening(ctx, ctx.stocks[0].record));
     cards.reverse();
-    if set.shot.has_cue(cue::MERGED) {
-        insert_merged(set, &mut cards);
+    if ctx.shot.has_cue(cue::MERGED) {
+        insert_merged(ctx, &mut cards);
     }
     cards
 }
 
 /// Inserts a card with the siblings' merged stock between them and the write that replaced them.
-fn insert_merged(set: &SceneContext<'_>, cards: &mut Vec<Card>) {
+fn insert_merged(ctx: &SceneContext<'_>, cards: &mut Vec<Card>) {
     let Some(write) = cards.last_mut() else { return };
-    let holder = set.stocks.iter().find(|it| {
+    let holder = ctx.stocks.iter().find(|it| {
         let dots = it.record.dots();
         dots.len() > 1 && dots.iter().all(|dot| write.parents.contains(&Some(*dot)))
     });
@@ -75,17 +75,17 @@ fn insert_merged(set: &SceneContext<'_>, cards: &mut Vec<Card>) {
         stock: holder.shown,
         tag: Some(Tag::Vector(holder.record.context())),
         parents: std::mem::replace(&mut write.parents, vec![None]),
-        ..opening(set, holder.record)
+        ..opening(ctx, holder.record)
     };
     cards.insert(cards.len() - 1, merged);
 }
 
-fn opening(set: &SceneContext<'_>, record: &Record) -> Card {
+fn opening(ctx: &SceneContext<'_>, record: &Record) -> Card {
     let vector = Vector::new(record.context().warehouses, VectorClock::new());
     Card {
         event: 0,
         dot: None,
-        stock: Some(set.lesson.opening),
+        stock: Some(ctx.lesson.opening),
         tag: (vector.warehouses > 0).then_some(Tag::Vector(vector)),
         change: String::new(),
         parents: Vec::new(),
@@ -94,11 +94,11 @@ fn opening(set: &SceneContext<'_>, record: &Record) -> Card {
     }
 }
 
-fn card(set: &SceneContext<'_>, event: u32, booking: &Booking, earlier: Notes<'_>) -> Card {
+fn card(ctx: &SceneContext<'_>, event: u32, booking: &Booking, earlier: Notes<'_>) -> Card {
     let Booking { what, read, dot, tag, held, .. } = booking;
     let is_alone = held.dots.len() == 1;
     let (parents, base) = match read {
-        Read::Nothing => (Vec::new(), Some(set.lesson.opening)),
+        Read::Nothing => (Vec::new(), Some(ctx.lesson.opening)),
         Read::Before => clerk_reading(booking, earlier).unwrap_or_default(),
         // A write that lost to a later timestamp has left the record as its author saw it.
         Read::Here(dots) => (dots.clone(), held.shows.agreed().filter(|_| tag.is_none())),
@@ -108,7 +108,7 @@ fn card(set: &SceneContext<'_>, event: u32, booking: &Booking, earlier: Notes<'_
         (What::Counted(_), _) if is_alone => pieces_found(booking),
         _ if is_alone => held.shows.agreed(),
         _ => {
-            let versions = set.stock(dot.who).record.versions();
+            let versions = ctx.stock(dot.who).record.versions();
             versions.iter().find(|it| it.dot == *dot).map(|it| it.value.stock)
         }
     };

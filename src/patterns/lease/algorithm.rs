@@ -1,5 +1,5 @@
-//! The pseudocode lines that the engine refers to, and the rules among them. The text is in
-//! `pseudocode.rs`.
+//! Names for the pseudocode lines that the engine reports, and the rules: the lines that can be
+//! switched off. The pseudocode itself is in `pseudocode.rs`.
 
 use super::guarantees::{
     CRASHING, FORGETS, FRESH, HIGHEST, HOLDER, LATE, ONE, PAUSED, PROMPT, SLOW, TOKENS, counted,

@@ -214,7 +214,7 @@ const PATTERN: Chapter = Chapter {
     ],
 };
 
-/// The query of the third chapter after the given parameters.
+/// Expands to the link query of the third chapter, with `$params` in front.
 macro_rules! paused {
     ($params:literal) => {
         concat!(

@@ -1,10 +1,9 @@
 //! The lease client: a node that serves the price, and that acquires, renews and gives up the
 //! lease.
 //!
-//! ```text
-//! Node A   ├─ ACQUIRE ───────────── deadline ───────────┤      counted from before it asks
-//!                GRANT #33 ▼    ├─ RENEW #33 ────────── deadline ────────────┤
-//! ```
+//! The node sends `Acquire` and receives a `Grant` with a fencing token. It may use the lease for
+//! the duration `deadline`, counted from just before its request. Each granted `Renew` restarts
+//! that period in the same way.
 //!
 //! With three coordinators, acquiring a lease takes two rounds. First a majority reserves the lease
 //! for the node, and each member reports the highest token that it knows. The node's token is the
@@ -368,7 +367,7 @@ impl Lease {
                 self.step_down(client, Loss::Refused, io);
                 return;
             }
-            // The node holds the lease anyway, through another request.
+            // Report no rejection, because the node holds the lease through another request.
             (_, Some(_)) => return,
             _ => io.note(Note::Denied { why }),
         }

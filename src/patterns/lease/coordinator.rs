@@ -1,13 +1,11 @@
 //! The coordinator: grants and renews the lease, rejects competing requests, and waits out the
 //! lease after losing its state in a crash.
 //!
-//! ```text
-//! L   grants ├──────────── lease ────────────┤ expired: FREE to the nodes that were rejected
-//! L                 crash ✕ … restart ├──────────── lease ────────────┤ only now a grant
-//! ```
+//! When a lease expires, the coordinator sends `Free` to the nodes that it rejected. If a crash
+//! erased its record, it waits for one full lease after the restart before it grants a new one.
 //!
-//! The coordinator's window starts at the grant, later than the holder's, and is longer. So it ends
-//! last.
+//! The coordinator reserves the lease for longer than the holder uses it, and starts counting later
+//! (at the grant, not at the request). So the reservation ends after the holder has stopped.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
@@ -77,7 +75,7 @@ pub struct Kept {
     pub window: Window,
 }
 
-/// Whether a coordinator has seen a lease with its token since it booted.
+/// Whether a coordinator has seen any lease, including its token, since it booted.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Known {
     /// No lease has been seen.
@@ -114,7 +112,7 @@ pub fn next_token(highest: u32) -> u32 {
     highest.saturating_add(1)
 }
 
-/// A request number and a token.
+/// A request number and the fencing token that goes with it.
 type RequestAndToken = (u32, u32);
 
 impl Lease {

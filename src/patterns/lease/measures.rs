@@ -67,7 +67,7 @@ pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
     ]
 }
 
-/// The benefit and the cost of a shorter lease.
+/// A sweep over the lease duration, which shows the benefit and the cost of a shorter lease.
 pub(super) const SWEEPS: &[Sweep] = &[Sweep {
     name: "duration",
     title: said_of("duration", text::SWEEPS).title,

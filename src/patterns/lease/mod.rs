@@ -1,11 +1,9 @@
 //! The lease pattern: only one node at a time may set the price of a stock.
 //!
-//! ```text
-//! Node A   asks ├──────── deadline ────────┤                    A counts from before it asks
-//! L             grants ├──────────────── lease ─────────────────┤    L counts from its grant
-//! Node B                                                          asks, and is granted token 34
-//! Store         33 … 34: from now on 33 is rejected
-//! ```
+//! A node requests the lease from a coordinator. The node uses it for the duration `deadline`,
+//! counted from its request. The coordinator reserves it for the longer duration `lease`, counted
+//! from the grant. Each new holder gets a higher fencing token, and once the store has seen that
+//! token it rejects lower ones.
 //!
 //! A lease is a right that expires (Gray and Cheriton 1989). Its holder may write, and may serve
 //! its cached copy, without further coordination. If the holder goes silent, the others only have
@@ -395,8 +393,8 @@ impl Lesson for Lease {
         }
     }
 
-    /// Long enough for a lease to expire, or for a restarted coordinator to wait it out, and for a
-    /// takeover.
+    /// Returns how long a run continues after the last intervention: long enough for a lease to
+    /// expire, or for a restarted coordinator to wait it out, and then for a takeover.
     fn settle(&self) -> Span {
         let answers = self.delay.0 * 10;
         match self.coordination {

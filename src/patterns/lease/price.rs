@@ -1,8 +1,7 @@
 //! The client's handling of price updates and reads.
 //!
-//! ```text
-//! Node A   checks its lease ── works ── WRITE $95 #33 ──▶ Store      a pause may occur in between
-//! ```
+//! To update the price, a node checks its lease, works for a while, and then sends the write with
+//! its fencing token to the store. The node may be paused between the check and the write.
 //!
 //! A holder serves its cached copy while its lease is valid and none of its writes is pending,
 //! because no other node can have set the price since. A node without the lease reads from the

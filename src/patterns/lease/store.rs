@@ -1,9 +1,7 @@
 //! The store, which keeps the price and rejects writes with an outdated token.
 //!
-//! ```text
-//! Node B   ── LOAD #34 ──▶ Store      a new holder sends its token before using the price
-//! Node A   ── WRITE $95 #33 ──▶       the store has seen #34 and rejects it
-//! ```
+//! A new holder sends its fencing token in `Load` before it uses the price. Once the store has seen
+//! token 34, for example, it rejects a late `Write` with token 33.
 
 use super::Lease;
 use super::algorithm::Line;
@@ -112,7 +110,8 @@ impl Store {
 mod tests {
     use super::admits;
 
-    /// Kleppmann 2016: 33 pauses, 34 writes, 33 is rejected.
+    /// The example from Kleppmann 2016: the holder of token 33 pauses, the holder of token 34
+    /// writes, and the late write with token 33 is rejected.
     #[test]
     fn a_store_rejects_lower_tokens_only() {
         for (highest, token, admitted) in

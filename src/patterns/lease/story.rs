@@ -285,7 +285,8 @@ fn late_write(now: &Now) -> Option<String> {
         }
         Note::Accepted { op, price, token } if *token > 0 => {
             let later = after(*token)?;
-            // Fencing would not have stopped the write unless a higher token had arrived.
+            // Blame the missing fencing check only if a higher token had reached the store.
+            // Otherwise fencing would not have stopped the write either.
             let ignores = has_received_above(now, *token).then(|| token_policy(now.protocol));
             Some(text::late_write_accepted((op.at, *token, *price), later, ignores))
         }
@@ -319,7 +320,8 @@ fn another_asked(now: &Now) -> Option<usize> {
     const IT_GETS_THE_LEASE: usize = 1;
     now.notes().find_map(|(_, note)| match note {
         Note::Denied { why: Why::Held(_) } => Some(IT_IS_REJECTED),
-        // A node that gets the lease after the holder has lost it does not get it "too".
+        // The question asks whether a second node gets the lease "too", so a node that gets it
+        // after the holder has lost it does not count.
         Note::Holds { tenure: Tenure::New, .. } if !one_holds(now) => Some(IT_GETS_THE_LEASE),
         _ => None,
     })

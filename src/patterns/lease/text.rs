@@ -439,7 +439,7 @@ pub(super) enum TokenPolicy {
     Equals,
 }
 
-/// `token` is 0 if the write had none.
+/// Narrates the start of a price update. `token` is 0 if the write had none.
 pub(super) fn update(who: NodeId, to: i64, token: u32, token_policy: TokenPolicy) -> String {
     let sets = format!("{} sets the price to {}.", node(who), price(to));
     match (token, token_policy) {
@@ -464,7 +464,7 @@ pub(super) fn update(who: NodeId, to: i64, token: u32, token_policy: TokenPolicy
 }
 
 pub(super) fn trade(at: NodeId, paid: i64, is: i64) -> String {
-    // An outdated price has a part of its own.
+    // Do not mention an outdated price here, because a separate story part narrates it.
     let now = if paid == is { " That is still the current price." } else { "" };
     format!("A trader buys at {}, the price shown by {}.{now}", price(paid), node(at))
 }
@@ -525,7 +525,7 @@ pub(super) fn give_back(who: NodeId) -> String {
     )
 }
 
-/// `dropped` lists the prices that the node was about to write.
+/// Narrates that a holder steps down. `dropped` lists the prices that it was about to write.
 pub(super) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> String {
     let who = node(who);
     let why = match why {
@@ -545,7 +545,8 @@ pub(super) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
     format!("{who} stops using token {token}, because {why}.{prepared}")
 }
 
-/// `notified` are the nodes that were rejected earlier and are sent FREE now.
+/// Narrates a lease's expiry at the coordinator. `notified` lists the nodes that were rejected
+/// earlier and are sent FREE now.
 pub(super) fn expiry(of: NodeId, keeping: Keeping, notified: &[NodeId]) -> String {
     let of = node(of);
     let names: Vec<String> = notified.iter().copied().map(node).collect();
@@ -589,7 +590,7 @@ pub(super) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>
     }
 }
 
-/// `shows` is true if the store receives the new token and checks tokens.
+/// Narrates a takeover. `shows` is true if the store receives the new token and checks tokens.
 pub(super) fn takeover(who: NodeId, token: u32, shows: bool) -> String {
     let first = match shows {
         true => "It sends the token to the store and asks for the current price.",
@@ -642,7 +643,8 @@ pub(super) fn late_write_rejected((who, token, to): Write, highest: u32) -> Stri
     )
 }
 
-/// `ignores` is the store's token policy, or `None` if no higher token has reached the store.
+/// Narrates that the store accepts a late write. `ignores` is the store's token policy, or `None`
+/// if no higher token has reached the store.
 pub(super) fn late_write_accepted(
     (who, token, to): Write,
     (holder, later): Holder,
@@ -718,7 +720,7 @@ pub(super) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-/// `trader` is the trader's number if the command goes to a trader.
+/// Describes a user command. `trader` is the trader's number if the command goes to a trader.
 pub(super) fn asked(who: NodeId, trader: u16, command: &Command) -> String {
     match command {
         Command::Read(at) => format!(
@@ -767,12 +769,12 @@ fn compared(token: u32, highest: u32) -> String {
 
 // Names.
 
-/// "Node A".
+/// Returns a node's name: "Node A".
 pub(super) fn node(id: NodeId) -> String {
     named("Node", id)
 }
 
-/// "$1,250".
+/// Formats a price: "$1,250".
 pub(super) fn price(amount: i64) -> String {
     dollars(amount)
 }
@@ -1056,7 +1058,7 @@ pub(super) mod unless {
     pub const NO_LEASES: &str = "there are no leases";
     pub const NOT_FENCED: &str = "the store does not check tokens";
 
-    /// Clock rates are in parts per million of true time.
+    /// Describes excessive clock drift. Rates are in parts per million of true time.
     pub fn drift(coordinator_ppm: u32, node_ppm: u32, lease: Span, deadline: Span) -> String {
         let percent = |ppm: u32| f64::from(ppm) / 10_000.0;
         format!(
@@ -1089,7 +1091,7 @@ pub(super) mod broken {
         format!("{who} gets the lease with token {token}, after {before} with token {last}")
     }
 
-    /// "with token 33".
+    /// Formats a token as a phrase: "with token 33".
     fn with(token: u32) -> String {
         match token {
             0 => "without a token".to_string(),

@@ -1,5 +1,8 @@
 //! Lease timing as pure functions: each side's window, and the clock drift that a lease tolerates.
 //!
+//! In the diagram, time runs to the right, and each bar is one side's window. The safety margin is
+//! the time from the end of the holder's window to the end of the coordinator's.
+//!
 //! ```text
 //! holder       asks ├──────── deadline ────────┤                on its own clock
 //! coordinator        grants ├──────────────── lease ─────────────────┤   on its own clock

@@ -28,13 +28,14 @@ pub struct Call {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Calls {
     calls: Vec<Call>,
-    /// Conflicting replies from other nodes. Each is recorded as a read invoked with the original
-    /// request, because every reply is an observation of the machine.
+    /// Replies from other nodes that contradict the first reply to a request. The check must
+    /// explain these too, so each is recorded as an extra read that starts when the original
+    /// request did.
     others: Vec<Call>,
     /// Index in `calls` of each client's pending request.
     open: SortedMap<NodeId, u32>,
-    /// Whether the last recorded event was a response.
-    fresh: bool,
+    /// Whether the last recorded event was a response. Only a response makes a new check necessary.
+    last_was_response: bool,
     clock: u32,
 }
 
@@ -55,7 +56,9 @@ impl Model for SingleMachine {
         (after, after)
     }
 
-    /// A reading is overwritten by later ones and has no other lasting effect.
+    /// Whether `ask` could have caused `reply`. A sensor reading could have only if the reply
+    /// contains its value, because a later reading overwrites it and it has no other lasting
+    /// effect.
     fn explains(&self, ask: &Ask, reply: &View) -> bool {
         match ask {
             Ask::Reading(sensed, value) => reply.reading(*sensed) == *value,
@@ -74,7 +77,7 @@ impl Calls {
         match note {
             Note::Asked { op, ask } => {
                 self.clock += 1;
-                self.fresh = false;
+                self.last_was_response = false;
                 self.open.insert(op.at, self.calls.len() as u32);
                 let (op, ask, began) = (*op, *ask, self.clock);
                 self.calls.push(Call { op, ask, began, began_at: now, ended: None });
@@ -82,13 +85,13 @@ impl Calls {
             Note::Answered { op, view, .. } => {
                 let Some(at) = self.open.remove(&op.at) else { return };
                 self.clock += 1;
-                self.fresh = true;
+                self.last_was_response = true;
                 self.calls[at as usize].ended = Some((self.clock, now, *view));
             }
             Note::Contradicted { op, view, .. } => {
                 let Some(call) = self.calls.iter().rfind(|call| call.op == *op) else { return };
                 self.clock += 1;
-                self.fresh = true;
+                self.last_was_response = true;
                 let ended = Some((self.clock, now, *view));
                 self.others.push(Call { ask: Ask::Read, ended, ..call.clone() });
             }
@@ -116,9 +119,10 @@ impl Calls {
     /// a minimal set of requests that has no such order. A history that exceeds the checker's
     /// bounds passes here, and [`Calls::judged`] reports it.
     pub fn linearizable(&self) -> Result<(), String> {
-        // An invocation cannot make a linearizable history non-linearizable, and an overlong
-        // history was checked while it was still short.
-        if !self.fresh || self.calls.len() + self.others.len() > JUDGED {
+        // Skip the search after an invocation, which cannot make a linearizable history
+        // non-linearizable. Also skip it for an overlong history, which was checked while it was
+        // still short.
+        if !self.last_was_response || self.calls.len() + self.others.len() > JUDGED {
             return Ok(());
         }
         let (calls, ops) = self.operations();

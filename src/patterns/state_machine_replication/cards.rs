@@ -16,7 +16,8 @@ pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, To
     match world.node(id) {
         Node::Server(_) if raft.replication == Replication::None => (String::new(), Tone::Plain),
         Node::Server(server) => {
-            // The term of a non-voter matters only while it is still the leader.
+            // A non-voter shows its membership status instead of its term, unless it is still the
+            // leader.
             match words::seat_badge(raft.membership_status(world, id))
                 .filter(|_| server.lead().is_none())
             {

@@ -1,4 +1,5 @@
-//! The three chapters: two nodes disagree, Raft keeps five in step, and a partition stops a leader.
+//! The three chapters: two nodes disagree without replication, Raft keeps five nodes consistent,
+//! and a partition cuts off the leader.
 
 use super::scene::{GUIDED, TIMER, cue};
 use crate::draw::Color;

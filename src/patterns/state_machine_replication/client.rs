@@ -13,7 +13,8 @@ use crate::sim::{Context, Input, NodeId, OpId};
 
 /// Number of readings that a sensor sends under the steady workload.
 const STEADY_READINGS: u32 = 100;
-/// Number of retries that keep a run going. The client continues to retry in the background.
+/// Number of retries for which the simulation waits. Later retries are background activity, which
+/// does not keep the run from ending.
 const FOREGROUND_RETRIES: u8 = 20;
 
 fn retry_timer(tries: u8) -> Timer {

@@ -1,5 +1,5 @@
-//! Detects steps that released versions handled differently, so that a shared digest can be
-//! attributed to an earlier version.
+//! Detects steps whose behavior has been fixed since a release. If a run has such a step, a
+//! mismatch with the digest in a shared link can be attributed to that earlier version.
 
 use super::Raft;
 use super::message::{Message, Note};
@@ -11,11 +11,12 @@ pub(super) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
     let Some((_, to, message)) = now.arrived() else { return false };
     let Some(server) = now.world.node(to).server() else { return false };
     match message {
-        // The rejection used to echo the round of the earlier term.
+        // Released versions echoed the heartbeat round when they rejected a message from an earlier
+        // term.
         Message::Append { term, round, .. } | Message::Install { term, round, .. } => {
             !now.protocol.uses_leases() && *term < server.term && *round > 0
         }
-        // The vote used to be granted although a lease relied on this node.
+        // Released versions granted this vote even while a leader's lease relied on the voter.
         Message::Vote { term, round: Round::Real, .. } if *term == server.term => {
             now.notes().any(|(_, note)| {
                 matches!(note, Note::Refuses { why: Refusal::HearsLeader | Refusal::Restarted, .. })

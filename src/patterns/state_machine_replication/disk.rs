@@ -1,10 +1,7 @@
 //! Persistence: writes a server's state to disk and holds back messages until it is durable.
 //!
-//! ```text
-//! term, vote, log   change ──▶ write ├── fsync ──┤ durable
-//! response          held ────────────────────────┤ sent
-//! later changes                      batched into the next write (one write at a time)
-//! ```
+//! A change to the term, vote or log starts a write, and responses are held until its fsync
+//! completes. Only one write runs at a time, so later changes are batched into the next one.
 //!
 //! The term, vote and log are durable before any message that depends on them is sent, and before a
 //! node counts its own vote or its own matchIndex (Figure 2 of the paper). A leader replicates

@@ -1,4 +1,6 @@
 //! Leader election: timeouts, PreVote, RequestVote and CheckQuorum (Ongaro 2014, 3.4, 4.2.3, 9.6).
+//!
+//! A candidate that wins calls `become_leader`, which is in `leader.rs`.
 
 use super::Raft;
 use super::algorithm::Line;

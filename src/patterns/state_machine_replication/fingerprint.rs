@@ -1,6 +1,7 @@
-//! The fields of node state that link digests hash.
+//! Lists the fields of node state that are hashed into the digest of a shared link.
 //!
-//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+//! Changing these lists changes the digests in existing links. So do not list a new field, and add
+//! a new variant at the end.
 
 use super::lease::Lease;
 use super::log::{Entry, Log, Position, What};

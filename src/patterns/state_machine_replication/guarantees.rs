@@ -226,7 +226,8 @@ fn leaders<'w>(
     servers(raft, world).filter(leads).map(|(id, server, _)| (id, server))
 }
 
-/// By Log Matching, it suffices to check the last entry committed in a term before the leader's.
+/// Checks Leader Completeness. By Log Matching, it suffices to check that each leader has the last
+/// entry that was committed in an earlier term.
 fn complete(raft: &Raft, world: &World<Raft>) -> Outcome {
     let history = world.history();
     for (id, server) in leaders(raft, world) {
@@ -279,7 +280,8 @@ fn not_deposed(raft: &Raft, world: &World<Raft>) -> Outcome {
     }
 }
 
-/// A leader commits earlier entries only by committing an entry of its own term.
+/// Checks that a leader is able to commit earlier entries, which it can do only by committing an
+/// entry of its own term.
 fn can_commit(raft: &Raft, world: &World<Raft>) -> Outcome {
     let stuck = |(_, server): &(NodeId, &Server)| {
         let last = server.log.last();
@@ -322,8 +324,8 @@ fn elected(raft: &Raft, world: &World<Raft>) -> Outcome {
     }
 }
 
-/// Checks only the most recently modified log, from the modified index on. Earlier entries were
-/// checked when they were written.
+/// Checks Log Matching, but only for the most recently modified log and from the modified index on.
+/// Earlier entries were checked when they were written.
 fn matching(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some((mine, from)) = world.history().touched else { return Ok(()) };
     let Some(server) = world.node(mine).server() else { return Ok(()) };

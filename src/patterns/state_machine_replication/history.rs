@@ -54,9 +54,9 @@ pub struct History {
     supporters: Shown<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
     /// The leader that a higher term has just deposed, and the term that it led.
     deposed: Shown<Option<(NodeId, u32)>>,
-    /// A copy of `deposed` that counts in equality and hashing, set only once a node that has voted
-    /// is removed. The model checker examines depositions only from then on, and must distinguish
-    /// those states.
+    /// A copy of `deposed` that, unlike the original, is part of equality and hashing. It is set
+    /// only after a voter has been removed. From then on the model checker checks whether a leader
+    /// is deposed, so it must not merge states that differ in this.
     deposed_after_removal: Option<(NodeId, u32)>,
     /// The leader that has just changed the configuration.
     changed_voters: Shown<Option<NodeId>>,
@@ -66,8 +66,8 @@ pub struct History {
     rates: SortedMap<NodeId, (u32, u32)>,
     /// Reads served from a lease, each with the node that served it.
     alone: Shown<SortedSet<(OpId, NodeId)>>,
-    /// The last vote refused for an earlier vote or a stale log, with its term, by candidate and
-    /// voter.
+    /// The last refusal for each (candidate, voter) pair, with its term. Only refusals because the
+    /// voter had already voted or had a more up-to-date log are recorded.
     refusals: Shown<SortedMap<(NodeId, NodeId), (u32, Refusal)>>,
     /// Nodes that have installed a leader's snapshot since they last started.
     installed: Shown<SortedSet<NodeId>>,

@@ -1,4 +1,7 @@
-//! Leader logic: log replication and advancing commitIndex (Ongaro 2014, 3.5, 3.6).
+//! Leader logic: taking office (`become_leader`), heartbeats, log replication and advancing
+//! commitIndex (Ongaro 2014, 3.5, 3.6).
+//!
+//! The election that leads to `become_leader`, and CheckQuorum, are in `election.rs`.
 
 use super::algorithm::Line;
 use super::log::{Entry, Position, What};

@@ -1,5 +1,8 @@
 //! Lease reads, which let a leader serve reads without contacting a quorum (Ongaro 2014, 6.4.1).
 //!
+//! In the diagram, time runs to the right. The lease starts when the leader sends a heartbeat, and
+//! ends a safety margin before any follower that received it may vote again.
+//!
 //! ```text
 //! leader     sends HEARTBEAT ├────────── lease ──────────┤                 on its own clock
 //! follower         receives it ├─────── minimum election timeout ──────┤   on its own clock

@@ -1,5 +1,7 @@
 //! The replicated log: entries with terms, following a prefix that is compacted into a snapshot.
 //!
+//! In this example, the snapshot covers entries 1 to 3. `base` is the position of the last of them.
+//!
 //! ```text
 //! index      1   2   3 │ 4   5   6   7
 //! term       1   1   2 │ 2   3   3   3

@@ -1,13 +1,12 @@
 //! Single-server membership changes (Ongaro 2014, 4.1 to 4.3).
 //!
-//! ```text
-//! add D     ──▶ D catches up ──▶ an entry of this term and the ──▶ the new configuration is
-//! remove E  ───────────────────▶ previous change are committed     appended and takes effect
-//! ```
+//! A node that is being added first catches up as a learner, without a vote. The leader appends the
+//! new configuration only after the previous change and an entry of its own term are committed.
 //!
 //! A node uses the latest configuration in its log as soon as it is appended. So a new node counts
 //! toward committing the entry that adds it, and a leader that removes itself does not count toward
-//! committing that entry. Majorities of two configurations that differ by one node always overlap.
+//! committing its removal. Changing one node at a time is safe because majorities of the old and
+//! the new configuration always overlap.
 
 use super::algorithm::Line;
 use super::log::What;

@@ -1,11 +1,8 @@
 //! State machine replication with Raft. The replicas control a factory machine, which either all of
 //! them shut down or none does.
 //!
-//! ```text
-//! sensor ──alert──▶ leader A   log 1 2 3 4 │    append, fsync ──▶ B C D E
-//!                              committed ──┘    a majority has it on disk
-//! every node applies 1 2 3 4 in this order ──▶ the same state: shut down
-//! ```
+//! For example, a sensor sends an alert to the leader, which appends it to its log and replicates
+//! it. Once the alert is committed, every node applies it and shuts the machine down.
 //!
 //! A deterministic state machine that starts in the same state and applies the same requests in the
 //! same order reaches the same state on every node (Schneider 1990). The nodes agree on that order,
@@ -530,12 +527,14 @@ impl Lesson for Raft {
         }
     }
 
-    /// An upper bound: most runs end much sooner, as `Protocol::rests` decides.
+    /// Returns an upper bound on how long a run continues after the last intervention.
+    /// `Protocol::rests` ends most runs much sooner.
     fn settle(&self) -> Span {
         self.longest_wait()
     }
 
-    /// Servers are linked to all but the database, and the event stream to all but the sensors.
+    /// Whether two participants are linked. A server is linked to every participant except the
+    /// database, and the event stream to every participant except the sensors.
     fn linked(&self, a: NodeId, b: NodeId) -> bool {
         let (a, b) = (a.min(b), a.max(b));
         let stream = self.stream();

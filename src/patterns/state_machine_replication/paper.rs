@@ -1,14 +1,15 @@
-//! Links that reproduce Figures 7 and 8 of the Raft paper, story parts for their panels, and the
-//! membership change failures from chapter 4 of Ongaro's thesis. Every state is reached through
-//! crashes, link cuts, clock changes and requests. None is injected into a node.
+//! Preset runs that reproduce Figures 7 and 8 of the Raft paper and the membership change failures
+//! in chapter 4 of Ongaro's thesis, with a story part for each panel of those two figures. Every
+//! state is reached through crashes, link cuts, clock changes and requests. None is injected into a
+//! node.
 //!
 //! The node that should campaign next gets a fast clock. A new leader's no-op is the first entry of
 //! its term in the figures. To keep an entry on only a few nodes, the leader's links are cut after
 //! it has requested votes. Unanswered requests are discarded by crashing their sensor.
 //!
-//! A panel matches on the logs on disk, so it is narrated in exactly those runs that reach the
-//! figure's logs, by whatever path. Servers S1 to S5 of Figure 8 are Nodes A to E. Logs (a) to (f)
-//! of Figure 7 belong to Nodes A to F, and Node G is the leader.
+//! A panel's story part is triggered by the logs on the nodes' disks, so it appears in any run that
+//! reaches the figure's logs. Servers S1 to S5 of Figure 8 are Nodes A to E. Logs (a) to (f) of
+//! Figure 7 belong to Nodes A to F, and Node G is the leader.
 
 use super::algorithm::disabled_rule_names;
 use super::log::{Entry, Position};
@@ -286,7 +287,8 @@ fn figure_8_e_vote(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Refuses { term, candidate: E, why: Refusal::LogBehind } => {
             let is_later = server(now, who)?.log.term(3) == Some(4);
-            (is_later && disks_have_terms(now, &[E], &[1, 3])).then(|| text::figure_8_f(who, *term))
+            (is_later && disks_have_terms(now, &[E], &[1, 3]))
+                .then(|| text::figure_8_e_vote(who, *term))
         }
         _ => None,
     })
@@ -304,7 +306,7 @@ fn left_behind(now: &Now<'_>, who: NodeId, term: u32) -> Option<String> {
     let copies: Vec<usize> = own.map(|index| copies(now, index, term)).collect();
     let (wrote, alone) = (copies.len(), copies.iter().filter(|copies| **copies == 1).count());
     let committed = now.world.history().committed().iter().filter(|it| it.term == term).count();
-    (wrote > 0).then(|| text::leaves(who, term, wrote, committed, alone))
+    (wrote > 0).then(|| text::figure_7_crash(who, term, wrote, committed, alone))
 }
 
 fn figure_7(now: &Now<'_>) -> bool {
@@ -337,7 +339,7 @@ fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
     let mut of_terms: Vec<u32> = cut.iter().map(|entry| entry.term).collect();
     of_terms.dedup();
     let taken = [prev + 1, prev + fresh];
-    Some(text::mended(id, rejected.count(), (cut.len(), &of_terms), taken))
+    Some(text::figure_7_repair(id, rejected.count(), (cut.len(), &of_terms), taken))
 }
 
 fn all_equal(now: &Now<'_>) -> bool {

@@ -1,11 +1,10 @@
 //! Startup and crash recovery, including recovery from a lost log.
 //!
-//! ```text
-//! small disk   term 3, vote B, log ends at (3, 7)        survives
-//! big disk     snapshot, log                             lost: its end is not (3, 7)
-//!              ──▶ report to the operators, halt ──▶ repaired: follow, compare candidates with
-//!                                                    (3, 7), do not campaign until caught up
-//! ```
+//! A node has two disks. One holds its term, its vote and the position of its last log entry. The
+//! other holds the snapshot and the log, and can be damaged. A node that restarts with a damaged
+//! log reports that to the operators and halts until they repair it. It then rejoins as a follower
+//! with an empty log. Until it has caught up, it does not campaign, and it compares each
+//! candidate's log with the last position of the log that it lost.
 //!
 //! A node that has lost its log must not act as if the log were empty, or its vote could elect a
 //! candidate that lacks committed entries.

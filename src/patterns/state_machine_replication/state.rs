@@ -189,8 +189,8 @@ pub struct Server {
     pub waits_since: LocalTime,
     /// Monotonic time of the last message from the leader of the current term.
     pub heard: Option<LocalTime>,
-    /// Monotonic time of the last restart. Set only with lease reads, where leaders rely on the
-    /// contact time that a restart erases.
+    /// Monotonic time of the last restart. Set only with lease reads: a lease relies on followers
+    /// remembering when they last heard from the leader, and a restart erases that.
     pub restarted: Rare<Option<LocalTime>>,
 }
 

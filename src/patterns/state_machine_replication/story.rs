@@ -14,7 +14,7 @@ use super::machine::{Ask, Sensed, Status};
 use super::message::{Command, Item, Note};
 use super::paper;
 use super::text::Cluster;
-use super::text::story::{self as text, AllStopped, Hears, Publishes, Reads, Repeats, Stops};
+use super::text::story::{self as text, AllStopped, Hears, Publishes, Reads, RetryPolicy, Stops};
 use super::voters::{Change, Voters};
 use super::{Line, Raft, Replication, Workload};
 use crate::lesson::{Beat, Cue, Elsewhere, Moment};
@@ -271,14 +271,14 @@ fn factory(now: &Now<'_>) -> Option<String> {
 }
 
 fn reading(now: &Now<'_>) -> Option<String> {
-    let repeats = match (now.protocol.replication, now.protocol.is_enabled(Line::ApplyOnce)) {
-        (Replication::None, _) => Repeats::Never,
-        (Replication::Raft, true) => Repeats::Recognised,
-        (Replication::Raft, false) => Repeats::NotRecognised,
+    let retry_policy = match (now.protocol.replication, now.protocol.is_enabled(Line::ApplyOnce)) {
+        (Replication::None, _) => RetryPolicy::Never,
+        (Replication::Raft, true) => RetryPolicy::Recognised,
+        (Replication::Raft, false) => RetryPolicy::NotRecognised,
     };
     now.notes().find_map(|(who, note)| match note {
         Note::Asked { ask: ask @ Ask::Reading(..), op } => {
-            Some(text::reading(&name(now, who), *ask, op.number, repeats))
+            Some(text::reading(&name(now, who), *ask, op.number, retry_policy))
         }
         _ => None,
     })

@@ -5,7 +5,7 @@ use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statem
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Ordered by how directly a user would notice the violation.
+/// Statements for violated guarantees, ordered by how directly a user would notice the violation.
 const GUARANTEES: &[Statement] = &[
     statement(
         "linearizable",

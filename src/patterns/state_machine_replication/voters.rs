@@ -1,10 +1,7 @@
 //! Cluster configurations: the set of voters, changes to it, and a leader's pending changes.
 //!
-//! ```text
-//! log   1  2  {A B C}  4  5  {A B C D}  7
-//!             │              └ in effect, committed or not
-//!             └ in effect again if the later entry is truncated
-//! ```
+//! A configuration is a log entry. The latest one in a log is in effect, whether or not it is
+//! committed. If that entry is truncated, the previous configuration takes effect again.
 
 use super::rules::majority;
 use crate::sim::{LocalTime, NodeId};

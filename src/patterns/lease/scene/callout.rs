@@ -1,4 +1,4 @@
-//! The callout panel, which states the main point of a story part. A narrow room shows it as one
+//! The callout panel, which states the main point of a story part. On a narrow stage it is a single
 //! line.
 
 use super::labels::seconds;
@@ -9,7 +9,7 @@ struct Callout {
     title: &'static str,
     rows: Vec<(Sign, Color, String)>,
     conclusion: Option<&'static str>,
-    /// The wording for a narrow room.
+    /// The one-line wording for a narrow stage.
     line: String,
 }
 

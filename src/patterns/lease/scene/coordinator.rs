@@ -1,4 +1,4 @@
-//! A coordinator: its record of the holder, and its own countdown.
+//! Draws a coordinator: its record of the holder, and its own countdown.
 
 use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};

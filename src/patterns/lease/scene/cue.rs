@@ -1,6 +1,6 @@
 //! Cues: flags that a story part sets to add a remark to the scene or to hide a distraction.
 
-/// Holds back the countdowns and the gate until the story has come to them.
+/// Hides the countdowns and the store's gate until the story has introduced them.
 pub(crate) const GRADUAL: &str = "gradual";
 /// Explains the key and its token.
 pub(crate) const TOKEN: &str = "token";

@@ -1,4 +1,5 @@
-//! Positions and tracks, which depend only on the settings and the room.
+//! Positions of the scene's elements, and the tracks along which messages travel. Both depend only
+//! on the settings and the stage size.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::lease::Lease;
@@ -166,7 +167,7 @@ impl Layout {
         let x = if self.side(node.center()) < 0.0 { node.width } else { 0.0 };
         let start = node.at(x, node.height * share);
         let corner = Point::new(end.x, start.y);
-        // A sharp turn keeps the capsules of a narrow room clear of the nodes.
+        // On a narrow stage, turn sharply so that the message capsules do not cover the nodes.
         let pull = if self.room == Room::Narrow { 1.0 } else { 0.75 };
         Track::from(start).curve_to(start.toward(corner, pull), end.toward(corner, pull), end)
     }

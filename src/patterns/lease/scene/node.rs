@@ -13,7 +13,7 @@ use crate::sim::{NodeId, Status};
 /// The content of a node's box.
 struct Face {
     key: Key,
-    /// The state of the lease, long and short, with its color.
+    /// The state of the lease: a long wording, a short wording, and their color.
     state: (String, String, Color),
     /// A caption, and the price that the node has or is writing, with its color.
     price: Option<(&'static str, i64, Color)>,

@@ -13,7 +13,7 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let key = format!("remark-{}", id.0);
     let mut center = frame.at(frame.width / 2.0, frame.height + 16.0);
     if layout.is_pair && layout.room == Room::Presenting {
-        // Keeps clear of the gate.
+        // Shift the chip outward, so that it does not overlap the store's gate.
         center.x += layout.side(center) * 12.0;
     }
     if let Some(untold) = never_told(ctx, id) {

@@ -1,4 +1,4 @@
-//! The store, and the gate in front of it that compares fencing tokens.
+//! Draws the store, and a gate in front of it that stands for the fencing token check.
 
 use super::labels::{Remark, amount, bold, fitting};
 use super::{SceneContext, cue};

@@ -1,4 +1,5 @@
-//! Draws the traders with their last prices, the bill that compares their costs, and the poster.
+//! Draws the traders with their last prices, a bill that compares what they paid, and the pattern's
+//! poster image.
 
 use super::SceneContext;
 use super::labels::{Remark, amount, bold};

@@ -1,4 +1,5 @@
-//! The live verdict, and the summary for screen readers.
+//! The scene's one-line verdict (harm done, or the current safety margin), and its summary for
+//! screen readers.
 
 use super::labels::{amount, seconds};
 use super::{SceneContext, coordinator};

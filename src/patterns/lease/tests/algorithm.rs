@@ -42,8 +42,9 @@ fn a_mistake_is_a_line_that_is_off() {
     );
 }
 
-/// Returns the lines executed by the first event with this fact, and the line to highlight.
-fn at<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
+/// Finds the first event that announces `fact`. Returns the pseudocode lines that the event
+/// executed, and the one among them that is highlighted.
+fn lines_of<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     rules::lit(trace, (0..=trace.last()).find(is_it).expect("it happens"))
 }
@@ -52,20 +53,20 @@ fn at<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("latency=constant");
     let grants = vec!["on-acquire", "growing-token", "grant"];
-    assert_eq!(at(&trace, "grants"), (grants, "grant"));
+    assert_eq!(lines_of(&trace, "grants"), (grants, "grant"));
     let holds = vec!["on-grant", "own-clock", "margin", "show-new-token"];
-    assert_eq!(at(&trace, "holds"), (holds, "show-new-token"));
-    assert_eq!(at(&trace, "is-renewed").1, "own-clock", "the margin only accompanies it");
+    assert_eq!(lines_of(&trace, "holds"), (holds, "show-new-token"));
+    assert_eq!(lines_of(&trace, "is-renewed").1, "own-clock", "the margin only accompanies it");
     assert_eq!(
-        at(&trace, "rejects-request"),
+        lines_of(&trace, "rejects-request"),
         (vec!["on-acquire", "one-at-a-time"], "one-at-a-time")
     );
-    assert_eq!(at(&trace, "starts-update").1, "send-write");
-    assert_eq!(at(&trace, "has-no-lease"), (vec!["on-update", "check-first"], "check-first"));
-    assert_eq!(at(&trace, "accepts"), (vec!["set-price"], "set-price"));
+    assert_eq!(lines_of(&trace, "starts-update").1, "send-write");
+    assert_eq!(lines_of(&trace, "has-no-lease"), (vec!["on-update", "check-first"], "check-first"));
+    assert_eq!(lines_of(&trace, "accepts"), (vec!["set-price"], "set-price"));
     let cut = run("latency=constant&skip=all&do=1s.cut.A-L");
     let stops = vec!["count-from-request", "ask", "step-down"];
-    assert_eq!(at(&cut, "stops"), (stops, "step-down"));
+    assert_eq!(lines_of(&cut, "stops"), (stops, "step-down"));
     assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 

@@ -1,6 +1,6 @@
 //! Tests of claims 1 to 5, 10 and 11: normal operation and basic failures.
 
-use super::{bars, run, see, shown};
+use super::{bars, observe, observe_experiment, run};
 use crate::lesson::Picture;
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::guarantees::{FRESH, HIGHEST, ONE, ORDER, TAKEOVER};
@@ -24,7 +24,7 @@ fn assert_metrics(trace: &Trace, expected: &[(&str, f64)]) {
 
 #[test]
 fn the_default_link_runs_the_scenario() {
-    let seen = see("");
+    let seen = observe("");
     assert_no_violations(&seen);
     let order = [
         first!(seen, "L", Note::Granted { to: A, token: 33 }),
@@ -60,7 +60,7 @@ fn the_next_holder_sets_the_price() {
 
 #[test]
 fn claim_1_only_the_holder_sets_the_price() {
-    let seen = shown("one-sets");
+    let seen = observe_experiment("one-sets");
     assert_eq!(first!(seen, "L", Note::Granted { to: A, .. }), 20_000);
     let left = Span::ms(3_260);
     let holds = |note: &Note| *note == Note::Holds { token: 33, tenure: Tenure::New, left };
@@ -75,11 +75,11 @@ fn claim_1_only_the_holder_sets_the_price() {
 
 #[test]
 fn claim_2_renewal_extends() {
-    let seen = shown("renews");
+    let seen = observe_experiment("renews");
     let renewed = times!(seen, "A", Note::Holds { token: 33, tenure: Tenure::Renewed, .. });
     assert_eq!(renewed[..5], [2_040_000, 4_040_000, 6_040_000, 8_040_000, 10_040_000]);
     assert_eq!(times!(seen, "L", Note::RanOut { .. }), [0_u64; 0]);
-    // Long after an unrenewed five-second lease would have expired.
+    // The write is accepted long after the five-second lease would have expired without renewals.
     assert_eq!(first!(seen, "S", Note::Accepted { price: 95, token: 33, .. }), 11_040_000);
     let held = bars(&seen, "A");
     assert_eq!((held.len(), held[0].1), (1, 40_000), "one bar, however often it is renewed");
@@ -87,7 +87,7 @@ fn claim_2_renewal_extends() {
 
 #[test]
 fn claim_3_waiting_is_enough() {
-    let seen = shown("crashes");
+    let seen = observe_experiment("crashes");
     // The last renewal was sent at 4 s and granted at 4.02 s.
     assert_eq!(first!(seen, "L", Note::RanOut { of: A }), 9_020_000);
     assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 9_080_000);
@@ -114,7 +114,7 @@ fn price(price: &str, time: Option<&str>) -> Option<Picture> {
 
 #[test]
 fn claim_4_two_prices_without_leases() {
-    let seen = shown("no-leases");
+    let seen = observe_experiment("no-leases");
     first!(seen, "T1", Note::Traded { at: A, price: 95, .. });
     first!(seen, "T2", Note::Traded { at: B, price: 100, .. });
     assert_eq!(breaks(&seen, FRESH), broken::fresh(100, B, 95));
@@ -131,7 +131,7 @@ fn claim_4_two_prices_without_leases() {
 /// answer away, and the answering event must say where Node B got the price.
 #[test]
 fn a_node_without_the_lease_has_to_ask_for_the_price() {
-    let seen = see("");
+    let seen = observe("");
     let part = seen.beats.iter().find(|part| part.name == "update").expect("a part");
     let known = [price("$95", Some("lease")), price("?", Some("no lease"))];
     assert_eq!(pictures(&seen, part.at.expect("it comes")), known);
@@ -155,7 +155,7 @@ fn a_node_that_resumes_too_late_does_not_seem_to_hold_the_lease() {
 
 #[test]
 fn claim_5_a_lease_alone_does_not_stop_a_late_write() {
-    let open = shown("paused");
+    let open = observe_experiment("paused");
     assert_eq!(first!(open, "S", Note::Accepted { price: 95, token: 33, .. }), 8_020_000);
     assert_eq!(breaks(&open, ORDER), broken::order(95, 33, 34));
     breaks(&open, HIGHEST);
@@ -165,7 +165,7 @@ fn claim_5_a_lease_alone_does_not_stop_a_late_write() {
     // There were never two holders, so the lease itself kept its guarantee.
     holds(&open, ONE);
     for id in ["paused-fenced", "slow-write"] {
-        let fenced = shown(id);
+        let fenced = observe_experiment(id);
         let rejects = first!(fenced, "S", Note::Rejected { price: 95, token: 33, highest: 34, .. });
         assert_eq!(rejects, 8_020_000);
         assert_metrics(&fenced, &[("accepted", 1.0), ("rejected", 1.0), ("price", 96.0)]);
@@ -176,7 +176,7 @@ fn claim_5_a_lease_alone_does_not_stop_a_late_write() {
 
 #[test]
 fn claim_10_a_coordinator_that_forgot_waits() {
-    let waits = shown("forgets");
+    let waits = observe_experiment("forgets");
     let lease = Span::seconds(5);
     assert!(waits.has(|note| *note == Note::Back { holder: None, waits: Some(lease) }));
     let grants = times!(waits, "L", Note::Granted { .. });
@@ -184,7 +184,7 @@ fn claim_10_a_coordinator_that_forgot_waits() {
     assert!(grants[1] >= 6_500_000, "{grants:?}");
     assert_eq!(first!(waits, "A", Note::Lost { .. }), 2_040_000, "its renewal is rejected");
     assert_no_violations(&waits);
-    let disk = shown("reads-disk");
+    let disk = observe_experiment("reads-disk");
     first!(disk, "L", Note::Back { holder: Some(A), .. });
     assert_eq!(times!(disk, "A", Note::Lost { .. }), [0_u64; 0]);
     assert_eq!(times!(disk, "L", Note::Granted { .. }), [30_000], "forced, then granted");
@@ -194,7 +194,7 @@ fn claim_10_a_coordinator_that_forgot_waits() {
 
 #[test]
 fn claim_11_the_holder_stops_first() {
-    let seen = shown("stops-first");
+    let seen = observe_experiment("stops-first");
     assert_eq!(first!(seen, "A", Note::Lost { token: 33, .. }), 3_300_000);
     assert_eq!(first!(seen, "A", Note::NotHolder { price: 95, .. }), 4_000_000);
     assert_eq!(first!(seen, "L", Note::RanOut { of: A }), 5_020_000);

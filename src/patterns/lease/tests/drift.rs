@@ -1,7 +1,7 @@
 //! Tests of claim 6: clock rates matter and offsets do not. The drift bound is exact to one part
 //! per million.
 
-use super::{bars, run, see, shown};
+use super::{bars, observe, observe_experiment, run};
 use crate::patterns::lease::guarantees::{COVERED, FRESH, ONE};
 use crate::patterns::lease::message::Note;
 use crate::patterns::lease::roles::{A, B};
@@ -12,7 +12,7 @@ use crate::sim::Span;
 
 #[test]
 fn claim_6_a_slow_holder_or_a_fast_coordinator() {
-    let slow = shown("slow-clock");
+    let slow = observe_experiment("slow-clock");
     assert_eq!(breaks(&slow, ONE), broken::one((A, 33), (B, 34)));
     breaks(&slow, COVERED);
     assert_eq!(breaks(&slow, FRESH), broken::fresh(100, A, 97));
@@ -24,13 +24,13 @@ fn claim_6_a_slow_holder_or_a_fast_coordinator() {
     // Both bars in true time: they overlap from 5.08 s to 5.5 s.
     assert_eq!(bars(&slow, "A")[0].2, 5_500_000);
     assert_eq!(bars(&slow, "B")[0].1, 5_080_000);
-    let fast = shown("fast-coordinator");
+    let fast = observe_experiment("fast-coordinator");
     breaks(&fast, ONE);
     assert_eq!(promised(&fast, ONE), drift(1_700_000, 1_000_000), "set beyond the bound");
     // The coordinator's 5 s start at 20 ms and run at 170%, because timers follow the clock's new
     // rate.
     assert_eq!(first!(fast, "L", Note::RanOut { .. }), 20_000 + 2_941_177);
-    let within = shown("within-ratio");
+    let within = observe_experiment("within-ratio");
     assert_eq!(first!(within, "A", Note::Lost { .. }), 4_714_286);
     assert_no_violations(&within);
     holds(&within, ONE);
@@ -38,14 +38,14 @@ fn claim_6_a_slow_holder_or_a_fast_coordinator() {
 
 #[test]
 fn claim_6_offsets_never_matter() {
-    let set = shown("offset");
+    let set = observe_experiment("offset");
     assert_eq!(first!(set, "A", Note::Lost { .. }), 3_300_000, "as if its clock were true");
     holds(&set, ONE);
     assert_eq!(promised(&set, ONE), Ok(()));
     for offset in ["-10s", "-0.5s", "3s", "10s"] {
         for jump in ["-9s", "0ms", "20s"] {
             let cut = format!("do=1s.cut.A-L~2s.clock.A.{jump},100%~2.5s.clock.L.{jump},100%");
-            let seen = see(&format!("offset={offset}&latency=constant&skip=all&{cut}"));
+            let seen = observe(&format!("offset={offset}&latency=constant&skip=all&{cut}"));
             assert_eq!(first!(seen, "A", Note::Lost { .. }), 3_300_000, "{offset} {jump}");
             assert_eq!(first!(seen, "L", Note::RanOut { .. }), 5_020_000, "{offset} {jump}");
             assert_no_violations(&seen);
@@ -73,14 +73,15 @@ fn the_ratio_is_exact() {
             assert_no_violations(&trace);
         }
     }
-    // Well beyond the bound, the overlap occurs: 10 s at 66% end 151 ms after the 15 s.
+    // Well beyond the bound, the leases overlap: on a clock at 66%, the holder's 10 s end 151 ms
+    // after the coordinator's 15 s.
     let trace = run(&cut_off(&format!("{setting}&skew=-34%&do=1s.cut.A-L")));
     breaks(&trace, ONE);
     // A ratio of 1.4 is safe even if both clocks are wrong: 120% and 85.8%.
     let both = "skew=-14.2%&do=0.clock.L.0,120%~1s.cut.A-L";
     assert_no_violations(&run(&cut_off(&format!("{setting}&{both}"))));
     // A fast holder stops early. That costs time, not safety.
-    let fast = see(&cut_off(&format!("{setting}&skew=50%&do=1s.cut.A-L")));
+    let fast = observe(&cut_off(&format!("{setting}&skew=50%&do=1s.cut.A-L")));
     assert_eq!(first!(fast, "A", Note::Lost { .. }), 6_666_667);
     assert_no_violations(&fast);
 }

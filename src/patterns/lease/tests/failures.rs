@@ -1,6 +1,6 @@
 //! Tests of claim 8 and of other failures: a crashed store, unanswered reads and released leases.
 
-use super::{see, shown};
+use super::{observe, observe_experiment};
 use crate::patterns::lease::message::{Note, Tenure};
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::testing::{assert_no_violations, metric};
@@ -8,7 +8,7 @@ use crate::sim::Span;
 
 #[test]
 fn claim_8_a_single_point_of_failure() {
-    let seen = shown("coordinator-down");
+    let seen = observe_experiment("coordinator-down");
     assert_eq!(first!(seen, "A", Note::Lost { .. }), 3_300_000);
     assert_eq!(first!(seen, "A", Note::NotHolder { price: 95, .. }), 4_000_000);
     assert_eq!(first!(seen, "B", Note::NotHolder { price: 96, .. }), 4_500_000);
@@ -19,11 +19,11 @@ fn claim_8_a_single_point_of_failure() {
 
 #[test]
 fn a_released_lease_is_granted_at_once() {
-    let seen = see("latency=constant&skip=all&do=1s.release.A");
+    let seen = observe("latency=constant&skip=all&do=1s.release.A");
     assert_eq!(first!(seen, "L", Note::Freed { by: A }), 1_020_000);
     assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 1_080_000);
     // A node without the lease has nothing to release.
-    let other = see("latency=constant&skip=all&do=1s.release.B");
+    let other = observe("latency=constant&skip=all&do=1s.release.B");
     assert_eq!(times!(other, "L", Note::Freed { .. }), [0_u64; 0]);
     assert_eq!(first!(other, "B", Note::NothingToRelease), 1_000_000);
     assert_no_violations(&seen);
@@ -31,7 +31,7 @@ fn a_released_lease_is_granted_at_once() {
 
 #[test]
 fn a_restarted_holder_gets_a_new_token() {
-    let seen = see("latency=constant&skip=all&do=1s.update.A.95~1.03s.crash.A~1.5s.restart.A");
+    let seen = observe("latency=constant&skip=all&do=1s.update.A.95~1.03s.crash.A~1.5s.restart.A");
     let held = times!(seen, "A", Note::Holds { token: 34, tenure: Tenure::New, .. });
     assert_eq!(held, [1_540_000], "it need not wait for itself");
     assert_no_violations(&seen);
@@ -39,13 +39,13 @@ fn a_restarted_holder_gets_a_new_token() {
 
 #[test]
 fn a_resent_write_is_applied_once() {
-    let lost = see("latency=constant&skip=all&do=1s.update.A.95~0.drop.S-A.2~3s.read.T1.A");
+    let lost = observe("latency=constant&skip=all&do=1s.update.A.95~0.drop.S-A.2~3s.read.T1.A");
     assert_eq!(metric(&lost, "accepted"), Some(1.0));
     first!(lost, "A", Note::Updated { price: 95, .. });
     assert_eq!(metric(&lost, "stale_trades"), Some(0.0));
     // A duplicate of an earlier update of the same holder does not undo a later one.
     let old = "do=1s.update.A.95~1.01s.dup.A-S.2~0.hold.A-S.2~2s.update.A.96~3s.deliver.A-S.2";
-    let seen = see(&format!("latency=constant&skip=all&{old}"));
+    let seen = observe(&format!("latency=constant&skip=all&{old}"));
     assert_eq!(metric(&seen, "price"), Some(96.0));
     assert_no_violations(&seen);
 }
@@ -54,8 +54,10 @@ fn a_resent_write_is_applied_once() {
 fn a_holder_with_an_open_write_does_not_show_its_copy() {
     // The store has set $95, but its reply takes almost a second. Meanwhile Node B reads $95, so
     // Node A must also ask the store.
-    let seen = see("latency=constant&skip=all&do=1s.update.A.95~0.delay.S-A.2.900ms~\
-                    1.2s.read.T1.B~1.5s.read.T2.A");
+    let seen = observe(
+        "latency=constant&skip=all&do=1s.update.A.95~0.delay.S-A.2.900ms~\
+                    1.2s.read.T1.B~1.5s.read.T2.A",
+    );
     first!(seen, "T1", Note::Traded { at: B, price: 95, .. });
     first!(seen, "T2", Note::Traded { at: A, price: 95, .. });
     assert_eq!(times!(seen, "A", Note::Shown { .. }), [0_u64; 0]);
@@ -64,10 +66,10 @@ fn a_holder_with_an_open_write_does_not_show_its_copy() {
 
 #[test]
 fn traders_and_nodes_report_timeouts() {
-    let seen = see("latency=constant&skip=all&do=1s.crash.B~1.5s.read.T1.B");
+    let seen = observe("latency=constant&skip=all&do=1s.crash.B~1.5s.read.T1.B");
     assert_eq!(first!(seen, "T1", Note::Unanswered { .. }), 2_500_000);
     assert_eq!(metric(&seen, "trades"), Some(0.0));
-    let store = see("latency=constant&skip=all&do=0.5s.crash.S~1s.update.A.95~1.5s.crash.L");
+    let store = observe("latency=constant&skip=all&do=0.5s.crash.S~1s.update.A.95~1.5s.crash.L");
     first!(store, "A", Note::Unknown { price: 95, .. });
 }
 
@@ -75,7 +77,7 @@ fn traders_and_nodes_report_timeouts() {
 fn a_paused_holder_finds_out_before_it_acts() {
     // The command and the deadline timer are both queued during the pause. The node checks its
     // clock before it acts.
-    let seen = see("latency=constant&skip=all&do=1s.pause.A~2.5s.update.A.95~9s.resume.A");
+    let seen = observe("latency=constant&skip=all&do=1s.pause.A~2.5s.update.A.95~9s.resume.A");
     assert_eq!(first!(seen, "A", Note::NotHolder { price: 95, .. }), 9_000_000);
     assert_eq!(metric(&seen, "accepted"), Some(0.0));
     assert_no_violations(&seen);
@@ -83,10 +85,10 @@ fn a_paused_holder_finds_out_before_it_acts() {
 
 #[test]
 fn the_answer_to_an_old_request_is_too_late() {
-    let seen = see("latency=constant&skip=all&do=0.delay.L-A.1.4s~30ms.cut.A-L");
+    let seen = observe("latency=constant&skip=all&do=0.delay.L-A.1.4s~30ms.cut.A-L");
     assert_eq!(times!(seen, "A", Note::Holds { .. }), [0_u64; 0]);
     assert_no_violations(&seen);
-    let slow = see("latency=constant&skip=all&do=0.delay.L-A.1.3.2s~30ms.cut.A-L");
+    let slow = observe("latency=constant&skip=all&do=0.delay.L-A.1.3.2s~30ms.cut.A-L");
     let left = Span::ms(80);
     let holds = |note: &Note| *note == Note::Holds { token: 33, tenure: Tenure::New, left };
     assert_eq!(slow.times("A", holds), [3_220_000]);
@@ -97,8 +99,10 @@ fn the_answer_to_an_old_request_is_too_late() {
 fn a_holder_does_not_trust_its_copy_while_a_write_of_its_own_may_still_arrive() {
     // Node A steps down at 3.3 s and stops retrying its write. At 4.22 s a late grant renews the
     // same lease. At 4.52 s the write is accepted after all, with the same token.
-    let seen = see("latency=constant&skip=all&do=0.delay.L-A.2.2.2s~2.1s.cut.A-L~\
-                    2.8s.update.A.95~0.delay.A-S.2.1.7s~4.7s.read.T1.A");
+    let seen = observe(
+        "latency=constant&skip=all&do=0.delay.L-A.2.2.2s~2.1s.cut.A-L~\
+                    2.8s.update.A.95~0.delay.A-S.2.1.7s~4.7s.read.T1.A",
+    );
     first!(seen, "A", Note::Unknown { price: 95, .. });
     let renewed = first!(seen, "A", Note::Holds { token: 33, tenure: Tenure::Renewed, .. });
     assert_eq!(renewed, 4_220_000);

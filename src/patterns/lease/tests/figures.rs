@@ -1,6 +1,6 @@
 //! Tests of claim 7, over many seeds: shorter leases fail over sooner and cost more renewals.
 
-use super::{run, shown};
+use super::{observe_experiment, run};
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::patterns::lease::Lease;
@@ -10,9 +10,9 @@ const SEEDS: u64 = 60;
 
 #[test]
 fn claim_7_shorter_leases_fail_over_faster_and_cost_more() {
-    let short = shown("short");
+    let short = observe_experiment("short");
     assert!(metric(&short, "unavailable_ms").expect("a crash") <= 1_100.0);
-    let long = shown("long");
+    let long = observe_experiment("long");
     assert!(metric(&long, "unavailable_ms").expect("a crash") >= 12_000.0);
     let mut before: Option<(f64, f64)> = None;
     for lease in ["1s", "2.5s", "5s", "10s", "20s"] {

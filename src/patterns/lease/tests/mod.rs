@@ -68,13 +68,13 @@ impl Observed {
     }
 }
 
-fn see(query: &str) -> Observed {
+fn observe(query: &str) -> Observed {
     Observed { trace: run(query), notes: notes::<Lease>(query) }
 }
 
-/// Runs the experiment `id`.
-fn shown(id: &str) -> Observed {
-    see(experiment::<Lease>(id))
+/// Runs the experiment `id` and collects its notes.
+fn observe_experiment(id: &str) -> Observed {
+    observe(experiment::<Lease>(id))
 }
 
 /// Returns the bars of node `code` as (label, start, end), in microseconds. An open bar ends with

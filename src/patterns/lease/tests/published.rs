@@ -1,6 +1,6 @@
 //! Test cases taken from other lease implementations: client-go and etcd.
 
-use super::see;
+use super::observe;
 use crate::patterns::lease::coordinator::{Kept, Table};
 use crate::patterns::lease::message::{Note, Why};
 use crate::patterns::lease::roles::{A, B};
@@ -52,7 +52,7 @@ fn renewal_matches_etcd() {
     }
     // Like a promoted lessor in etcd, a restarted coordinator extends all leases by a full term.
     let interventions = "do=1s.cut.A-L~2s.crash.L~3s.restart.L";
-    let back = see(&format!("coordinator=durable&latency=constant&skip=all&{interventions}"));
+    let back = observe(&format!("coordinator=durable&latency=constant&skip=all&{interventions}"));
     assert_eq!(first!(back, "L", Note::RanOut { of: A }), 8_000_000);
     assert_no_violations(&back);
 }
@@ -77,7 +77,7 @@ fn each_side_expires_by_its_own_clock() {
         ("do=1s.cut.A-L~5s.clock.A.0,50%", 15_000_000, 15_020_000),
         ("do=1s.cut.A-L~5.02s.clock.L.0,200%", 10_000_000, 10_020_000),
     ] {
-        let seen = see(&format!("lease=15s&deadline=10s&latency=constant&skip=all&{query}"));
+        let seen = observe(&format!("lease=15s&deadline=10s&latency=constant&skip=all&{query}"));
         assert_eq!(first!(seen, "A", Note::Lost { .. }), holder, "{query}");
         assert_eq!(first!(seen, "L", Note::RanOut { .. }), coordinator, "{query}");
     }

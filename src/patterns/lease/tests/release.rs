@@ -1,7 +1,7 @@
 //! Tests that a node sends no more writes under a lease that it has released or knows to be
 //! expired.
 
-use super::{Observed, see};
+use super::{Observed, observe};
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::guarantees::ORDER;
 use crate::patterns::lease::message::{Loss, Message, Note, Tenure};
@@ -37,7 +37,7 @@ fn wrote(seen: &Observed, price: i64) -> bool {
 fn a_prepared_write_finishes_before_the_release() {
     let query = "work=1s&fencing=off&latency=constant&skip=all&\
                  do=1s.update.A.95~1.1s.release.A~3s.read.T1.B";
-    let seen = see(query);
+    let seen = observe(query);
     assert_eq!(first!(seen, "A", Note::Finishes), 1_100_000);
     assert_eq!(first!(seen, "S", Note::Accepted { price: 95, token: 33, .. }), 2_020_000);
     assert_eq!(first!(seen, "A", Note::Lost { why: Loss::Released, .. }), 2_040_000);
@@ -64,7 +64,7 @@ fn no_write_of_the_old_holder_follows_a_release() {
             1_000 + 37 * (seed % 29),
             fate[(seed / 4 % 4) as usize]
         );
-        let seen = see(&query);
+        let seen = observe(&query);
         writes_only_while_it_holds(&query);
         holds(&seen, ORDER);
         assert_eq!(metric(&seen, "stale_trades"), Some(0.0), "{query}");
@@ -79,7 +79,7 @@ fn no_write_of_the_old_holder_follows_a_release() {
 fn a_renewal_under_way_does_not_outlive_the_release() {
     for keeping in ["single", "durable", "replicated"] {
         for ms in (1_980..2_120).step_by(5) {
-            let seen = see(&format!(
+            let seen = observe(&format!(
                 "coordinator={keeping}&latency=constant&skip=all&do={ms}ms.release.A"
             ));
             let given = first!(seen, "A", Note::Lost { why: Loss::Released, .. });
@@ -97,7 +97,7 @@ fn a_renewal_under_way_does_not_outlive_the_release() {
 /// the next holder waits for the expiry.
 #[test]
 fn a_node_that_cannot_finish_lets_the_lease_expire() {
-    let seen = see("latency=constant&skip=all&do=500ms.crash.S~1s.update.A.95~1.2s.release.A");
+    let seen = observe("latency=constant&skip=all&do=500ms.crash.S~1s.update.A.95~1.2s.release.A");
     assert_eq!(first!(seen, "A", Note::Lost { token: 33, .. }), 3_300_000);
     assert_eq!(times!(seen, "A", Note::Renewing { .. }), [0_u64; 0]);
     assert!(first!(seen, "B", Note::Holds { token: 34, .. }) > 5_000_000);
@@ -115,7 +115,7 @@ fn a_write_prepared_under_a_lost_lease_is_not_sent() {
         let query = format!(
             "work=1s&fencing=off&latency=constant&skip=all&do={script}~8s.update.B.96~15s.read.T1.B"
         );
-        let seen = see(&query);
+        let seen = observe(&query);
         writes_only_while_it_holds(&query);
         holds(&seen, ORDER);
         let dropped = times!(seen, "A", Note::Dropped { price: 95, .. });

@@ -1,18 +1,18 @@
 //! Tests of claim 9: three coordinators tolerate one crash at a time.
 
-use super::{see, shown};
+use super::{observe, observe_experiment};
 use crate::patterns::lease::message::Note;
 use crate::patterns::lease::roles::A;
 use crate::patterns::testing::assert_no_violations;
 
 #[test]
 fn claim_9_one_of_three_may_be_down() {
-    let seen = shown("one-of-three");
+    let seen = observe_experiment("one-of-three");
     assert_eq!(times!(seen, "A", Note::Lost { .. }), [0_u64; 0]);
     first!(seen, "B", Note::Holds { token: 34, .. });
     first!(seen, "S", Note::Accepted { price: 96, token: 34, .. });
     assert_no_violations(&seen);
-    let two = shown("two-of-three");
+    let two = observe_experiment("two-of-three");
     assert_eq!(first!(two, "A", Note::Lost { .. }), 3_300_000);
     assert_eq!(times!(two, "B", Note::Holds { .. }), [0_u64; 0]);
     assert_no_violations(&two);
@@ -21,7 +21,8 @@ fn claim_9_one_of_three_may_be_down() {
 #[test]
 fn the_lease_survives_rolling_coordinator_restarts() {
     let interventions = "do=1s.crash.L1~1.5s.restart.L1~8s.crash.L2~8.5s.restart.L2~15s.crash.L3";
-    let seen = see(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
+    let seen =
+        observe(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
     // Each restarted coordinator waits five seconds, then rejoins when Node A renews.
     first!(seen, "L1", Note::Back { waits: Some(_), .. });
     assert_eq!(times!(seen, "A", Note::Lost { .. }), [0_u64; 0]);
@@ -34,7 +35,8 @@ fn the_lease_survives_rolling_coordinator_restarts() {
 fn a_token_confirmed_by_one_coordinator_is_not_reissued() {
     // Node A has two promises, but its confirmation reaches only one coordinator before it crashes.
     let interventions = "do=0.drop.A-L2.2~0.drop.A-L3.2~70ms.crash.A";
-    let seen = see(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
+    let seen =
+        observe(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
     first!(seen, "B", Note::Holds { token: 34, .. });
     assert_no_violations(&seen);
 }
@@ -45,7 +47,7 @@ fn five_competing_nodes_converge_on_a_holder() {
     for seed in 0..30 {
         let interventions = "do=1s.crash.A~1.5s.crash.L2";
         let query = format!("coordinator=replicated&nodes=5&skip=all&seed={seed}&{interventions}");
-        let seen = see(&query);
+        let seen = observe(&query);
         assert_no_violations(&seen);
         let others = ["B", "C", "D", "E"];
         held +=
@@ -59,8 +61,10 @@ fn a_late_grant_for_an_abandoned_request_is_ignored() {
     // Replies take almost as long as the deadline, so nodes keep retrying and abandon requests
     // whose grants are in flight. Regression: at 18 s of this run, such a grant made a node the
     // holder.
-    let seen = see("coordinator=replicated&nodes=3&deadline=0.5s&retry=0.1s&latency=exponential&\
-                    delay=80ms&loss=10%&seed=33&skip=all&do=20s.read.T1.A");
+    let seen = observe(
+        "coordinator=replicated&nodes=3&deadline=0.5s&retry=0.1s&latency=exponential&\
+                    delay=80ms&loss=10%&seed=33&skip=all&do=20s.read.T1.A",
+    );
     assert!(seen.has(|note| matches!(note, Note::Freed { .. })));
     assert_no_violations(&seen);
 }

@@ -1,7 +1,7 @@
 //! Tests of the story: text lengths, coverage of every part, and runs for each question's other
 //! answers.
 
-use super::{run, see};
+use super::{observe, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::patterns::lease::message::{Note, Tenure};
 use crate::patterns::lease::{Lease, text};
@@ -106,7 +106,7 @@ fn captions_follow_the_active_rules() {
 /// A holder's badge is its token, and the store's badge is the highest token that it has seen.
 #[test]
 fn tokens_are_badges() {
-    let seen = see("latency=constant&skip=all&do=1s.update.A.95");
+    let seen = observe("latency=constant&skip=all&do=1s.update.A.95");
     assert_eq!(first!(seen, "A", Note::Holds { token: 33, tenure: Tenure::New, .. }), 40_000);
     let cards = seen.stage().cards(seen.last());
     let badges: Vec<&str> = cards.iter().map(|card| card.badge.as_str()).collect();
@@ -117,7 +117,7 @@ fn tokens_are_badges() {
 #[test]
 fn the_store_card_reflects_the_token_policy() {
     let highest = |query: &str, at: u32| {
-        let seen = see(&format!("latency=constant&skip=all&{query}"));
+        let seen = observe(&format!("latency=constant&skip=all&{query}"));
         let card = seen.stage().cards(at.min(seen.last())).swap_remove(3);
         let row = card.rows.into_iter().find(|row| row.name == text::card::HIGHEST);
         row.expect("the store tells it").value

@@ -1,7 +1,7 @@
 //! Tests that every broken rule violates a guarantee, which holds in the same run with the rule
 //! restored.
 
-use super::{run, shown};
+use super::{observe_experiment, run};
 use crate::lesson::{Choice, Lesson};
 use crate::patterns::lease::guarantees::{COVERED, FRESH, HIGHEST, ONE, ORDER, TOKENS};
 use crate::patterns::lease::{Lease, Mistake};
@@ -17,7 +17,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         ("reject-lower", &[ORDER, HIGHEST, FRESH]),
         ("growing-token", &[TOKENS, FRESH]),
     ] {
-        let seen = shown(id);
+        let seen = observe_experiment(id);
         for guarantee in broken {
             breaks(&seen, guarantee);
             assert_eq!(promised(&seen, guarantee), Ok(()), "{id}");

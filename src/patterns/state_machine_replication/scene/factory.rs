@@ -1,4 +1,4 @@
-//! The machine and its sensors.
+//! Draws the factory machine and its sensors.
 
 use super::SceneContext;
 use super::plant::{Condition, Plant};

@@ -33,7 +33,7 @@ pub(super) const GUIDED: &str = "guided";
 pub(super) const TIMER: &str = "timer";
 
 /// The background of the stage.
-const GROUND: Color = Color::Material("--bg");
+const BACKGROUND: Color = Color::Material("--bg");
 
 /// Returns the color of a term. Term 0 has none.
 fn term_color(term: u32) -> Color {

@@ -1,7 +1,7 @@
 //! Draws the connections: tracks in use, cut links, and the crack that marks a partition.
 
 use super::tally::Count;
-use super::{GROUND, SceneContext, cue, listeners};
+use super::{BACKGROUND, SceneContext, cue, listeners};
 use crate::draw::{Color, Dash, Item, Point, Rect, Scene, Shape, Sign, Track, things};
 use crate::patterns::kit::words::many;
 use crate::patterns::state_machine_replication::message::Note;
@@ -147,7 +147,7 @@ pub(super) fn add_tracks(
                 crack.filter(|_| b.0 < ctx.raft.nodes).and_then(|it| it.crossing(&track));
             match crossing.map(|share| track.at(share)) {
                 Some(at) => scene.add(track.idle(format!("cut-{key}")).shapes([
-                    Shape::circle(at, 8.0).solid(GROUND),
+                    Shape::circle(at, 8.0).solid(BACKGROUND),
                     Sign::Cross.shape(at, Color::Bad, 0.9),
                 ])),
                 None => scene.add_cut(&key, &track),

@@ -1,8 +1,8 @@
-//! A node: its letter, term and role, its election timer, its votes and its lease.
+//! Draws a node: its letter, term and role, its election timer, its votes and its lease.
 
 use super::layout::SMALL;
 use super::plant::Condition;
-use super::{GROUND, SceneContext, TIMER, remarks, tally, term_color};
+use super::{BACKGROUND, SceneContext, TIMER, remarks, tally, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::state_machine_replication::lease::lasts;
@@ -94,7 +94,7 @@ fn ring(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<(&'static
     };
     match server.role {
         _ if ctx.is_down(id) || !ctx.is_replicated() => None,
-        // A full ring would contradict the words “timed out”.
+        // Draw no ring for these roles. A full ring would contradict the label “timed out”.
         Role::Halted | Role::PreCandidate(_) => None,
         Role::Leader(_) => {
             let whole = lasts(ctx.raft.election, ctx.raft.drift).as_ms();
@@ -138,7 +138,7 @@ fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     } else {
         Shape::label(center, word, size)
     };
-    let plate = Shape::rect(frame, 6.0).solid(GROUND);
+    let plate = Shape::rect(frame, 6.0).solid(BACKGROUND);
     Some(Item::new(format!("role-{word}"), frame).shapes([plate, words.fill(color)]))
 }
 
@@ -169,7 +169,7 @@ fn pips(center: Point, votes: usize, voters: Voters) -> Item {
     };
     let bar = Shape::path(frame.at(14.0 * majority as f64 + 4.0, 0.0), "M0 0v15");
     Item::new("votes", frame)
-        .shape(Shape::rect(frame, 6.0).solid(GROUND))
+        .shape(Shape::rect(frame, 6.0).solid(BACKGROUND))
         .shapes((0..count).map(pip))
         .shape(bar)
 }

@@ -1,4 +1,5 @@
-//! The physical machine, which the engine does not model, and what its clients have observed.
+//! Derives the state of the physical machine, which the engine does not model, and what the clients
+//! have observed of it.
 //!
 //! A request takes effect on the machine when the first node applies it. The machine overheats from
 //! when a sensor sends an alert until that alert takes effect.

@@ -1,4 +1,5 @@
-//! The remark under the logs, which belongs to one part of a chapter.
+//! Draws the explanatory remark below the log table. Each part of a chapter selects its remark with
+//! a cue.
 
 use super::SceneContext;
 use crate::draw::text::{self, MIN_SIZE};
@@ -8,33 +9,33 @@ use crate::sim::NodeId;
 
 /// The cues that select a remark. Some also change the rest of the scene.
 pub(in crate::patterns::state_machine_replication) mod cue {
-    /// The job of the two nodes without replication.
+    /// States the job of the two nodes without replication.
     pub const TWO_NODES: &str = "two-nodes";
-    /// The number of crashes that clusters of odd and even size survive.
+    /// States how many crashes clusters of odd and even size survive.
     pub const ODD_SIZE: &str = "odd-size";
     /// Announces the partition.
     pub const FRESH_START: &str = "fresh-start";
-    /// Equal logs lead to equal states.
+    /// States that equal logs lead to equal states.
     pub const SAME_LOG: &str = "same-log";
-    /// The paper's name for a request for votes.
+    /// Gives the paper's name for a request for votes.
     pub const VOTING: &str = "voting";
-    /// The meaning of a no-op.
+    /// Explains a no-op.
     pub const NO_OP: &str = "no-op";
-    /// The meaning of a committed entry and of the dots.
+    /// Explains a committed entry, and the dots that stand for routine messages.
     pub const ROUTINE: &str = "routine";
-    /// The meaning of a dashed entry and of a vibration reading.
+    /// Explains a dashed entry and a vibration reading.
     pub const APPENDING: &str = "appending";
-    /// The meaning of the check marks and of a vibration reading.
+    /// Explains the check marks and a vibration reading.
     pub const CONFIRMED: &str = "confirmed";
     /// Marks the node that has restarted.
     pub const RESTARTED: &str = "restarted";
-    /// The rule by which the leader won its votes.
+    /// States the rule by which the leader won its votes.
     pub const UP_TO_DATE: &str = "up-to-date";
     /// Marks the leader that steps down, and hides routine traffic.
     pub const STEPS_DOWN: &str = "steps-down";
     /// Shows the entries that were just removed, and the messages that replace them.
     pub const OVERWRITTEN: &str = "overwritten";
-    /// The number of tries that the alert took, and their duration.
+    /// States how many tries the alert took, and how long they lasted.
     pub const TRIES: &str = "tries";
     /// Shows where the partition was, and what each side could do.
     pub const RECAP: &str = "recap";

@@ -4,7 +4,7 @@ use super::cue::OVERWRITTEN;
 use super::plant::News;
 use super::row::{self, Window};
 use super::tally::{self, Count, Line};
-use super::{GROUND, SceneContext};
+use super::{BACKGROUND, SceneContext};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
@@ -59,7 +59,7 @@ fn slots(ctx: &SceneContext<'_>, window: &Window) -> Item {
             d += &format!("M{x} {y}h{width}v{height}h-{width}z");
         }
     }
-    let shape = Shape::path(grid.cells.at(0.0, 0.0), d).fill(GROUND).stroke(GROUND, 5.0);
+    let shape = Shape::path(grid.cells.at(0.0, 0.0), d).fill(BACKGROUND).stroke(BACKGROUND, 5.0);
     Item::new("slots", grid.cells).shape(shape).backdrop()
 }
 

@@ -163,7 +163,8 @@ fn copies(ctx: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line>
         return None;
     }
     if ctx.shot.has_cue(OVERWRITTEN) {
-        // The new entry has the same name as the removed one, which this part is about.
+        // Hide the count, because the new entry has the same name as the removed entry that this
+        // part explains.
         return None;
     }
     let is_old = entry.is_some_and(|entry| entry.term < server.term);

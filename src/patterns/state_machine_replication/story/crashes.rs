@@ -14,7 +14,7 @@ use crate::patterns::state_machine_replication::machine::{Request, Turn};
 use crate::patterns::state_machine_replication::message::{Item, Message, Note, Source};
 use crate::patterns::state_machine_replication::state::{Health, Server};
 use crate::patterns::state_machine_replication::text::story::{
-    self as text, CaughtUp, Inherits, Left, LogOnDisk, Others, Repeated, Replays,
+    self as text, CaughtUp, Duplicate, Inherits, LogOnDisk, OnDisk, Others, Replays,
 };
 use crate::patterns::state_machine_replication::text::{PHRASES, without};
 use crate::patterns::state_machine_replication::{Line, Mistake, Raft, Replication};
@@ -70,14 +70,14 @@ fn working_voters(now: &Now<'_>) -> usize {
 }
 
 /// Returns how much of a server's state is on its disk when it crashes.
-fn on_disk(server: &Server) -> Left {
+fn on_disk(server: &Server) -> OnDisk {
     let disk = &server.disk;
     // The disk may still hold entries that the node has replaced in memory.
     let (log, last) = (&server.log, server.log.last().index);
     let is_saved =
         |index: &u32| log.term(*index).is_none_or(|it| disk.log.term(*index) == Some(it));
     let saved = (0..=last.min(disk.log.last().index)).rev().find(is_saved).unwrap_or(0);
-    Left {
+    OnDisk {
         old_term: Some(disk.term).filter(|term| *term != server.term),
         has_vote: disk.vote == server.vote,
         log: match disk.health {
@@ -314,10 +314,10 @@ fn complete(now: &Now<'_>) -> Option<String> {
 fn repeated(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| {
         let (request, how) = match note {
-            Note::Duplicate { request } => (request, Repeated::InLog),
-            Note::Replies { request, source: Source::Session } => (request, Repeated::Answered),
+            Note::Duplicate { request } => (request, Duplicate::InLog),
+            Note::Replies { request, source: Source::Session } => (request, Duplicate::Answered),
             Note::Applied { request, turn: Turn::Again, index } => {
-                (request, Repeated::Skipped(*index))
+                (request, Duplicate::Skipped(*index))
             }
             _ => return None,
         };

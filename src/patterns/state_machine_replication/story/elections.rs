@@ -7,7 +7,7 @@ use crate::patterns::state_machine_replication::message::{Message, Note, Timer, 
 use crate::patterns::state_machine_replication::rules::{Refusal, Round};
 use crate::patterns::state_machine_replication::state::Role;
 use crate::patterns::state_machine_replication::text::story::{
-    self as text, Gone, NoWinner, Refused, Rejects, Stands,
+    self as text, NoWinner, Refused, Rejects, Stands, StepDownReason,
 };
 use crate::patterns::state_machine_replication::voters::Voters;
 use crate::patterns::state_machine_replication::{Line, Raft};
@@ -154,10 +154,10 @@ fn former_leader(now: &Now<'_>) -> Option<(NodeId, u32, Why)> {
 fn steps_down(now: &Now<'_>) -> Option<String> {
     let (who, term, why) = former_leader(now)?;
     let why = match why {
-        Why::NoQuorum => Gone::NoQuorum,
-        Why::Leader(_) => Gone::SameTerm,
-        Why::HigherTerm | Why::Outvoted => Gone::LaterTerm,
-        Why::Removed => Gone::Removed,
+        Why::NoQuorum => StepDownReason::NoQuorum,
+        Why::Leader(_) => StepDownReason::SameTerm,
+        Why::HigherTerm | Why::Outvoted => StepDownReason::LaterTerm,
+        Why::Removed => StepDownReason::Removed,
     };
     Some(text::steps_down(who, term, why))
 }

@@ -215,7 +215,7 @@ fn lost(now: &Now<'_>, from: u32, entries: &[Entry]) -> Lost {
     match (both.any(|(cut, kept)| cut == kept), now.protocol.is_enabled(Line::CommittedOnly)) {
         (true, _) => Lost::Committed,
         (false, true) if now.world.history().wrong.contains_key(&Wrong::Applied) => Lost::Disputed,
-        // A node that waits for commitIndex has applied none of them.
+        // A node that applies only committed entries cannot have applied the truncated ones.
         (false, true) => Lost::Uncommitted,
         (false, false) => Lost::Applied,
     }

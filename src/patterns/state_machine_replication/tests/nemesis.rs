@@ -106,7 +106,8 @@ impl<'r> Nemesis<'r> {
         let (start, end) = (Time(raft.election.0 * 5), Time(raft.election.0 * TIMEOUTS));
         let mut plan = vec![(end, Intervention::Fault(Fault::Heal))];
         for id in (0..=raft.operators().0).map(NodeId) {
-            // The crash clears any mid-step crash that is still armed.
+            // At the end, restart and resume every node. Crash each server first, which clears any
+            // mid-step crash that is still armed.
             let crash = Some(Fault::Crash(id)).filter(|_| id.0 < raft.nodes);
             let faults = crash.into_iter().chain([Fault::Restart(id), Fault::Resume(id)]);
             plan.extend(faults.map(|fault| (end, Intervention::Fault(fault))));
@@ -169,8 +170,8 @@ impl<'r> Nemesis<'r> {
         }
     }
 
-    /// Hits a new leader with old messages, a write and a new read rate. Often also isolates it
-    /// early in its term.
+    /// Stresses a newly elected leader: releases held messages, sends a write and changes the read
+    /// rate. Often also isolates the leader early in its term.
     fn attack_new_leader(&mut self, time: Time, leader: NodeId) {
         self.release(time, 2);
         self.next_write = time;
@@ -184,7 +185,8 @@ impl<'r> Nemesis<'r> {
         }
     }
 
-    /// Keeps the operators reading and the sensor alerting. Resets cause further transitions.
+    /// Generates load: the operators keep reading, and the sensor keeps sending alerts. An
+    /// occasional reset restarts the machine, so that later alerts change its status again.
     fn load(&mut self, now: &Now<'_>) {
         let time = now.step.time;
         let is_idle = |id: NodeId| now.world.node(id).client().is_some_and(|it| it.open.is_none());

@@ -1,4 +1,5 @@
-//! Safety and completeness of runs under the nemesis. `STORMS` overrides the number of runs.
+//! Checks that runs under the nemesis (see `nemesis.rs`) violate no guarantee and do not end with
+//! work left. The environment variable `STORMS` overrides the number of runs.
 
 use super::nemesis::NemesisRun;
 use crate::patterns::kit::faults::crashed;

@@ -80,7 +80,8 @@ fn a_run_goes_on_until_the_shutdown_is_published_and_delivered() {
         // The sensor tries four crashed nodes before it finds the leader.
         "nodes=9&do=0.crash.A~0.crash.B~0.crash.C~0.crash.D~1s.alert.S1",
         "do=0.drop.ES-DB.1~0.drop.ES-DB.2~400ms.alert.S1",
-        // The sensor has stopped keeping the run alive with its retries by then.
+        // When the partition heals, the sensor's retries are already background activity, which
+        // does not keep a run going.
         "do=400ms.split.S1~410ms.alert.S1~9.15s.heal",
     ] {
         let played = calm(more);

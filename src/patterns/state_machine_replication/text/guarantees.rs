@@ -244,7 +244,8 @@ pub mod broken {
         format!("{} and {} share a later entry, but not entry {index}", node(a), node(b))
     }
 
-    /// `was` is the term of the committed entry, and `is` the term of the conflicting one.
+    /// Describes two conflicting entries at one index. `was` is the term of the committed entry,
+    /// and `is` the term of the other.
     pub fn two_entries(who: NodeId, index: u32, [was, is]: [u32; 2]) -> String {
         format!(
             "{} takes entry {index} of term {is} for committed, and that of term {was} was",
@@ -283,7 +284,8 @@ pub mod broken {
         format!("{} adds {}, which has not copied any of the log", node(who), node(new))
     }
 
-    /// `who` serves a read as leader of `term`, although `other` was elected for the `later` term.
+    /// Describes an unsafe lease read: `who` serves it as leader of `term`, although `other` was
+    /// elected for the `later` term.
     pub fn reads_alone((who, term): (NodeId, u32), (other, later): (NodeId, u32)) -> String {
         format!(
             "{} answers a read by the lease of term {term}, and {} was elected for term {later}",

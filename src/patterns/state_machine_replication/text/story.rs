@@ -12,8 +12,8 @@ use crate::patterns::state_machine_replication::voters::{Change, Voters};
 use crate::patterns::state_machine_replication::{Raft, Replication};
 use crate::sim::{LocalTime, NodeId};
 
-// A title, and a hint that is shown when the part did not occur. A part without a hint is listed
-// only in runs in which it occurs.
+// Each entry has a story part's id, its title, and a hint on how to trigger it. The hint is shown
+// when the part did not occur. A part with an empty hint is listed only in runs in which it occurs.
 
 pub const PARTS: &[Phrase] = &[
     phrase("factory", "A factory machine", ""),
@@ -375,7 +375,7 @@ pub fn rejected(
 
 /// The reason why a leader steps down.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Gone {
+pub enum StepDownReason {
     /// It has not heard from a majority.
     NoQuorum,
     /// Another node leads the same term.
@@ -386,15 +386,17 @@ pub enum Gone {
     Removed,
 }
 
-pub fn steps_down(who: NodeId, term: u32, why: Gone) -> String {
+pub fn steps_down(who: NodeId, term: u32, why: StepDownReason) -> String {
     let because = match why {
-        Gone::NoQuorum => {
+        StepDownReason::NoQuorum => {
             "no majority has answered it for an election timeout. Without a majority it cannot \
              commit anything"
         }
-        Gone::SameTerm => "another node leads the same term, which must never happen",
-        Gone::LaterTerm => "a message comes from a later term, and a leader gives way to that",
-        Gone::Removed => {
+        StepDownReason::SameTerm => "another node leads the same term, which must never happen",
+        StepDownReason::LaterTerm => {
+            "a message comes from a later term, and a leader gives way to that"
+        }
+        StepDownReason::Removed => {
             "it does not vote any longer. It has led until the entry that says so was committed"
         }
     };
@@ -417,7 +419,7 @@ pub fn deposed(who: NodeId, term: u32, followers: usize) -> String {
 
 /// A client's behavior when a request is not answered.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Repeats {
+pub enum RetryPolicy {
     /// It retries, and the nodes detect the duplicate.
     Recognised,
     /// It retries, and the nodes do not detect the duplicate.
@@ -426,17 +428,17 @@ pub enum Repeats {
     Never,
 }
 
-pub fn reading(sensor: &str, ask: Ask, number: u32, repeats: Repeats) -> String {
+pub fn reading(sensor: &str, ask: Ask, number: u32, retry_policy: RetryPolicy) -> String {
     let sends = format!("{sensor} sends “{ask}” as its request #{number}");
-    match repeats {
-        Repeats::Recognised => format!(
+    match retry_policy {
+        RetryPolicy::Recognised => format!(
             "{sends}. If it has to send the request again it uses the same number, so that the \
              nodes can recognize the repeat."
         ),
-        Repeats::NotRecognised => {
+        RetryPolicy::NotRecognised => {
             format!("{sends}. If it has to send the request again it uses the same number.")
         }
-        Repeats::Never => format!("{sends}, to every node that listens to it."),
+        RetryPolicy::Never => format!("{sends}, to every node that listens to it."),
     }
 }
 
@@ -632,9 +634,9 @@ pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
     }
 }
 
-/// `down` of the `up` running nodes have shut the machine down, and `missed` listen to other
-/// sensors.
-pub fn apart(down: usize, up: usize, missed: usize) -> String {
+/// Narrates that only some nodes have acted: `stopped` of the `running` nodes have shut the machine
+/// down, and `missed` nodes never received the alert because they listen to other sensors.
+pub fn apart(stopped: usize, running: usize, missed: usize) -> String {
     let others = match missed {
         0 => String::new(),
         1 => " 1 node never heard the alert, because it listens to another sensor.".to_string(),
@@ -642,7 +644,7 @@ pub fn apart(down: usize, up: usize, missed: usize) -> String {
             format!(" {missed} nodes never heard the alert, because they listen to another sensor.")
         }
     };
-    let have = Cluster { size: up, noun: "running node" }.subject(down, HAS);
+    let have = Cluster { size: running, noun: "running node" }.subject(stopped, HAS);
     format!("{} shut the machine down.{others}", capital(&have))
 }
 
@@ -686,8 +688,8 @@ pub fn lease(who: NodeId, until: LocalTime) -> String {
     )
 }
 
-/// `ppm` is the rate of the former leader's clock, and `status` is the machine's status on the new
-/// leader.
+/// Narrates a lease read by a former leader. `ppm` is the rate of its clock, and `status` is the
+/// machine's status on the new leader.
 pub fn late_lease(
     (who, ppm): (NodeId, u32),
     (leader, term): (NodeId, u32),
@@ -705,7 +707,8 @@ pub fn late_lease(
     )
 }
 
-/// `first` and `then` describe how each reply differs from the other.
+/// Narrates two conflicting replies to one request. `first` and `then` describe how each reply
+/// differs from the other.
 pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
     format!(
         "{who} asked once and got two answers. The first was “{first}”, and {} says “{then}”. \
@@ -748,7 +751,7 @@ pub fn taken(who: &str, number: u32, item: Item) -> String {
 
 /// The way in which a duplicate request is detected.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Repeated {
+pub enum Duplicate {
     /// The request is already in the log.
     InLog,
     /// The request has been applied, and the reply is repeated.
@@ -757,17 +760,17 @@ pub enum Repeated {
     Skipped(u32),
 }
 
-pub fn repeated(who: NodeId, ask: Ask, how: Repeated) -> String {
+pub fn repeated(who: NodeId, ask: Ask, how: Duplicate) -> String {
     let who = node(who);
     match how {
-        Repeated::InLog => format!(
+        Duplicate::InLog => format!(
             "By its number {who} recognizes the request “{ask}”, which is in its log already. It \
              appends nothing."
         ),
-        Repeated::Answered => {
+        Duplicate::Answered => {
             format!("“{ask}” has been applied before. {who} {REPEATS} and applies nothing.")
         }
-        Repeated::Skipped(index) => format!(
+        Duplicate::Skipped(index) => format!(
             "Entry {index} is “{ask}” once more. {who} recognizes the number of the request and \
              skips the entry."
         ),
@@ -842,11 +845,12 @@ pub fn lacks(who: NodeId, at: Position, hint: u32, on_its_way: bool) -> String {
 /// The consequence of truncating entries.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Lost {
-    /// None was committed.
+    /// No truncated entry was committed.
     Uncommitted,
-    /// None was committed, but nodes apply uncommitted entries.
+    /// No truncated entry was committed, but nodes may have applied them, because they do not wait
+    /// for the commit.
     Applied,
-    /// At least one was committed.
+    /// At least one truncated entry was committed.
     Committed,
     /// Nodes have disagreed on what is committed.
     Disputed,
@@ -926,7 +930,7 @@ pub enum LogOnDisk {
 
 /// The state that survives a node's crash.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Left {
+pub struct OnDisk {
     /// The term on disk, if it differs from the term in memory.
     pub old_term: Option<u32>,
     /// Whether the vote is on disk.
@@ -963,7 +967,7 @@ fn others(others: Others, cluster: Cluster) -> String {
 }
 
 /// Describes what is on a crashed node's disk.
-fn left(Left { old_term, has_vote, log }: Left, votes: bool) -> String {
+fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, votes: bool) -> String {
     let log = match log {
         LogOnDisk::Whole => None,
         LogOnDisk::UpTo(0) => Some("its log was not saved".to_string()),
@@ -991,22 +995,22 @@ fn left(Left { old_term, has_vote, log }: Left, votes: bool) -> String {
 /// that the node led, if any.
 pub fn crash(
     (who, led): (NodeId, Option<u32>),
-    has: Left,
+    has: OnDisk,
     votes: bool,
     (rest, cluster): (Others, Cluster),
 ) -> String {
     let role = led.map_or(String::new(), |term| format!(", the leader of term {term},"));
-    format!("{}{role} crashes. {} {}", node(who), left(has, votes), others(rest, cluster))
+    format!("{}{role} crashes. {} {}", node(who), describe_disk(has, votes), others(rest, cluster))
 }
 
-/// The previously committed entries that a new leader has.
+/// Whether a new leader has the entries that were committed before its election.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Inherits {
-    /// All of them, and only committed requests were answered.
+    /// It has every committed entry, and no uncommitted request was answered.
     Everything,
-    /// All of them.
+    /// It has every committed entry, but an uncommitted request may have been answered.
     Committed,
-    /// Not all of them.
+    /// It lacks a committed entry.
     NotAll,
 }
 
@@ -1190,7 +1194,7 @@ pub fn figure_8_e(have: usize) -> String {
     )
 }
 
-pub fn figure_8_f(who: NodeId, term: u32) -> String {
+pub fn figure_8_e_vote(who: NodeId, term: u32) -> String {
     format!(
         "Node E asks for votes in term {term}. {} rejects it: its own last entry is of term 4, and \
          that of Node E of term 3.",
@@ -1200,7 +1204,13 @@ pub fn figure_8_f(who: NodeId, term: u32) -> String {
 
 /// Narrates a leader's crash in Figure 7. It appended `wrote` entries in its term, of which
 /// `committed` are committed and `alone` are only on its own disk.
-pub fn leaves(who: NodeId, term: u32, wrote: usize, committed: usize, alone: usize) -> String {
+pub fn figure_7_crash(
+    who: NodeId,
+    term: u32,
+    wrote: usize,
+    committed: usize,
+    alone: usize,
+) -> String {
     let of_them = match (wrote, committed) {
         (1, 0) => "It is not committed".to_string(),
         (1, _) => "It is committed".to_string(),
@@ -1232,7 +1242,7 @@ it, too: a follower takes an entry only if it has the one before.";
 
 /// Narrates the repair of a log in Figure 7: the number of rejected messages, the count and terms
 /// of the truncated entries, and the first and last index appended.
-pub fn mended(
+pub fn figure_7_repair(
     who: NodeId,
     rejected: usize,
     (count, terms): (usize, &[u32]),

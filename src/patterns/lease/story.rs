@@ -225,8 +225,8 @@ fn restart(now: &Now) -> Option<String> {
 
 fn takeover(now: &Now) -> Option<String> {
     let (who, token) = begins(now)?;
-    // Every new holder sends `Load`, which reveals earlier holders. `taken_over` covers one that
-    // crashed before sending it.
+    // This is a takeover if another node held the lease before. Every new holder sends `Load`, so
+    // look for one from another node. `taken_over` covers a holder that crashed before sending it.
     let held =
         |it: &Envelope<Lease>| matches!(it.message, Message::Load { .. }) && it.name.from != who;
     let failed = now.world.history().holders.taken_over == Some(who);

@@ -167,8 +167,8 @@ impl Raft {
         votes.insert(from, answer);
         match round {
             Round::Pre => io.line(Line::AskFirst),
-            // The node's own vote is counted when it is durable, which is a different pseudocode
-            // line.
+            // Do not report the `Win` line for the node's own vote. That vote is counted when it
+            // becomes durable, which is a different pseudocode line.
             Round::Real => from != io.me() && io.line(Line::Win),
         };
         let all: Vec<_> = voters.iter().map(|id| votes.get(&id).copied()).collect();

@@ -370,8 +370,8 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
     let voters = history.voters.unwrap_or(raft.initial_voters());
     let have = servers(raft, world).filter(|(id, server, _)| voters.has(*id) && has(server));
     let (have, nodes) = (have.count(), voters.count());
-    // The leader may already have used the next configuration, whose majorities only intersect
-    // those of this one.
+    // After a membership change, the leader may have counted a majority of the next configuration.
+    // So require only enough copies to intersect every majority of this one.
     let needed = match history.has_changed_voters() {
         true => nodes + 1 - voters.majority(),
         false => voters.majority(),

@@ -167,7 +167,8 @@ impl Raft {
         match peer.pace {
             Pace::Snapshot(index) if there < index => {}
             Pace::Stream => peer.next = peer.next.max(there + 1),
-            // Of the entries sent while probing, only these are known to have arrived.
+            // Resume right after the acknowledged index, because later entries that were sent while
+            // probing may not have arrived.
             Pace::Probe(_) | Pace::Snapshot(_) => {
                 (peer.pace, peer.next) = (Pace::Stream, there + 1);
             }

@@ -222,7 +222,8 @@ fn grid(raft: &Raft, room: Room) -> Grid {
     if raft.replication == Replication::Raft {
         return Grid { frame, cells, pitch, columns };
     }
-    // Without replication there is nothing to count, and the states are spelled out.
+    // Without replication, drop the space for the counts, and give up two columns so that the
+    // states can be spelled out.
     cells.width -= 2.0 * cells.width / f64::from(columns);
     frame.height = cells.bottom() + 8.0 - frame.y;
     Grid { frame, cells, pitch, columns: columns - 2 }

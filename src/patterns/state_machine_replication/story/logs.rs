@@ -172,12 +172,13 @@ fn applied(now: &Now<'_>) -> Option<String> {
         return None;
     }
     // For each client, take the latest request that every running node has applied, if any.
-    let all = |client: &NodeId| {
+    let last_applied = |client: &NodeId| {
         let last = |it: &&Server| it.machine.sessions.get(client).map(|it| it.sequence);
         servers.iter().map(last).min().flatten()
     };
     let sessions = &servers.first()?.machine.sessions;
-    let (client, number) = sessions.keys().find_map(|client| Some((client, all(client)?)))?;
+    let (client, number) =
+        sessions.keys().find_map(|client| Some((client, last_applied(client)?)))?;
     let knows_commit = servers.iter().all(|server| server.commit >= least);
     let same = servers.iter().all(|server| server.machine == servers[0].machine);
     Some(text::applied(servers.len(), &name(now, *client), number, knows_commit, same))

@@ -72,8 +72,12 @@ pub enum Part {
     Progress(Rc<Session>),
     /// Content that is only printed.
     Print(Panel),
-    /// The share dialog.
-    Share(Panel),
+    /// The share dialog, with the callback that opens the editor.
+    Share(Panel, Callback<()>),
+    /// The editor of notes and exercises, with the callback that closes it.
+    Editor(Panel, Callback<()>),
+    /// The goals of a custom exercise.
+    Goals(Panel),
     /// The log viewer, which is a separate chunk (page/src/logs).
     Log(AppContext),
     /// The log viewer's export buttons.
@@ -128,7 +132,7 @@ pub fn Lazy(Props { part }: &Props) -> Html {
         // The user has not asked for these, so they need no placeholder.
         (_, Part::Print(_) | Part::Progress(_)) => html! {},
         (LoadState::Loading, Part::Worksheet(_, View::Bar(_))) => html! {},
-        (_, Part::Share(_)) => html! {
+        (_, Part::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },
         (LoadState::Loading, _) => html! {

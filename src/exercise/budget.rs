@@ -81,6 +81,11 @@ fn verb_and_args(text: &str) -> Option<(&str, &str)> {
     Some(rest.split_once('.').unwrap_or((rest, "")))
 }
 
+/// Whether `verb` repairs a fault.
+pub(crate) fn is_repair(verb: &str) -> bool {
+    REPAIRS.iter().any(|(repair, _)| *repair == verb)
+}
+
 /// Formats a number of interventions: "2 crashes", "1 lost message", "2 × Write".
 pub fn noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
     if let Some((_, one, many)) = NOUNS.iter().find(|(word, ..)| *word == verb) {

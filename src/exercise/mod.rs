@@ -18,6 +18,7 @@ mod attempt;
 mod budget;
 mod condition;
 mod goal;
+pub(crate) mod goal_text;
 pub mod gradebook;
 pub mod hand_in;
 pub mod proof;
@@ -29,8 +30,10 @@ use condition::Condition;
 
 pub use altered::Altered;
 pub use attempt::{Attempt, Outcome};
+pub(crate) use budget::is_repair;
 pub use budget::{Allowed, Spent, Words, noun};
 pub use goal::Goal;
+pub use goal_text::describe_goals;
 
 /// The par of an exercise: the fewest interventions known to solve it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]

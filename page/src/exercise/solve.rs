@@ -120,6 +120,7 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
             <h2>{ title }</h2>
             { identity(&panel.session) }
             <p data-test="task">{ &exercise.task }</p>
+            { super::goals::goals(panel) }
             if let Some(why) = exercise.wrong.first() {
                 <p class="notice warn"><span>{ "This exercise cannot be judged: " }{ why }{ "." }
                 </span></p>

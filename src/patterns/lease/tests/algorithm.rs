@@ -4,6 +4,7 @@ use super::run;
 use crate::lesson::Lesson;
 use crate::patterns::lease::Lease;
 use crate::patterns::lease::algorithm::RULES;
+use crate::patterns::testing::listing::Listing;
 use crate::patterns::testing::rules;
 use crate::run::Trace;
 
@@ -41,8 +42,9 @@ fn a_mistake_is_a_line_that_is_off() {
     );
 }
 
-/// Returns the lines executed by the first event with this fact, and the line to highlight.
-fn at<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
+/// Finds the first event that announces `fact`. Returns the pseudocode lines that the event
+/// executed, and the one among them that is highlighted.
+fn lines_of<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     rules::lit(trace, (0..=trace.last()).find(is_it).expect("it happens"))
 }
@@ -51,38 +53,44 @@ fn at<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("latency=constant");
     let grants = vec!["on-acquire", "growing-token", "grant"];
-    assert_eq!(at(&trace, "grants"), (grants, "grant"));
+    assert_eq!(lines_of(&trace, "grants"), (grants, "grant"));
     let holds = vec!["on-grant", "own-clock", "margin", "show-new-token"];
-    assert_eq!(at(&trace, "holds"), (holds, "show-new-token"));
-    assert_eq!(at(&trace, "is-renewed").1, "own-clock", "the margin only accompanies it");
+    assert_eq!(lines_of(&trace, "holds"), (holds, "show-new-token"));
+    assert_eq!(lines_of(&trace, "is-renewed").1, "own-clock", "the margin only accompanies it");
     assert_eq!(
-        at(&trace, "rejects-request"),
+        lines_of(&trace, "rejects-request"),
         (vec!["on-acquire", "one-at-a-time"], "one-at-a-time")
     );
-    assert_eq!(at(&trace, "starts-update").1, "send-write");
-    assert_eq!(at(&trace, "has-no-lease"), (vec!["on-update", "check-first"], "check-first"));
-    assert_eq!(at(&trace, "accepts"), (vec!["set-price"], "set-price"));
+    assert_eq!(lines_of(&trace, "starts-update").1, "send-write");
+    assert_eq!(lines_of(&trace, "has-no-lease"), (vec!["on-update", "check-first"], "check-first"));
+    assert_eq!(lines_of(&trace, "accepts"), (vec!["set-price"], "set-price"));
     let cut = run("latency=constant&skip=all&do=1s.cut.A-L");
     let stops = vec!["count-from-request", "ask", "step-down"];
-    assert_eq!(at(&cut, "stops"), (stops, "step-down"));
+    assert_eq!(lines_of(&cut, "stops"), (stops, "step-down"));
     assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
 #[test]
 fn the_listing_follows_the_settings() {
-    let text = rules::listing::<Lease>;
-    assert!(text("lease=8s").contains("expires = my_clock() + 8s"));
-    assert!(text("off=margin").contains("term = 5s  // instead"));
-    assert!(text("off=margin").contains("○   term = 3.3s"));
-    assert!(!text("deadline=5s").contains("leaves a margin"));
-    assert!(text("mistake=lower-tokens").contains("○   if token < highest:"));
-    assert!(!text("fencing=off").contains("if token < highest:"));
-    let durable = text("coordinator=durable");
-    assert!(durable.contains("last holder on disk") && !durable.contains("deny all requests"));
-    let three = text("coordinator=replicated");
-    let place = |words: &str| three.find(words).expect("a line");
-    assert!(place("on Promise(highest) from 2 of 3") < place("max(all highest) + 1"));
-    assert!(place("max(all highest) + 1") < place("send Confirm(t)"));
+    let (text, listing) = (rules::listing::<Lease>, Listing::of::<Lease>);
+    assert!(listing("lease=8s").shows("grant", "8s"));
+    assert!(listing("off=margin").replacement("margin").is_some_and(|code| code.contains("5s")));
+    assert_eq!(listing("off=margin").switch("margin"), Some(false));
+    assert!(listing("off=margin").shows("margin", "3.3s"));
+    assert!(listing("").has("margin") && !listing("deadline=5s").has("margin"));
+    assert_eq!(listing("mistake=lower-tokens").switch("reject-lower"), Some(false));
+    assert!(listing("").has("reject-lower") && !listing("fencing=off").has("reject-lower"));
+    assert!(
+        listing("coordinator=durable").has("keep-after-crash")
+            && !listing("").has("keep-after-crash")
+    );
+    assert!(
+        listing("").has("wait-after-crash")
+            && !listing("coordinator=durable").has("wait-after-crash")
+    );
+    let three = listing("coordinator=replicated");
+    assert!(three.position("on-promise") < three.position("growing-token"));
+    assert!(three.position("growing-token") < three.position("send-confirm"));
     let alone = text("coordination=none");
     assert!(alone.contains("copy = price") && !alone.contains("Coordinator"));
     assert!(!text("").contains("copy = price") && !text("").contains("Promise"));

@@ -4,18 +4,19 @@
 use super::harness::TestNode;
 use super::{Played, announces, has_part, link, run};
 use crate::lesson::Lesson;
-use crate::lesson::lesson::limits;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::{LEASE_RULES, RULES};
 use crate::patterns::state_machine_replication::guarantees::{ALONE, LINEARIZABLE};
 use crate::patterns::state_machine_replication::lease::lasts;
 use crate::patterns::state_machine_replication::log::Position;
-use crate::patterns::state_machine_replication::machine::Ask;
+use crate::patterns::state_machine_replication::machine::{Ask, Status as Machine};
 use crate::patterns::state_machine_replication::message::{Command, Message, Note, Timer};
 use crate::patterns::state_machine_replication::rules::Refusal;
 use crate::patterns::state_machine_replication::text::card as words;
+use crate::patterns::state_machine_replication::text::story;
 use crate::patterns::testing::{assert_no_violations, breaks, holds, metric, promised, rules};
 use crate::run::Trace;
+use crate::run::limits::limits;
 use crate::sim::random::{Tag, below};
 use crate::sim::simulation::Priority;
 use crate::sim::{
@@ -185,7 +186,7 @@ fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
         parts.find(|part| part.name == "late-lease").map(|part| part.text.clone())
     };
     let text = late(&slow).expect("the part occurs");
-    assert!(text.contains("runs at 40%") && text.contains("Node D already leads term 2"), "{text}");
+    assert_eq!(text, story::late_lease((C, 400_000), (NodeId(3), 2), Machine::ShutDown));
     assert_eq!(late(&allowed), None);
     for guarantee in [ALONE, LINEARIZABLE] {
         breaks(&slow, guarantee);

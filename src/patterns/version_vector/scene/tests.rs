@@ -1,9 +1,8 @@
 //! Checks the chapters' text against their runs and scenes.
 
 use crate::draw::{Color, Geometry, Item, Room, Scene};
-use crate::lesson::{AnyLesson, ArgKind, Direction, Entry};
+use crate::lesson::{AnyLesson, ArgKind, Catalog, Direction, Entry, Listed};
 use crate::link::Link;
-use crate::patterns::catalog;
 use crate::patterns::testing::{experiment, metric, run};
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::chapters::STORYBOARD;
@@ -85,7 +84,7 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
         ("last-write", "overwritten", "trucks"),
         ("vector", "writes seen", "last-write"),
         ("descends", "newer", "fork"),
-        ("compared", "130 ahead in A, 60 ahead in B", "sends-record"),
+        ("compared", "130 has more from A, 60 has more from B", "sends-record"),
         ("compared", "conflict", "sends-record"),
         ("join", "100 + 20 + 10 − 40 = 90", "compared"),
         ("join", "A also sent its changes: +20, +10", "compared"),
@@ -210,8 +209,9 @@ fn the_suggested_shipment_fits_the_opening_stock() {
 #[test]
 fn the_suggested_shipment_fits_the_current_stock_of_its_warehouse() {
     let link = Link::parse("version-vector?sync=off&skip=all&do=5ms.ship.A.93~9ms.ship.B.100");
-    let start = Session::open(&catalog(), link).expect("a known pattern");
-    let end = start.update(&catalog(), Action::End);
+    let start = Session::open(&Catalog::new(vec![Listed::new::<VersionVectors>()]), link)
+        .expect("a known pattern");
+    let end = start.update(&Catalog::new(vec![Listed::new::<VersionVectors>()]), Action::End);
     let suggested = |session: &Session, verb| {
         [0, 1, 2].map(|node| session.suggested_number_at(NodeId(node), verb, (1, 20)))
     };

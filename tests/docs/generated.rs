@@ -1,5 +1,6 @@
 //! Keeps the generated sections of the manual current.
 
+use crate::copying;
 use crate::manual::{read, root};
 use crate::reference::{self, code_list, table};
 use patternscope::exercise::declared;
@@ -10,10 +11,16 @@ use std::{env, fs};
 const BEGIN: &str = "<!-- Generated from the code by `UPDATE=1 cargo test --test docs`. -->\n";
 const END: &str = "<!-- End of the generated section. -->\n";
 
-/// Compares the generated section of a page with `current`, or rewrites it if `UPDATE=1`.
+/// Compares the first generated section of a page with `current`, or rewrites it if `UPDATE=1`.
 fn assert_current(path: &str, current: &str) {
+    assert_section_current(path, 0, current);
+}
+
+/// Does the same for the generated section with this index.
+fn assert_section_current(path: &str, index: usize, current: &str) {
     let text = read(path);
-    let (before, rest) = text.split_once(BEGIN).expect("the start of a generated section");
+    let (start, _) = text.match_indices(BEGIN).nth(index).expect("a generated section");
+    let (before, rest) = (&text[..start], &text[start + BEGIN.len()..]);
     let (section, after) = rest.split_once(END).expect("the end of a generated section");
     let current = format!("\n{}\n\n", current.trim());
     if section == current {
@@ -38,7 +45,7 @@ fn the_pattern_reference_is_current() {
 }
 
 #[test]
-fn the_course_outline_is_current() {
+fn the_course_outline_and_the_figures_on_copying_are_current() {
     let catalog = catalog();
     let row = |entry: &Entry| {
         let lesson = catalog.get(entry.pattern).expect("a pattern of the catalog");
@@ -51,5 +58,7 @@ fn the_course_outline_is_current() {
         ]
     };
     let outline = table(["Question", "Pattern", "Story", "Exercises"], entries().iter().map(row));
+    // One test writes both sections, so that two updates of the page cannot race.
     assert_current("docs/teaching.md", &outline);
+    assert_section_current("docs/teaching.md", 1, &copying::figures());
 }

@@ -6,6 +6,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod commands;
+mod copying;
 mod coverage;
 mod cross_references;
 mod example_links;

@@ -1,6 +1,8 @@
 //! The exercises that the patterns declare: their solutions are accepted, near misses are not.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod assignments;
+mod class;
 mod lists;
 mod progress;
 

@@ -3,6 +3,7 @@
 
 mod access;
 mod algorithm;
+mod assignments;
 mod charts;
 mod choices;
 mod chunks;

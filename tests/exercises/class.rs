@@ -1,0 +1,48 @@
+//! A class that has one student for each variant of an exercise.
+
+use patternscope::exercise::assignment::{
+    reference_solution, variant_count, variant_id, variant_index,
+};
+use patternscope::exercise::hand_in::{Marker, Row};
+use patternscope::lesson::{Catalog, Listed};
+use patternscope::link::Link;
+
+/// Returns the link of each variant of the exercise `name`, in the order of their indexes.
+pub fn variants(listed: &Listed, name: &str) -> Vec<Link> {
+    let count = variant_count(listed.exercises, name) as usize;
+    let mut links = vec![None; count];
+    for student in 0..count * 30 {
+        let id = variant_id(name, &format!("s{student}"));
+        let index = variant_index(listed.exercises, &id).expect("a valid ID") as usize;
+        links[index].get_or_insert(Link { exercise: Some(id), ..Link::of(listed.about.name) });
+        if links.iter().all(Option::is_some) {
+            break;
+        }
+    }
+    links.into_iter().map(|link| link.expect("every variant is some student's")).collect()
+}
+
+/// The grader of one variant.
+pub struct Variant {
+    link: Link,
+    marker: Marker,
+}
+
+impl Variant {
+    pub fn new(catalog: &Catalog, link: &Link) -> Variant {
+        let marker = Marker::new(catalog, link).unwrap_or_else(|why| panic!("{link}: {why}"));
+        Variant { link: link.clone(), marker }
+    }
+
+    /// Returns the reference solution.
+    pub fn solution(&self) -> Link {
+        reference_solution(self.marker.exercise()).expect("an `assign solution` line")
+    }
+
+    /// Grades the settings and interventions of `work` as this student's hand-in.
+    pub fn grade(&mut self, catalog: &Catalog, work: &Link) -> Row {
+        let (params, acts) = (work.params.clone(), work.acts.clone());
+        let hand_in = Link { params, acts, ..self.link.clone() };
+        self.marker.mark(catalog, 1, &format!("#{}", hand_in.address())).expect("a hand-in")
+    }
+}

@@ -8,7 +8,7 @@ use crate::text::{capital, prose};
 use patternscope::exercise::assignment::{assignment_id, normalize_id, student_of, variant_id};
 use patternscope::link::Link;
 use patternscope::session::Session;
-use web_sys::{Element, HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The storage key of the student ID that was entered last.
@@ -39,18 +39,6 @@ pub fn AskForId(panel: &Panel) -> Html {
     let typed = use_state(|| remembered_id().unwrap_or_default());
     let error = use_state(|| None::<String>);
     let field = use_node_ref();
-    {
-        // On a phone, the field starts below the visible part of the column. An embedded run must
-        // not scroll the page around it.
-        let (field, is_embedded) = (field.clone(), panel.session.embedded());
-        use_effect_with((), move |()| {
-            if let Some(field) = field.cast::<Element>().filter(|_| !is_embedded) {
-                let options = ScrollIntoViewOptions::new();
-                options.set_block(ScrollLogicalPosition::Nearest);
-                field.scroll_into_view_with_scroll_into_view_options(&options);
-            }
-        });
-    }
     let open = {
         let (session, error, field) = (panel.session.clone(), error.setter(), field.clone());
         Callback::from(move |()| {

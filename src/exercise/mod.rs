@@ -12,11 +12,14 @@
 //! `exercise=stale-read`, or defines a custom exercise inline, with its own `task` text.
 //! An [`assignment`] gives each student a variant of a built-in exercise.
 
+pub(crate) mod altered;
 pub mod assignment;
 mod attempt;
 mod budget;
 mod condition;
 mod goal;
+pub(crate) mod goal_text;
+pub mod gradebook;
 pub mod hand_in;
 pub mod proof;
 pub mod solver;
@@ -25,9 +28,12 @@ use crate::link::Link;
 use crate::run::trace::Trace;
 use condition::Condition;
 
+pub use altered::Altered;
 pub use attempt::{Attempt, Outcome};
+pub(crate) use budget::is_repair;
 pub use budget::{Allowed, Spent, Words, noun};
 pub use goal::Goal;
+pub use goal_text::describe_goals;
 
 /// The par of an exercise: the fewest interventions known to solve it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -215,7 +221,7 @@ impl Exercise {
             parts.map(str::trim).filter(|part| !part.is_empty()).map(str::to_string).collect()
         };
         let (mut goals, mut may, mut wrong) = (Vec::new(), Vec::new(), Vec::new());
-        for text in read(&link.goal) {
+        for text in read(&altered::goal_without_record(link)) {
             match Goal::read(&text) {
                 Ok(goal) => goals.push(goal),
                 Err(why) => wrong.push(why),
@@ -292,7 +298,7 @@ impl Exercise {
         }
         let (exercise, goal, may, task) = match self.is_own() {
             true => (None, link.goal.clone(), link.may.clone(), link.task.clone()),
-            false => (Some(self.id.clone()), None, None, None),
+            false => (Some(self.id.clone()), self.altered_by(link).record(), None, None),
         };
         Link {
             exercise,

@@ -4,10 +4,10 @@
 //! A statement starts in lowercase and has no period, like the reason for a violation. It must be
 //! true for every run in which it is shown, whatever the settings.
 
-use super::lesson::AnyLesson;
+pub use super::erased::violation_by_title;
 use super::metric::figure;
 use super::text::capital;
-use crate::run::trace::Verdict;
+use crate::run::verdict::Verdict;
 
 /// A pattern's statements about its guarantees and metrics.
 #[derive(Copy, Clone, Debug, Default)]
@@ -85,13 +85,25 @@ impl Quantity {
 
     /// Returns the statement that the metric has this value.
     pub(crate) fn describe(&self, value: f64) -> String {
-        let amount = self.amount(value);
+        self.template.replace("{}", &self.with_noun(value))
+    }
+
+    /// Returns the statement that the metric has a bound. `qualifier` is "at least", for example.
+    pub(crate) fn describe_bound(&self, qualifier: &str, bound: f64) -> String {
         let amount = match self.unit {
+            Unit::Count(_, many) if bound == 0.0 && qualifier != "at least" => format!("no {many}"),
+            _ => format!("{qualifier} {}", self.with_noun(bound)),
+        };
+        self.template.replace("{}", &amount)
+    }
+
+    fn with_noun(&self, value: f64) -> String {
+        let amount = self.amount(value);
+        match self.unit {
             Unit::Count(one, _) if value == 1.0 => format!("{amount} {one}"),
             Unit::Count(_, many) => format!("{amount} {many}"),
             Unit::Millis | Unit::Dollars => amount,
-        };
-        self.template.replace("{}", &amount)
+        }
     }
 
     /// Formats a value without its noun. Times are not rounded to three digits, because a near miss
@@ -151,12 +163,6 @@ impl Statements {
     pub(crate) fn quantity(&self, metric: &str) -> Option<&'static Quantity> {
         self.metrics.iter().find(|it| it.metric == metric)
     }
-}
-
-/// Returns the violation of the guarantee with this title, by which measurements identify it.
-pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
-    let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
-    lesson.statements().violation(phrase.map_or(title, |phrase| phrase.id), title)
 }
 
 #[cfg(test)]

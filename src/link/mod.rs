@@ -12,13 +12,14 @@
 //! Damage from mail, chat and wiki software is undone here (`pasted.rs`). Misspelled settings and
 //! interventions are interpreted later, once the pattern's declarations are known.
 
+pub(crate) mod actor;
 pub mod choice;
 pub mod complaint;
 mod html;
 pub mod intervention;
 pub mod params;
 mod parts;
-mod pasted;
+pub(crate) mod pasted;
 pub(crate) mod spelling;
 
 pub use complaint::Complaint;

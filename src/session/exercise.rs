@@ -1,7 +1,8 @@
 //! The session's exercise: allowed interventions, the current attempt, and whether it is solved.
 
-use super::Session;
 use super::progress::Progress;
+use super::{NodeId, Session};
+use crate::exercise::altered::goal_without_record;
 use crate::exercise::{Allowed, Attempt, Exercise, Words, assignment};
 use crate::lesson::{Catalog, Param, Value};
 use crate::link::Link;
@@ -84,6 +85,13 @@ impl Session {
         if self.progress_name().is_some() { least } else { usual }
     }
 
+    /// Like [`suggested_number`](Self::suggested_number), but no more than `node` would accept
+    /// with the command `verb` at the current event.
+    pub fn suggested_number_at(&self, node: NodeId, verb: &str, (least, usual): (i64, i64)) -> i64 {
+        let largest = self.trace.stage().largest_number(self.cursor, node, verb);
+        self.suggested_number(least, largest.map_or(usual, |it| usual.min(it).max(least)))
+    }
+
     /// Returns the reason why the exercise forbids changing this session into `next`. If the
     /// current link already breaks the rules, every change is allowed, so that the user can undo
     /// the violation.
@@ -92,7 +100,16 @@ impl Session {
             let attempt = session.attempt()?;
             attempt.spent.refused.into_iter().next()
         };
-        refused(next).filter(|_| refused(self).is_none())
+        // A custom exercise starts from its link's own settings, so only this session's copy of it
+        // can tell that a locked one has changed.
+        let changes_lock = || {
+            let exercise = self.exercise.as_ref().filter(|it| it.is_own())?;
+            let (params, commands) = (&next.declared.params, &next.declared.commands);
+            let words = Words { params, commands, cast: &next.trace.cast };
+            let is_repair = self.trace.complaints.len() > next.trace.complaints.len();
+            exercise.spent(&next.link, &words).refused.into_iter().next().filter(|_| !is_repair)
+        };
+        refused(next).or_else(changes_lock).filter(|_| refused(self).is_none())
     }
 
     /// Whether to offer an intervention with this verb. An exercise may have locked it.
@@ -129,8 +146,8 @@ impl Session {
     pub(super) fn starting_link(&self) -> Option<Link> {
         let exercise = self.exercise.as_ref()?;
         let (params, acts, skips) = (Vec::new(), Vec::new(), Vec::new());
-        let at = None;
-        Some(exercise.run(&Link { params, acts, skips, at, ..self.link.clone() }))
+        let (at, goal) = (None, goal_without_record(&self.link));
+        Some(exercise.run(&Link { params, acts, skips, at, goal, ..self.link.clone() }))
     }
 
     /// Undoes all changes in the exercise, and rewinds to its opening.
@@ -150,7 +167,7 @@ impl Session {
             self.link.same_experiment(&exercise.start) && self.link.notes.is_empty()
         };
         let setup = self.exercise.as_deref().filter(is_untouched).map(|it| self.end_of_setup(it));
-        setup.unwrap_or(0).max(self.trace.opening)
+        setup.unwrap_or(0).max(if self.hides_story() { 0 } else { self.trace.opening })
     }
 
     /// Returns the last event of the given interventions, and of the messages and disk writes that

@@ -4,11 +4,11 @@ use super::chapters::split_part;
 use super::experiments::SETUP;
 use super::{END, Kind, Session, notes, pointer};
 use crate::exercise::assignment;
-use crate::lesson::lesson::ACTS_MAX;
 use crate::lesson::{CommandSpec, Params, inspect};
 use crate::link::{Complaint, Link, intervention};
 use crate::run::Trace;
 use crate::run::cut::Cut;
+use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Ending;
 use crate::sim::time::NodeId;
 use crate::view::Target;
@@ -129,7 +129,7 @@ impl Session {
             match text.parse::<u32>() {
                 Ok(at) if at <= last => self.cursor = at,
                 Ok(_) => {
-                    let why = format!("the last event is {last}; that one is shown");
+                    let why = format!("the last event is {last}, so it is shown instead");
                     self.cursor = last;
                     self.complaints.push(Complaint::new(&part, &why));
                 }
@@ -162,16 +162,16 @@ impl Session {
             }
         }
         if let Some(text) = self.link.clocks.as_ref().filter(|text| *text != "1") {
-            complain("clocks", text, "it can only be 1; no clocks are shown");
+            complain("clocks", text, "it must be 1; no clocks are shown");
         }
         if let Some(text) = self.link.embed.as_ref().filter(|_| whole_page) {
-            let why = "it can be 1, story, code or chart; the whole page is shown";
+            let why = "it must be 1, story, code or chart; the whole page is shown";
             complain("embed", text, why);
         }
         if let Some(text) = &self.link.cut {
             self.cut = Cut::read(&self.trace, text);
             if self.cut.is_none() {
-                let why = "a cut is an event's number for every node; none is shown";
+                let why = "a cut needs one event number for each node; no cut is shown";
                 complain("cut", text, why);
             }
         }

@@ -3,6 +3,7 @@
 
 mod facts;
 mod previews;
+mod worksheets;
 
 use patternscope::guide;
 use patternscope::guide::read::{self, Shown};
@@ -57,7 +58,7 @@ fn every_run_shows_what_is_said_of_it() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n\n"));
 }
 
-/// The minutes on the home page are those that a reader needs who reads all of a story.
+/// The minutes on the home page match the time needed to read a whole story.
 #[test]
 fn minutes_are_measured() {
     let catalog = catalog();
@@ -72,5 +73,5 @@ fn minutes_are_measured() {
             wrong.push(format!("{} takes {minutes} minutes", entry.pattern));
         }
     }
-    assert!(wrong.is_empty(), "src/guide/texts/home.txt:\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "correct the pattern's guide/home.txt:\n{}", wrong.join("\n"));
 }

@@ -3,6 +3,7 @@
 mod copy;
 pub mod editor;
 mod fewer;
+pub mod goals;
 pub mod grading;
 pub mod list;
 pub mod solve;

@@ -43,6 +43,11 @@ pub fn Solve(panel: &Panel) -> Html {
         <>
             <div class="telling exercise" data-test="exercise">
                 <div class="exercise-verdict" role="status">
+                    if let Some(parts) = exercise::Altered::recorded(&session.link).parts() {
+                        <p class="notice warn" data-test="altered"><span>{ format!("This hand-in \
+                            altered the exercise's {parts}. It is shown and judged with the \
+                            original exercise.") }</span></p>
+                    }
                     { verdict(attempt, &done) }
                     if let Some(why) = &session.refused {
                         <p class="notice warn" role="alert" data-test="refused">
@@ -115,6 +120,7 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
             <h2>{ title }</h2>
             { identity(&panel.session) }
             <p data-test="task">{ &exercise.task }</p>
+            { super::goals::goals(panel) }
             if let Some(why) = exercise.wrong.first() {
                 <p class="notice warn"><span>{ "This exercise cannot be judged: " }{ why }{ "." }
                 </span></p>

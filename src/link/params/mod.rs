@@ -4,12 +4,12 @@
 mod common;
 mod reading;
 mod resolving;
+mod text;
 mod values;
 
 use super::choice::{Choice, Switch};
 use super::complaint::shortened;
 use crate::lesson::phrase::said_of;
-use crate::lesson::text;
 use crate::sim::random::below;
 use crate::sim::time::{Span, parse_us};
 use rand_pcg::Pcg32;
@@ -200,7 +200,7 @@ impl Param {
             }
             let (least, most) = (self.text(self.of(least)), self.text(self.of(most)));
             Err(if least == most {
-                format!("here only {least} is possible")
+                format!("it must be {least} with these settings")
             } else {
                 format!("it must be between {least} and {most}")
             })
@@ -234,7 +234,7 @@ impl Param {
                             0 => String::new(),
                             more => format!(" and {more} others"),
                         };
-                        format!("{} is none of {}{more}", shortened(one), known.join(", "))
+                        format!("{} is not one of {}{more}", shortened(one), known.join(", "))
                     })
                 };
                 let all: Result<Vec<u64>, String> = text.split('~').map(bit).collect();

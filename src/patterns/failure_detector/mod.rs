@@ -31,8 +31,10 @@ mod cards;
 mod chapters;
 mod chart;
 pub mod dispatcher;
+mod fingerprint;
 pub mod gaps;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod listing;
 mod measures;
@@ -461,6 +463,10 @@ impl Lesson for FailureDetector {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
     }
 
     fn statements() -> Statements {

@@ -3,7 +3,7 @@
 //!
 //! A run of this pattern opens at its first query or copy, and so does each chapter.
 
-use super::scene::cue::{LEGEND, PRICE, WANTED};
+use super::scene::cue::{LEGEND, PRICE, ROWS, WANTED};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -58,9 +58,11 @@ const PROBLEM: Chapter = Chapter {
         )
         .about(ENGINE)
         .detailed(
-            "A central database like this is called a data warehouse. It suits heavy queries that \
-             run all day, because they never reach the sources. But it also copies rows that no \
-             query needs: all 200 holdings, when this client has 7.",
+            "Portfolio DB lists the holdings, two feeds supply the prices, and Analytics has a \
+             risk profile for each client. A central database like this is called a data \
+             warehouse. It suits heavy queries that run all day, because they never reach the \
+             sources. But it also copies rows that no query needs: all 200 holdings, when this \
+             client has 7.",
         ),
         Part::new(
             "market-drops",
@@ -134,12 +136,13 @@ const PATTERN: Chapter = Chapter {
             "pushdown",
             18,
             "The sources do the filtering",
-            "[[Portfolio DB]] stores 200 holdings, one per row, but sends only the 7 rows of \
-             client 1. Running a filter at the source is called predicate pushdown.",
+            "[[Portfolio DB]] has 200 rows, with the holdings of all clients. It sends only the 7 \
+             rows of client 1. Running a filter at the source is called predicate pushdown.",
         )
+        .cued(&[ROWS])
         .about(&["replica-0-1"])
         .detailed(
-            "Sums and limits can be pushed down too, so a source may send 5 rows instead of 2,000. \
+            "A source can also add up rows, or send only its top 5, instead of sending them all. \
              For an average, each source sends a sum and a count, because an average of averages \
              would be wrong.",
         ),
@@ -171,15 +174,14 @@ const PATTERN: Chapter = Chapter {
             "join-and-sum",
             23,
             "Join and sum",
-            "The engine joins each holding to its price and sums the values to $156,551.05. The \
-             [[manager]] waits 57\u{a0}ms: [[34\u{a0}ms]] for the sub-queries, plus 23\u{a0}ms \
-             for her query and the result to travel.",
+            "The join matches each holding with its price, such as 135 shares of SAGE at $181.79. \
+             The sum of all 7 holdings, $156,551.05, reaches the [[manager]].",
         )
         .about(&["engine", "screen"])
         .detailed(
-            "The ages differ, so the prices are from different moments, and their total may be a \
-             value that never existed. The result says how far apart they are. If the sources keep \
-             past versions, the engine can ask them all for the same past moment. That result is \
+            "The two feeds read their prices at different moments, so the total may be a value \
+             that never existed. The result says how far apart they are. If the sources keep past \
+             versions, the engine can ask them all for the same past moment. That result is \
              consistent, but a little older.",
         )
         .offering(&[("Read all prices as of one moment", "moment=common")]),
@@ -187,9 +189,9 @@ const PATTERN: Chapter = Chapter {
             "falls-behind",
             32,
             "A replica falls behind",
-            "The connection to Feed B's [[replica]] is cut, so its updates are lost. SAGE falls \
-             to [[$166.24]], but the replica still has [[$181.79]]. The replica knows its data's \
-             age, but not that prices have changed.",
+            "The connection between Feed B's primary and its [[replica]] is cut, so the replica \
+             gets no more updates. SAGE falls to [[$166.24]], but the replica still says \
+             [[$181.79]].",
         )
         .about(FEED_B)
         .asking(Quiz {
@@ -270,7 +272,8 @@ const LIMIT: Chapter = Chapter {
         )
         .about(FEED_B)
         .asking(Quiz {
-            question: "Neither node of Feed B can send fresh prices. What does the manager get?",
+            question: "Neither Feed B's primary nor its replica can send fresh prices. What does \
+                       the manager get?",
             options: &[
                 "A full result with old prices",
                 "A result marked as partial",

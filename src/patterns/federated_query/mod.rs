@@ -58,7 +58,9 @@ mod chapters;
 pub mod data;
 mod engine;
 mod evaluation;
+mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 mod history;
 mod manager;
 mod measures;
@@ -521,6 +523,10 @@ impl Lesson for Federation {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
     }
 
     fn statements() -> Statements {

@@ -32,7 +32,9 @@ mod chapters;
 pub mod client;
 mod compat;
 pub mod coordinator;
+mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod measures;
 pub mod message;
@@ -340,6 +342,10 @@ impl Lesson for Lease {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
     }
 
     fn statements() -> Statements {

@@ -23,7 +23,9 @@ pub mod algorithm;
 mod cards;
 mod chapters;
 pub mod coordinator;
+mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod latency;
 pub mod measures;
@@ -318,6 +320,10 @@ impl Lesson for Quorum {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
     }
 
     fn statements() -> Statements {

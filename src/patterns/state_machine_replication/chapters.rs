@@ -50,6 +50,7 @@ const PROBLEM: Chapter = Chapter {
             "Two nodes control a factory machine, so that one can take over if the other fails. \
              [[Node A]] listens to [[Sensor 1]], and [[Node B]] listens to [[Sensor 2]].",
         )
+        .cued(&[cue::TWO_NODES])
         .about(&["node-A", "node-B"]),
         Part::new(
             "first-reading",
@@ -125,9 +126,9 @@ const PATTERN: Chapter = Chapter {
         .about(&["node-C"])
         .cued(&[TIMER, cue::VOTING])
         .detailed(
-            "The dots before this were a trial round called PreVote. A node first asks whether it \
-             could win, so that a node that was cut off cannot depose a working leader. A vote is \
-             written to disk before it is sent, so a crash cannot lead to a second vote.",
+            "Before this election, Node C asked the others whether it could win (PreVote). That \
+             check keeps a node that was cut off from deposing a working leader. A vote is written \
+             to disk before it is sent, so a crash cannot lead to a second vote.",
         ),
         Part::new(
             "elected",
@@ -140,43 +141,47 @@ const PATTERN: Chapter = Chapter {
         .about(&["node-C"])
         .cued(&[cue::NO_OP])
         .detailed(
-            "A leader counts copies only of entries from its own term, because an older entry can \
-             still be replaced even when a majority has it. Committing the no-op also commits \
-             every entry before it.",
+            "The no-op settles what earlier leaders left unfinished. Once a majority has stored \
+             it, every older entry in the log is final too. Without it, a later leader could still \
+             replace those entries.",
         ),
         Part::new(
             "through-the-log",
             85,
             "Every input goes through the log",
-            "[[Sensor 1]] reports 71\u{a0}°C. The leader copies this entry to the other nodes, \
-             its followers. The entry is now committed, which means final. The small dots are \
-             routine messages: heartbeats and their replies.",
+            "[[Sensor 1]] reports 71\u{a0}°C. The leader copies this entry to the other nodes, its \
+             followers. The entry is now committed, which means final. The small dots are \
+             heartbeats, which say that the leader is alive.",
         )
         .about(LOGS)
         .cued(&[cue::ROUTINE])
         .detailed(
-            "Reads need no log entry, but the leader may have been replaced without knowing it. \
-             So it answers a read only after a majority has confirmed that it still leads \
-             (ReadIndex). A lease saves that round of messages, but relies on clocks.",
+            "Reads need no log entry, but the leader may have been replaced without knowing it. So \
+             it answers a read only after a majority has confirmed that it still leads \
+             (ReadIndex). Followers can instead promise to elect no other leader for a short time \
+             (a lease), but that relies on clocks.",
         ),
         Part::new(
             "follower-crashes",
             90,
             "A follower crashes",
-            "[[Node E]] crashes. The other four nodes can still reach each other, so the cluster \
-             keeps working.",
+            "[[Node E]] crashes, but the other four are still a majority. Five nodes survive two \
+             crashes. Six also survive only two, because their majority is four, so clusters \
+             usually have an odd size.",
         )
+        .cued(&[cue::ODD_SIZE])
         .about(&["node-E"])
         .detailed(
-            "5 nodes tolerate 2 failures. So do 6 nodes, because their majority is 4, which is why \
-             clusters usually have an odd size. More nodes make a cluster safer, not faster.",
+            "With three of five nodes down, nothing more is committed. More nodes make a cluster \
+             safer, not faster.",
         ),
         Part::new(
             "replicates",
             106,
             "The leader replicates the alert",
-            "The machine [[overheats]]. The leader logs the alert as entry 3 and sends it to the \
-             followers ([[AppendEntries]]). No node acts on the alert until it is committed.",
+            "The machine [[overheats]]. The leader logs the alert as entry 3 and sends it to each \
+             follower in a message called [[AppendEntries]]. No node acts on the alert until it is \
+             committed.",
         )
         .about(&["machine", "node-C"])
         .cued(&[cue::APPENDING])
@@ -192,7 +197,7 @@ const PATTERN: Chapter = Chapter {
             "majority-commits",
             127,
             "The copies are counted",
-            "[[3 of 5]] nodes, counting the leader, have confirmed their copy of the alert. That \
+            "The leader knows that [[3 of 5]] nodes, including itself, have stored the alert. That \
              is a majority, so the alert is committed. Only now does the leader apply it and shut \
              the machine down.",
         )
@@ -215,9 +220,7 @@ const PATTERN: Chapter = Chapter {
         .cued(&[cue::RESTARTED])
         .detailed(
             "Node E rejected the first message because it lacked the previous entry, so the leader \
-             resent from entry 3. A node that is too far behind gets a snapshot instead. The \
-             leader also publishes each committed change to an event stream for a database and \
-             the operator, which this chapter does not draw.",
+             resent from entry 3. A node that is too far behind gets a snapshot instead.",
         ),
         Part::new(
             "leader-fails",
@@ -228,9 +231,10 @@ const PATTERN: Chapter = Chapter {
         )
         .about(&["node-C", "node-A"])
         .detailed(
-            "To replace a node for good, add the new one first. It copies the log without a vote, \
-             and then a log entry makes it a voter. Remove the old node only after that entry is \
-             committed: with one change at a time, old and new majorities always overlap.",
+            "To replace a node for good, add the new one first. It copies the log but may not vote \
+             yet. Then the leader logs an entry that lets it vote. Remove the old node only after \
+             that entry is committed: with one change at a time, old and new majorities always \
+             overlap.",
         ),
         Part::new(
             "new-leader",
@@ -267,6 +271,7 @@ const LIMIT: Chapter = Chapter {
             "Five followers start again with empty logs. This time no node will crash, but the \
              network between them will fail.",
         )
+        .cued(&[cue::FRESH_START])
         .about(LOGS),
         Part::new(
             "all-is-well",
@@ -310,8 +315,8 @@ const LIMIT: Chapter = Chapter {
             210,
             "The old leader counts its replies",
             "[[Node C]] gets replies only from [[Node B]]. Together they are [[2 of 5]], not a \
-             majority, so [[Node C]] stops leading. The alert stays in their logs, and the \
-             machine keeps overheating.",
+             majority, so [[Node C]] stops leading. The sensor tries other nodes, but cannot reach \
+             them.",
         )
         .about(&["node-C"])
         .cued(&[cue::STEPS_DOWN])

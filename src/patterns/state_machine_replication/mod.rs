@@ -39,8 +39,10 @@ mod disk;
 mod election;
 mod ending;
 pub mod figures;
+mod fingerprint;
 mod follower;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod leader;
 pub mod lease;
@@ -478,6 +480,10 @@ impl Lesson for Raft {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
     }
 
     fn statements() -> Statements {

@@ -30,8 +30,10 @@ mod chapters;
 pub mod coordinator;
 mod corrections;
 mod direct;
+mod fingerprint;
 pub mod grounds;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod measures;
 pub mod message;
@@ -318,6 +320,10 @@ impl Lesson for TwoPhaseCommit {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
     }
 
     fn statements() -> Statements {

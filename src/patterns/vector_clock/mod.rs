@@ -18,7 +18,9 @@ mod cards;
 mod chapters;
 pub mod crdt;
 pub mod feed;
+mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod laws;
 pub mod likes;
@@ -275,6 +277,10 @@ impl Lesson for VectorClocks {
 
     fn exercises() -> &'static str {
         include_str!("exercises.txt")
+    }
+
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
     }
 
     fn statements() -> Statements {

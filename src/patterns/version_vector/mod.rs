@@ -24,7 +24,9 @@ mod chapters;
 pub mod clerk;
 mod counts;
 pub mod dvvset;
+mod fingerprint;
 pub mod guarantees;
+pub(super) mod guide;
 pub mod history;
 mod laws;
 mod listing;
@@ -364,6 +366,10 @@ impl Lesson for VersionVectors {
         include_str!("exercises.txt")
     }
 
+    fn worksheet() -> &'static str {
+        include_str!("worksheet.txt")
+    }
+
     fn statements() -> Statements {
         verdicts::STATEMENTS
     }
@@ -426,6 +432,11 @@ impl Lesson for VersionVectors {
 
     fn beats(&self) -> Vec<Beat<Self>> {
         story::parts()
+    }
+
+    fn largest_number(&self, world: &World<Self>, node: NodeId, verb: &str) -> Option<i64> {
+        let warehouse = world.node(node).as_warehouse().filter(|_| verb == "ship")?;
+        self.value(node, &warehouse.record.versions()).map(|value| value.stock)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

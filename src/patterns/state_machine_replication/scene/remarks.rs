@@ -8,6 +8,12 @@ use crate::sim::NodeId;
 
 /// The cues that select a remark. Some also change the rest of the scene.
 pub(in crate::patterns::state_machine_replication) mod cue {
+    /// The job of the two nodes without replication.
+    pub const TWO_NODES: &str = "two-nodes";
+    /// The number of crashes that clusters of odd and even size survive.
+    pub const ODD_SIZE: &str = "odd-size";
+    /// Announces the partition.
+    pub const FRESH_START: &str = "fresh-start";
     /// Equal logs lead to equal states.
     pub const SAME_LOG: &str = "same-log";
     /// The paper's name for a request for votes.
@@ -16,7 +22,7 @@ pub(in crate::patterns::state_machine_replication) mod cue {
     pub const NO_OP: &str = "no-op";
     /// The meaning of a committed entry and of the dots.
     pub const ROUTINE: &str = "routine";
-    /// The paper's name for a message with entries, and the meaning of a dashed entry.
+    /// The meaning of a dashed entry and of a vibration reading.
     pub const APPENDING: &str = "appending";
     /// The meaning of the check marks and of a vibration reading.
     pub const CONFIRMED: &str = "confirmed";
@@ -39,41 +45,48 @@ fn remark(lines: &[&str], short: &str) -> Option<(Vec<String>, String)> {
     Some((lines.iter().map(|line| line.to_string()).collect(), short.to_string()))
 }
 
-fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
-    let has = |cue: &str| set.shot.has_cue(cue);
-    let tries = set.plant.tries[set.raft.sensor(1).index()];
+fn wording(ctx: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
+    let has = |cue: &str| ctx.shot.has_cue(cue);
+    let tries = ctx.plant.tries[ctx.raft.sensor(1).index()];
     if has(cue::SAME_LOG) || has(cue::RESTARTED) {
         let lines = ["Same log, same state", "A log lists the inputs in order"];
         remark(&lines[..1 + usize::from(has(cue::SAME_LOG))], "same log,\nsame state")
+    } else if has(cue::TWO_NODES) {
+        let lines = [
+            "Two nodes control one machine",
+            "If one fails, the other takes over",
+            "Each listens to its own sensor",
+        ];
+        remark(&lines, "")
+    } else if has(cue::ODD_SIZE) {
+        remark(&["5 nodes survive 2 crashes", "6 nodes also survive only 2"], "")
+    } else if has(cue::FRESH_START) {
+        remark(&["The same nodes, from the start", "This time the network will fail"], "")
     } else if has(cue::VOTING) {
-        remark(&["One vote per node in each term", "Vote? is short for RequestVote"], "")
+        remark(&["One vote per node in each term", "“Vote?” is a RequestVote message"], "")
     } else if has(cue::NO_OP) {
         remark(&["no-op: an entry that does nothing"], "no-op: does nothing")
     } else if has(cue::ROUTINE) {
         remark(&["Committed entries are final", "Dots: replies to heartbeats"], "")
     } else if has(cue::APPENDING) {
-        let lines = [
-            "Dashed entry: not committed yet",
-            "AppendEntries carries the ALERT",
-            "5 mm/s: a vibration reading",
-        ];
+        let lines = ["Dashed entry: not committed yet", "5 mm/s: a vibration reading"];
         remark(&lines, "dashed: not final yet")
     } else if has(cue::CONFIRMED) {
-        remark(&["Check mark: this copy is confirmed", "5 mm/s: a vibration reading"], "")
+        remark(&["Check mark: reported as stored", "5 mm/s: a vibration reading"], "")
     } else if has(cue::UP_TO_DATE) {
-        let main = format!("{}'s log is up to date", letter(set.leaders().next()?.0));
-        remark(&[&main, "An older log would get no votes"], &main)
+        let main = format!("{}'s log is up to date", letter(ctx.leaders().next()?.0));
+        remark(&[&main, "Voters refuse an older log"], &main)
     } else if has(cue::STEPS_DOWN) {
-        let id = set.servers().map(|it| it.0).find(|id| steps_down(set, *id))?;
-        let heard = set.voters.iter().filter(|it| *it == id || !set.shot.is_cut(id, *it)).count();
-        let (share, name) = (format!("{heard} of {}", set.voters.count()), letter(id));
-        let main = format!("Only {share} answered: {name} steps down");
+        let id = ctx.servers().map(|it| it.0).find(|id| steps_down(ctx, *id))?;
+        let heard = ctx.voters.iter().filter(|it| *it == id || !ctx.shot.is_cut(id, *it)).count();
+        let (share, name) = (format!("{heard} of {}", ctx.voters.count()), letter(id));
+        let main = format!("{name} has only {share} and steps down");
         remark(&[&main], &format!("only\n{share}:\n{name} steps down"))
     } else if has(cue::OVERWRITTEN) {
-        let lines = ["The old ALERT was never committed", "The last entry is the sensor's retry"];
-        remark(&lines, "last entry: the retry")
+        let lines = ["The old ALERT was never committed", "The sensor resent it: see entry 5"];
+        remark(&lines, "entry 5: sent again")
     } else if has(cue::TRIES) {
-        let ms = set.plant.overheated?.0 / 1_000;
+        let ms = ctx.plant.overheated?.0 / 1_000;
         let main = format!("The ALERT got through on try {tries}");
         let cost = format!("The machine overheated for {ms} ms");
         remark(&[&main, &cost], &format!("{tries} tries,\ntoo hot for\n{ms} ms"))
@@ -87,28 +100,28 @@ fn wording(set: &SceneContext<'_>) -> Option<(Vec<String>, String)> {
 }
 
 /// Returns whether a node has stopped leading in the current event.
-fn steps_down(set: &SceneContext<'_>, id: NodeId) -> bool {
-    let led = set.shot.before.node(id).server().is_some_and(|it| it.lead().is_some());
-    led && set.leaders().all(|it| it.0 != id)
+fn steps_down(ctx: &SceneContext<'_>, id: NodeId) -> bool {
+    let led = ctx.shot.before.node(id).server().is_some_and(|it| it.lead().is_some());
+    led && ctx.leaders().all(|it| it.0 != id)
 }
 
 /// Returns the word that replaces the role of the node that a part is about.
-pub(super) fn tag(set: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
+pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
     let restarts = |event: u32| {
-        let record = set.shot.trace.record(event);
+        let record = ctx.shot.trace.record(event);
         record.node == Some(id) && record.notes.iter().any(|it| it.fact == "restarts")
     };
-    if set.shot.has_cue(cue::RESTARTED) && (0..=set.shot.event).any(restarts) {
+    if ctx.shot.has_cue(cue::RESTARTED) && (0..=ctx.shot.event).any(restarts) {
         return Some(("restarted", Color::Answer));
     }
-    let is_marked = set.shot.has_cue(cue::STEPS_DOWN) && steps_down(set, id);
-    (is_marked && !set.layout.is_narrow()).then_some(("steps down", Color::Warn))
+    let is_marked = ctx.shot.has_cue(cue::STEPS_DOWN) && steps_down(ctx, id);
+    (is_marked && !ctx.layout.is_narrow()).then_some(("steps down", Color::Warn))
 }
 
 /// Returns the remark. It takes the place of the listeners, which these chapters do not show.
-pub(super) fn item(set: &SceneContext<'_>) -> Option<Item> {
-    let ((lines, short), table) = (wording(set)?, set.layout.grid.frame);
-    let is_narrow = set.layout.is_narrow();
+pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
+    let ((lines, short), table) = (wording(ctx)?, ctx.layout.grid.frame);
+    let is_narrow = ctx.layout.is_narrow();
     let (lines, pitch, frame) = if is_narrow {
         let lines = (!short.is_empty()).then(|| text::wrap(&short, MIN_SIZE, 70.0))?;
         (lines, 18.0, Rect::new(table.right() + 4.0, table.y, 73.0, 0.0))

@@ -45,8 +45,8 @@ pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
     vec![Chart { name: PHI, title, unit, top: Some(top), lines, levels }]
 }
 
-/// Returns the factor from suspicion level to chart value. A fixed timeout is drawn in seconds. An
-/// adaptive timeout differs between services, so it is drawn in percent.
+/// Returns the factor that converts a suspicion level to a chart value. A fixed timeout is drawn in
+/// seconds. An adaptive timeout differs between services, so it is drawn in percent.
 fn scale(detector: &FailureDetector) -> f64 {
     match detector.model {
         Model::Normal | Model::Logistic | Model::Exponential => 1.0,

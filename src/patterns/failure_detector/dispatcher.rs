@@ -1,4 +1,7 @@
-//! The action dispatcher and the nodes that it controls: gateway, standby and orchestrator.
+//! The monitor's action dispatcher, which orders failovers and replacements, and the nodes that it
+//! controls: gateway, standby and orchestrator.
+//!
+//! The rows below show the messages of a failover, a replacement and a failback (♥ is a heartbeat).
 //!
 //! ```text
 //! monitor ──FAIL OVER──▶ gateway ──SERVE──▶ standby ──READY──▶ gateway      traffic moves

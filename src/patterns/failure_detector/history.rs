@@ -62,7 +62,8 @@ pub struct Account {
     pub needless: u32,
     /// The instance number and sequence number of the newest accepted heartbeat.
     pub newest: (u32, u32),
-    /// The latest suspicion since the first heartbeat of the newest instance.
+    /// The evidence for the latest suspicion, or `None` if the service has not been suspected since
+    /// its newest instance was first heard.
     pub convicted: Option<Verdict>,
 }
 

@@ -79,7 +79,8 @@ pub(super) fn expected(detector: &FailureDetector) -> Vec<Theory> {
     if !probe || detector.mistake != Mistake::None || !detector.off.is_empty() {
         return Vec::new();
     }
-    // The first heartbeat yields no gap, and the last heartbeat is the one before the crash.
+    // Rebuild the sampling window at the time of the crash. There is one gap fewer than there are
+    // heartbeats, because the first heartbeat yields none.
     let mut gaps = Gaps::around(detector.heartbeat);
     let beats = detector.after.0 / detector.heartbeat.0;
     for _ in 1..beats.min(2_000) {

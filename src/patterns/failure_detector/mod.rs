@@ -1,6 +1,9 @@
 //! Failure detectors for cloud services: φ accrual, which uses heartbeats, and SWIM, which uses
 //! probes.
 //!
+//! The diagram shows φ accrual with the default thresholds. ♥ is a heartbeat, a *gap* is the time
+//! between two heartbeats, and the *silence* is the time since the last one.
+//!
 //! ```text
 //! service ──♥──▶ monitor      φ = −log10 P(gap > silence): φ = 3, 1 gap in 1,000 is longer
 //!                   │ φ reaches 3: alert the on-call team       φ reaches 8: suspect a crash
@@ -633,7 +636,8 @@ impl Lesson for FailureDetector {
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
         match self.detector {
-            // Released versions noticed a clock that was set forward only if a timer was overdue.
+            // This step differs from released versions, which noticed a forward clock jump only if
+            // a timer was overdue.
             Detector::Phi => {
                 moment.notes().any(|(_, note)| matches!(note, Note::SetForward { .. }))
             }
@@ -768,7 +772,8 @@ impl FailureDetector {
             // The mean of a Pareto distribution is α / (α − 1) times its minimum, here 3 times.
             Latency::Pareto => Delay::Pareto { least: Span(delay.0 / 3), alpha: 1.5 },
         };
-        // Exponential jitter is added to the mean delay. A sum of two random draws is not needed.
+        // A jittery connection adds exponential jitter to the constant mean delay, so one random
+        // draw per message is enough.
         let jittery = Delay::Plus(delay, Box::new(Delay::Exponential(jitter)));
         vec![calm.clone(), Delay::Plus(slow, Box::new(calm)), jittery]
     }

@@ -68,8 +68,9 @@ pub struct Monitor {
     pub inbox: Option<Vec<(NodeId, Message)>>,
 }
 
-/// A timer that is later than this proves that the monitor was paused. Even a clock at ten times
-/// the true rate advances by less in one microsecond.
+/// A timer that fires more than this long after its deadline proves that the monitor was paused.
+/// The margin covers rounding: even a clock at ten times the true rate advances by less in one
+/// microsecond.
 pub(super) const TIMER_TOLERANCE: Span = Span(20);
 
 impl Monitor {
@@ -101,7 +102,7 @@ impl FailureDetector {
         }
         let was_paused = self.correct_for_pause(monitor, io);
         match input {
-            // The overdue timer has just been rearmed.
+            // Ignore the overdue timer, because the correction for the pause has just rearmed it.
             Input::Timer(Timer::Alert(_) | Timer::Convict(_)) if was_paused => {}
             Input::Boot => {
                 if io.line(Line::FirstHeartbeat) {

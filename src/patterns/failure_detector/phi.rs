@@ -1,5 +1,7 @@
 //! The suspicion level φ, which measures how unlikely a silence is for a live process.
 //!
+//! A *gap* is the time between two heartbeats, and the *silence* is the time since the last one.
+//!
 //! ```text
 //! φ = −log10 P(gap > silence)         φ = 1: one gap in ten is longer; φ = 8: one in 10⁸
 //!

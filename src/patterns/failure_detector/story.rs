@@ -53,8 +53,9 @@ pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
     ]
 }
 
-/// Runs in which a question has a different answer than in the story, opened at the event that asks
-/// it.
+/// Alternative runs in which a question has a different answer than in the default story. Each
+/// entry gives the story part that asks the question, the index of the correct answer, and a link
+/// that opens the run at the question.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("slows", 0, "slow=100ms&at=33"),
     when("slows", 2, "model=timeout&timeout=1.5s&at=33"),
@@ -79,8 +80,8 @@ fn account<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m Account> {
 fn stopped(now: &Now) -> Option<NodeId> {
     let stopped = now.notes().find(|(_, note)| matches!(note, Note::Stopped)).map(|note| note.0);
     let is_service = |node: &NodeId| account(now, *node).is_some();
-    let all = stopped.or(crashed(now)).filter(is_service);
-    all.filter(|node| now.world.history().is_dead(*node))
+    let service = stopped.or(crashed(now)).filter(is_service);
+    service.filter(|node| now.world.history().is_dead(*node))
 }
 
 /// Returns whether the service is running and will send another heartbeat.
@@ -89,7 +90,7 @@ fn is_sending_heartbeats(now: &Now, service: NodeId) -> bool {
     now.world.is_up(service) && runs
 }
 
-// The beginning.
+// Story parts: the opening.
 
 fn services(now: &Now) -> Option<String> {
     (now.step.index == 0).then(|| text::services(now.protocol))

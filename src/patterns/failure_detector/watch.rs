@@ -1,5 +1,7 @@
 //! A standalone φ accrual failure detector for one service.
 //!
+//! On the timeline below, each ♥ is the arrival of a heartbeat.
+//!
 //! ```text
 //!      ♥        ♥        ♥                  each heartbeat adds a gap to the window
 //!      ├── gap ─┼── gap ─┼── silence ──▶    φ = −log10 P(gap > silence)

@@ -33,7 +33,8 @@ lines! {
     }
 }
 
-/// The rest of the listing, which follows the state variables. Those depend on the merge rule.
+/// The event handlers of the listing. They follow the state variables, which depend on the merge
+/// rule.
 const HANDLERS: &str = "
   revision = 0
   upToDate[each neighbor] = true

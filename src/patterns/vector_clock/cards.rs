@@ -12,8 +12,8 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::vector::row;
 use crate::sim::{NodeId, Status, VectorClock, World};
 
-/// Returns `Warn` if the server has not seen every like yet, and otherwise whether its count is
-/// right.
+/// Returns `Warn` if the server has not seen every like yet, and otherwise `Good` or `Bad` for a
+/// right or wrong count.
 fn tone(lesson: &VectorClocks, world: &World<VectorClocks>, node: NodeId) -> Tone {
     let post = &world.node(node).feed.post;
     let heard = post.clock.counts().covers(world.history().given());
@@ -139,7 +139,8 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
         _ if count_tone == Tone::Good => Tone::Plain,
         _ => count_tone,
     };
-    // The stage shows only the version vector. The diagram shows the event clock on request.
+    // The card's `cells` hold the event clock, which the diagram shows on request. The stage shows
+    // the version vector instead, which comes from `badge`.
     let (line, cells, picture) = match lost {
         true => (words::DISK_LOST.to_string(), Vec::new(), None),
         false => (likes(count), clock, Some(Picture::Likes { count: count as i64 })),

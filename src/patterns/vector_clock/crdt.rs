@@ -1,4 +1,6 @@
-//! State-based CRDTs, whose merge is the least upper bound (Shapiro and others 2011).
+//! State-based CRDTs: the G-Counter, the PN-Counter and the observed-remove set (OR-Set). Their
+//! merge is the least upper bound, written ⊔ (Shapiro and others 2011). A *dot* is the unique id of
+//! one update.
 //!
 //! ```text
 //! G-counter   {S1:7, S2:10} ⊔ {S1:4, S2:6} = {S1:7, S2:10}       one slot per replica, larger wins

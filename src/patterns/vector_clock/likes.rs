@@ -1,5 +1,8 @@
 //! A server's representation of the likes, for each merge rule.
 //!
+//! In the table, servers S1 and S2 have each counted one like. The columns show the count after S2
+//! merges S1's state, and after S1 merges the result.
+//!
 //! ```text
 //! S1 has 1, S2 has 1          merged: S2      back at S1
 //! per-slot-max                 {1, 1} = 2      {1, 1} = 2    one count per slot, the larger wins

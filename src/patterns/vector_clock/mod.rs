@@ -1,5 +1,8 @@
 //! Vector clocks, taught with the likes of a post that several servers replicate.
 //!
+//! In the diagram, servers S1 and S2 each count a like and then exchange state. `[1, 0]` is a
+//! version vector with one entry per server, and ∥ means concurrent.
+//!
 //! ```text
 //!  user B ── like ──▶ S1 [1, 0]  1 like ──STATE [1, 0]──▶ S2
 //!  user C ── like ──▶ S2 [0, 1]  1 like                   [1, 0] ∥ [0, 1]: concurrent, merge
@@ -88,8 +91,8 @@ settings! {
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// Number of gossip rounds that is enough at this loss rate, even for an unfavorable seed.
-        /// It only limits the length of a run that cannot converge.
+        /// The gossip round limit, high enough to converge at this loss rate even with an
+        /// unfavorable seed. It only ends runs that cannot converge.
         rounds: u32 = rounds;
     }
 }

@@ -51,7 +51,8 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
         part("apart", apart),
         part("sends", sends).asking(text::WHICH_IS_NEWER, both_have_counted, which_is_newer),
     ];
-    // Without these rules, the part's description of the vector clock would be false.
+    // Include the next part only if both rules are on. Otherwise its description of the vector
+    // clock would be false.
     if lesson.is_enabled(Line::MergeClock) && lesson.is_enabled(Line::CountEvents) {
         all.push(part("clock", clock));
     }

@@ -1,5 +1,8 @@
 //! Comments, and the hold-back queue that delivers them in causal order.
 //!
+//! In the diagram, comment a is slow to reach server S3, so S3 holds back the reply b until a has
+//! arrived.
+//!
 //! ```text
 //! S1  comment a ──▶ S2   S3 ·  ·  · ·▶ shown            causal broadcast: b carries the clock of
 //! S2  reply b to a ────▶ S3  waits ────▶ shown            the comments it was written after

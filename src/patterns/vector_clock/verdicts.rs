@@ -1,4 +1,4 @@
-//! Plain statements of what happened, for verdicts and exercises.
+//! Plain-language statements about a run's guarantees and metrics, used in verdicts and exercises.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

@@ -13,8 +13,8 @@ use super::{Scheme, VersionVectors};
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
 use crate::sim::{Dot, NodeId, SortedMap, Status, World};
 
-/// Returns `Warn` if the warehouse has not seen every write or has unresolved siblings, and
-/// otherwise whether its stock is right.
+/// Returns `Warn` if the warehouse has not seen every write or has unresolved siblings. Otherwise
+/// the tone shows whether its stock is right.
 fn tone(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) -> Tone {
     let Some(it) = world.node(node).as_warehouse() else { return Tone::Plain };
     let due = world.history().due(lesson.opening);
@@ -151,7 +151,7 @@ fn uncounted(
     let Some(value) = lesson.value(me, &it.record.versions()) else { return SortedMap::new() };
     let due = world.history().due_at(lesson.opening, me);
     if due.count.is_some() && due.stock == value.stock {
-        // A stock count has compensated for any dropped movements.
+        // List none, because a stock count has compensated for any dropped movements.
         return SortedMap::new();
     }
     let (heard, all) = (world.history().heard(me), world.history().movements());

@@ -1,4 +1,5 @@
-//! Stock counts as the guarantees model them: a count states the true stock at the time it is made.
+//! Physical stock counts (stocktaking), as the guarantees model them: a count gives the true stock
+//! at the time it is made.
 //!
 //! A warehouse stores a count as the difference from its own record. That merges correctly only if
 //! the record had every earlier write. A write that it missed is already reflected on the shelves,

@@ -28,8 +28,9 @@ pub struct History {
     forgotten: Option<(NodeId, Dot)>,
     false_conflict: Option<(NodeId, Dot, Dot)>,
     fallen: Option<(NodeId, Vector, Vector)>,
-    /// The writes that some warehouse lost. `false_ones` holds the pairs in a false conflict.
+    /// The writes that some warehouse lost.
     losses: SortedSet<Dot>,
+    /// The pairs of versions that were in a false conflict.
     false_ones: SortedSet<(Dot, Dot)>,
     picks: u32,
     conflicts: u32,

@@ -1,5 +1,9 @@
 //! Version vectors, taught with the stock of an item that several warehouses replicate.
 //!
+//! In the diagram, warehouses A and B concurrently change an opening stock of 100. Each stock is
+//! followed by its version vector, and ∥ means concurrent. A *movement* is a delivery or a
+//! shipment.
+//!
 //! ```text
 //!  A  receive 20 ─▶ 120 [1, 0, 0]   receive 10 ─▶ 130 [2, 0, 0] ──RECORD──▶ B
 //!  B  ship 40 ────▶  60 [0, 1, 0]                               [2, 0, 0] ∥ [0, 1, 0]: a conflict
@@ -104,8 +108,8 @@ settings! {
             |it: &Values| it.choice("mistake");
     }
     so {
-        /// Number of sync rounds that is enough at this loss rate, even for an unfavorable seed. It
-        /// only limits the length of a run that cannot converge.
+        /// The sync round limit, high enough to converge at this loss rate even with an unfavorable
+        /// seed. It only ends runs that cannot converge.
         rounds: u32 = rounds;
     }
 }
@@ -185,8 +189,8 @@ impl Mistake {
         match self {
             Mistake::None => true,
             Mistake::SumStocks | Mistake::PreferOwn => by_vectors(values),
-            // A warehouse's own write has read every version, unless siblings await manual
-            // resolution.
+            // This mistake matters only if a write can miss a version. A warehouse's own write has
+            // read every version, unless siblings await manual resolution.
             Mistake::ReplaceAll => {
                 let waits = values.choice::<Resolve>("resolve") == Resolve::KeepSiblings;
                 let off = off::<Line>(&algorithm::RULES, values);

@@ -1,5 +1,8 @@
 //! A warehouse's stock record under each of the three versioning schemes.
 //!
+//! The table shows each scheme's record after concurrent writes: a stock of 130 at warehouse A and
+//! of 60 at B. A bar separates concurrent versions (siblings).
+//!
 //! ```text
 //! last-writer-wins   130 by A at 18ms                          the later time replaces the earlier
 //! version-vector     130 by A [2, 0, 0]  |  60 by B [0, 1, 0]  a vector for each version

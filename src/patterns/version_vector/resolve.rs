@@ -1,5 +1,8 @@
 //! Conflict resolution: pure, deterministic rules that derive one stock from conflicting versions.
 //!
+//! The table applies each rule to two conflicting versions: A.2 (warehouse A's second write) and
+//! B.1.
+//!
 //! ```text
 //! opening 100      A.2: 130 = 100 + 20 + 10         B.1: 60 = 100 − 40
 //! merge-movements  100 + 20 + 10 − 40 = 90          every movement once

@@ -61,7 +61,8 @@ fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
             Span::ms(16),
             ask(last, Command::Sync),
         ),
-        // This tells every warehouse that the others are up to date, so no later round is needed.
+        // This last sync shows every warehouse that the others are up to date, so no later round is
+        // needed.
         Cue::once(|now| settled(now) && writes(now) > WRITES, Span::ms(20), ask(A, Command::Sync)),
     ]
 }
@@ -248,7 +249,8 @@ fn builds_on(now: &Now) -> Option<String> {
     let how = match tag {
         // A pruned vector may not cover the older version's vector.
         Some(Tag::Vector(_)) if !now.protocol.is_enabled(Line::KeepEntries) => Builds::ItsWord,
-        // Neither may a vector whose own entry restarted from 1.
+        // A vector whose own entry restarted from 1 may not cover the older version's vector
+        // either.
         Some(Tag::Vector(vector)) if vector.counts.0.get(old.who) < old.count => Builds::ItsWord,
         Some(Tag::Vector(vector)) => Builds::Vector(vector),
         Some(Tag::Dot(_)) => Builds::ItsWord,
@@ -426,8 +428,8 @@ fn lost(now: &Now) -> Option<String> {
     let (who, dot) = now.world.history().forgotten()?;
     let (lesson, record) = (now.protocol, &at(now, who).record);
     let left = record.dots();
-    // A later write at the same warehouse hides the lost one even with all rules on, so blame no
-    // rule.
+    // Blame no broken rule if a later write at the same warehouse hides the lost one, because that
+    // happens even with all rules on.
     let is_hidden = lesson.scheme == Scheme::VersionVector
         && left.iter().any(|later| later.who == dot.who && later.count > dot.count);
     let is_covered = record.context().counts.0.get(dot.who) >= dot.count;

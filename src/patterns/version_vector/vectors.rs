@@ -1,5 +1,5 @@
 //! Plain version vectors. Every version has its own vector, with an entry for each replica that
-//! coordinated a write (Parker and others 1983).
+//! coordinated a write (Parker and others 1983). Below, ∥ means concurrent.
 //!
 //! ```text
 //! [2, 0, 0] ∥ [0, 1, 0]      neither descends from the other: a conflict

@@ -172,13 +172,13 @@ impl VersionVectors {
             Input::Boot if it.boots == 0 => {}
             Input::Boot => {
                 io.line(Line::NumberOnce);
-                let held = self.read_stock(it, io);
+                let held = self.held_with_highlight(it, io);
                 io.note(Note::Booted { held });
             }
             Input::Command(Command::Receive(pieces)) => self.record_movement(it, pieces, io),
             Input::Command(Command::Ship(pieces)) => self.record_movement(it, -pieces, io),
             Input::Command(Command::Read) => {
-                let held = self.read_stock(it, io);
+                let held = self.held_with_highlight(it, io);
                 io.note(Note::Said { held });
             }
             Input::Command(Command::Sync) => {
@@ -249,7 +249,8 @@ impl VersionVectors {
         }
     }
 
-    /// Sends an ACK, unless retransmission is off and no warehouse needs one.
+    /// Sends an ACK if periodic syncs are on. ACKs only serve to stop retransmission, so none is
+    /// needed otherwise.
     fn acknowledge(&self, from: NodeId, revision: Revision, io: &mut Context<'_, Self>) {
         if self.sync_period().is_some() {
             io.line(Line::SendAck);
@@ -301,7 +302,7 @@ impl VersionVectors {
             theirs: theirs.newness(),
             came: theirs.dots(),
             had,
-            held: self.read_stock(it, io),
+            held: self.held_with_highlight(it, io),
         };
         self.highlight_merge_lines(&comparison, io);
         io.note(Note::Compared(comparison));
@@ -382,9 +383,9 @@ impl VersionVectors {
         Held { dots, vector, shows: self.shows(it, me) }
     }
 
-    /// Summarizes the record like `held`, and highlights the resolution lines if there are
-    /// siblings.
-    pub(super) fn read_stock(&self, it: &Warehouse, io: &mut Context<'_, Self>) -> Held {
+    /// Returns the same summary as `held`. If the record has siblings, also highlights the
+    /// pseudocode lines that resolve them.
+    pub(super) fn held_with_highlight(&self, it: &Warehouse, io: &mut Context<'_, Self>) -> Held {
         let held = self.held(it, io.me());
         if held.dots.len() > 1 {
             io.line(self.resolution());

@@ -162,7 +162,7 @@ impl VersionVectors {
         it.changes += 1;
         io.line(Line::KeepEntries);
         let pruned = self.prune_vectors(it, Some(dot.who), io);
-        let held = self.read_stock(it, io);
+        let held = self.held_with_highlight(it, io);
         let gone = before.into_iter().filter(|old| !held.dots.contains(old)).collect();
         let tag = it.record.tag(dot).filter(|_| held.dots.contains(&dot));
         if tag.is_none() {

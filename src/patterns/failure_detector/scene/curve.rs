@@ -35,7 +35,8 @@ struct Plot {
 impl Plot {
     fn new(detector: &FailureDetector, view: &View<'_>, frame: Rect) -> Plot {
         let limit = detector.crossing(&view.watch.gaps, detector.threshold());
-        // The axis changes only by doubling, so that a wider curve looks wider.
+        // Extend the axis only by doubling. If it scaled continuously, a wider curve would not look
+        // wider.
         let mut end = 2.8 * detector.heartbeat.0 as f64;
         while end < limit.0 as f64 {
             end *= 2.0;
@@ -78,13 +79,13 @@ impl Plot {
     }
 }
 
-/// Returns how many of the oldest gaps are the monitor's first guesses.
+/// Returns how many of the oldest gaps are bootstrap estimates rather than measurements.
 pub(super) fn guesses(detector: &FailureDetector, gaps: &Gaps) -> usize {
     let first = Gaps::around(detector.heartbeat);
     gaps.iter().take(2).take_while(|gap| first.iter().any(|guess| guess == *gap)).count()
 }
 
-/// Returns the hollow dot of a guessed gap.
+/// Returns the hollow dot that marks an estimated (bootstrap) gap.
 pub(super) fn guessed(at: Point, radius: f64) -> Shape {
     Shape::circle(at, radius).fill(Color::Panel).stroke(Color::Request, 1.2)
 }
@@ -93,7 +94,8 @@ pub(super) fn guessed(at: Point, radius: f64) -> Shape {
 pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
     let (plot, gaps) = (Plot::new(fleet.detector, view, frame), &view.watch.gaps);
     let (silence, color) = (view.silence.0 as f64, view.alarm().unwrap_or(Color::Answer));
-    // Before the usual gap is over, the tail would be most of the curve and hide it.
+    // Highlight the tail only once the silence exceeds the mean gap. Before that, the highlight
+    // would cover most of the curve.
     let tail = if silence > plot.fit.mean_us { silence } else { plot.end };
     let start = plot.on_axis(tail);
     let underline = Rect::new(start.x, start.y - 1.5, frame.right() - start.x, 3.0);

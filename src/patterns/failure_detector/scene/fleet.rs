@@ -12,7 +12,7 @@ use crate::patterns::failure_detector::message::{
 use crate::patterns::failure_detector::{Action, FailureDetector};
 use crate::sim::NodeId;
 
-/// A moment of the run, with its layout.
+/// The drawing context for the services and their monitor: one moment of the run, with its layout.
 pub(super) struct Fleet<'s> {
     pub(super) detector: &'s FailureDetector,
     pub(super) shot: &'s DetectorShot<'s>,

@@ -1,4 +1,5 @@
-//! The inset: how the monitor judges the silence of one service.
+//! The inset that shows how the monitor evaluates one service's silence: as the distribution of its
+//! gaps, or as bars that grow toward a timeout or threshold.
 
 use super::fleet::Fleet;
 use super::layout::BRIEF;
@@ -11,7 +12,7 @@ use crate::patterns::failure_detector::message::{Learning, Level, Note, name};
 use crate::patterns::failure_detector::text::odds;
 use crate::sim::Span;
 
-/// The failover thresholds that are compared with the run's own.
+/// A low and a high failover threshold, drawn beside the configured one for comparison.
 pub(super) const OTHER_THRESHOLDS: (f64, f64) = (3.0, 16.0);
 /// Above this φ, the odds are too large to write out.
 const ODDS_PHI_MAX: f64 = 9.5;

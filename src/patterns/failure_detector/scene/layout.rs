@@ -1,4 +1,5 @@
-//! Positions and tracks of the services and their monitor, by room and number of services.
+//! Positions of the services and their monitor, and the message tracks between them. They depend on
+//! the available space (`Room`) and the number of services.
 //!
 //! Requests and heartbeats move from left to right, with one row for each service. In the narrow
 //! layout they move downward, with one column for each service.
@@ -30,10 +31,10 @@ pub(super) struct Layout {
 
 /// The dimensions of a layout in which services are rows.
 struct Rows {
-    /// The top of the monitor, and the margin of the room.
+    /// The y of the monitor's top edge. It is also used as the outer margin.
     top: f64,
     first_y: f64,
-    /// The y of the lowest row and the maximum number of rows that leave room for a full inset.
+    /// Limits that leave room for a full inset: (y of the lowest row, maximum number of rows).
     full: (f64, u16),
     /// Like `full`, but for a brief inset.
     brief: (f64, u16),

@@ -1,6 +1,7 @@
-//! The monitor: for each service, the heartbeats as they age and a gauge of suspicion.
+//! Draws the monitor: for each service, its recent heartbeats, which slide along as they age, and a
+//! suspicion gauge.
 //!
-//! It shows nothing that the monitor cannot know.
+//! The drawing uses only information that the monitor has.
 
 use super::fleet::Fleet;
 use super::row::{Row, View, monitor_status};
@@ -14,9 +15,9 @@ use crate::sim::Span;
 
 /// The end of the φ scale. It is fixed, so that the marks move with the settings.
 const PHI_MAX: f64 = 17.0;
-/// The position of a timeout on its gauge.
+/// The position of the timeout mark, as a fraction of the gauge's length.
 const TIMEOUT_SHARE: f64 = 0.8;
-/// The distance that a heartbeat slides in one period, in a row and in a column.
+/// The distance that a heartbeat slides in one period: (if services are rows, if they are columns).
 const PERIOD: (f64, f64) = (56.0, 34.0);
 /// The thickness of a gauge, which is also the length of an empty one.
 const GAUGE: f64 = 12.0;
@@ -94,7 +95,8 @@ fn periods(fleet: &Fleet<'_>, age: Span) -> f64 {
     age.0 as f64 / fleet.detector.heartbeat.0 as f64
 }
 
-/// Returns the heartbeats that are at most `most` periods old, on a line from `now` on.
+/// Returns a heart for each heartbeat that is at most `most` periods old. A heart starts at the
+/// point `now` and moves by `step` per period.
 fn hearts(fleet: &Fleet<'_>, view: &View<'_>, now: Point, step: Point, most: f64) -> Vec<Item> {
     let scale = (fleet.layout.pitch / 24.0).min(1.0);
     let aged = view.hearts.iter().map(|(index, age)| (index, periods(fleet, *age)));

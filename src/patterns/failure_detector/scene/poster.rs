@@ -13,7 +13,7 @@ pub(in crate::patterns::failure_detector) fn poster(shot: &DetectorShot<'_>) -> 
         _ => None,
     });
     let mut service = things::server("service", frame, "Service", Color::Ink, Status::Up);
-    // The status light would give away the answer.
+    // Remove the status light, which would reveal whether the service has crashed.
     service.children.clear();
     let pulse = Shape::path(frame.at(12.0, 54.0), "M0 0h8l4-13 7 24 5-11h10l4-13 7 24 5-11h6");
     let flat = Shape::path(frame.at(74.0, 54.0), "M0 0h50").stroke(Color::Bad, 2.2);

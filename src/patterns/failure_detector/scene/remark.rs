@@ -1,4 +1,5 @@
-//! The panel below the gateway, which explains the picture at one part of a chapter.
+//! The remark panel below the gateway: a short explanation or comparison that a chapter requests
+//! with a cue.
 
 use super::fleet::Fleet;
 use super::inset::{OTHER_THRESHOLDS, bar};
@@ -12,7 +13,7 @@ use crate::patterns::failure_detector::message::{Note, name};
 use crate::patterns::failure_detector::text::odds;
 use crate::sim::{Span, Status};
 
-/// The timeout that is compared with the run's own.
+/// A long timeout, drawn beside the configured one for comparison.
 const LONG_TIMEOUT: Span = Span(5_000_000);
 
 pub(super) struct Remark {
@@ -68,7 +69,7 @@ pub(super) fn cued(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Remark> {
     } else if has(cue::SCALE) {
         ("The rarer the silence, the higher φ", scale(fleet, view), None)
     } else if has(cue::WIDENED) {
-        ("Silence allowed before a failover", before_and_now(fleet, view), None)
+        ("Silence allowed before a failover", failover_time_bars(fleet, view), None)
     } else if has(cue::OUTAGE) {
         let back = format!("Fail back: clients return to {}", name(subject.id));
         let lines = vec![
@@ -95,7 +96,8 @@ pub(super) fn cued(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Remark> {
     Some(Remark { title: title.to_string(), body, brief })
 }
 
-/// Returns the silences at which φ is 1 and 2, and 3 once the alert has been raised.
+/// Returns one line each for φ = 1 and φ = 2, and for φ = 3 during an alarm. Each line states the
+/// silence at which that level is reached.
 fn scale(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     let line = |level: u8| {
         let phi = f64::from(level);
@@ -105,8 +107,9 @@ fn scale(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     Body::Lines((1..=if view.alarm().is_some() { 3 } else { 2 }).map(line).collect())
 }
 
-/// Returns the failover time without and with the newest gap.
-fn before_and_now(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
+/// Returns two bars that show the silence needed for a failover: "before" the newest gap was added
+/// to the sampling window, and "now".
+fn failover_time_bars(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     let (detector, gaps, mut earlier) = (fleet.detector, &view.watch.gaps, Gaps::default());
     for gap in gaps.iter().take(gaps.iter().len().saturating_sub(1)) {
         earlier.push(gap, detector.window);
@@ -115,7 +118,8 @@ fn before_and_now(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     Body::Bars([("before".into(), limit(&earlier)), ("now".into(), limit(gaps))], Color::Request)
 }
 
-/// Returns the silence after which each service that is not working was suspected.
+/// Returns one line for each service (up to three) that is not working, with the silence after
+/// which it was suspected.
 fn verdicts(fleet: &Fleet<'_>) -> Body {
     let verdict = |row: &Row<'_>| {
         let (state, color, sign) = row.outage?;
@@ -129,7 +133,8 @@ fn verdicts(fleet: &Fleet<'_>) -> Body {
     Body::Lines(fleet.rows.iter().filter_map(verdict).take(3).collect())
 }
 
-/// Compares the wait of a crashed service's clients with their wait at a higher threshold.
+/// Returns a remark that compares how long a crashed service's clients waited with how long they
+/// would wait at a higher threshold.
 fn cost_of_waiting(fleet: &Fleet<'_>) -> Option<Remark> {
     let row = fleet.rows.iter().find(|row| fleet.shot.status(row.id) == Status::Down)?;
     let (gaps, own) = (&row.view.as_ref()?.watch.gaps, fleet.detector.threshold());

@@ -21,7 +21,7 @@ pub(super) struct Row<'s> {
     pub(super) site: Site,
     /// The current downtime, if its clients are getting no answers.
     pub(super) waiting: Option<Span>,
-    /// The total of their earlier waits.
+    /// Total downtime before the current one.
     pub(super) waited: Span,
     /// The monitor's view, unless the monitor is down.
     pub(super) view: Option<View<'s>>,
@@ -103,7 +103,7 @@ impl<'s> View<'s> {
         let silence = watch.silence(now).unwrap_or(Span(0));
         let (mut hearts, mut age) = (Vec::new(), silence);
         let (mut newest_gap, mut was_late) = (None, false);
-        // Older notes are about heartbeats that have slid out of sight.
+        // Scan only the recent notes. Older heartbeats have already slid out of sight.
         let recent = 8 * HEARTS * usize::from(detector.services);
         for (index, (.., note)) in shot.notes().iter().enumerate().rev().take(recent) {
             if let Note::Heard { service, gap, learning, newest, was } = note

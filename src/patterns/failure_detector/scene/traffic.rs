@@ -107,7 +107,7 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         Some(_) => (Color::Bad, "failing"),
         None => (Color::Answer, "served"),
     };
-    // Unanswered requests break before their destination.
+    // If requests go unanswered, stop them short of their destination.
     let reach = track.length() - if row.waiting.is_some() { 16.0 } else { 0.0 };
     let share = reach.max(0.0) / track.length();
     let mut dots = String::new();
@@ -126,7 +126,7 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         .backdrop()
 }
 
-/// A shorter wait for the standby is not shown, because clients would not notice it.
+/// The shortest wait for the standby that is shown. Clients would not notice a shorter one.
 const NOTICEABLE: Span = Span(100_000);
 
 /// Returns how long the clients have been waiting, or had to wait for the standby.

@@ -154,15 +154,15 @@ fn pending_rows(member: &Member) -> Vec<Row> {
 }
 
 fn gossip_row(protocol: &FailureDetector, member: &Member) -> Row {
-    let most = tellings(protocol.swim.gossip, member.group());
+    let retransmit_limit = tellings(protocol.swim.gossip, member.group());
     let cells: Vec<Cell> = member
         .gossip
         .waiting()
-        .filter(|(sent, _)| *sent < most)
+        .filter(|(sent, _)| *sent < retransmit_limit)
         .map(|(sent, news)| Cell {
-            about: words::told(news, sent, most),
+            about: words::told(news, sent, retransmit_limit),
             tone: tone(news.standing.state),
-            ..Cell::new(code(news.about), format!("{sent}/{most}"))
+            ..Cell::new(code(news.about), format!("{sent}/{retransmit_limit}"))
         })
         .collect();
     Row::volatile(words::NEWS, words::pieces(cells.len())).cells(cells)

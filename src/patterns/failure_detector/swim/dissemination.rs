@@ -145,8 +145,9 @@ impl Handler<'_, '_> {
         if suspicion.confirmations() >= suspicion.wanted || !suspicion.accusers.insert(by) {
             return;
         }
-        // The shorter timeout may have passed long ago. The timer is then due now, or at its old
-        // deadline if that was missed, and only lateness beyond that is evidence of a pause.
+        // The shortened timeout may have expired long ago, and the timer would then look late
+        // enough to indicate a pause. Extend the timeout so that the timer is due now, or at its
+        // old deadline if that has already passed.
         let timeout = suspicion.timeout();
         if now.since(suspicion.began).0 > timeout.0.saturating_add(tolerance.0) {
             suspicion.forgiven.0 += due.0.saturating_sub(timeout.0);

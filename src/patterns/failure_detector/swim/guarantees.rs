@@ -208,8 +208,8 @@ fn long_enough(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-/// If each member passes an update to one other member per period, it reaches n members in about
-/// log₂ n periods.
+/// Checks that news of a death spreads in time. If each member passes an update to one other member
+/// per period, the update reaches n members in about log₂ n periods.
 fn known_soon(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let (history, config) = (&world.history().swim, &protocol.swim);
     let Some(crash) = &history.crash else { return Ok(()) };

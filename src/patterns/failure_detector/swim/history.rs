@@ -56,8 +56,8 @@ pub struct History {
     pub accused: SortedSet<NodeId>,
     /// The longest wait for a probe: the prober, the target and the number of periods.
     pub longest: Option<(NodeId, NodeId, u32)>,
-    /// The shortest time that a member had to refute, with the member that declared it dead and the
-    /// member itself.
+    /// The shortest time that a suspect had to refute: (duration, the member that declared it dead,
+    /// the suspect).
     pub shortest: Option<(Span, NodeId, NodeId)>,
     /// The first crash.
     pub crash: Option<Crash>,

@@ -1,6 +1,9 @@
 //! Leaving and rejoining the group. A member persists a new instance number, then joins through a
 //! seed node.
 //!
+//! In the diagram, a member fsyncs instance number 2 (left of the bar) before it sends its join
+//! request.
+//!
 //! ```text
 //! member ═ 2 ═▶ disk │ JOIN alive(0 of instance 2) ─▶ seed     the update spreads by gossip
 //!                    │ ◀── WELCOME membership list ── seed

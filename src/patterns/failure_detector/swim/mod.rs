@@ -1,5 +1,8 @@
 //! SWIM: members probe each other at random and piggyback membership updates on the probes.
 //!
+//! In the diagram, M8 answers neither M1's ping nor an indirect ping through M4 (✗), so M1 suspects
+//! it in incarnation 0. M8 then either refutes with incarnation 1 or is declared dead.
+//!
 //! ```text
 //! M1 ──PING──▶ M8 ✗      M1 ──PING-REQ──▶ M4 ──PING──▶ M8 ✗      M1: suspect(0)
 //!                                                         …  gossip  …  alive(1) | dead

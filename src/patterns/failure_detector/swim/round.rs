@@ -1,5 +1,7 @@
 //! Round-robin probe target selection: each member once per round, reshuffled for every round.
 //!
+//! The diagram shows two rounds over the targets A to D, in a group of n members.
+//!
 //! ```text
 //! … │ C A D B │ B D A C │ …      between two probes of one member at most 2(n − 1) − 1 periods
 //!       ▲─────────────▲

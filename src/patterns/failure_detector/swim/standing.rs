@@ -1,5 +1,9 @@
 //! Member states, and the precedence of membership updates.
 //!
+//! Below, `a < b` means that update `b` overrides update `a`, and the number in parentheses is the
+//! incarnation. The second line says who may issue the update: any member, or only the member that
+//! it describes (its owner).
+//!
 //! ```text
 //! alive(0) < suspect(0) < alive(1) < suspect(1) < …   < dead   < the next instance: alive(0) < …
 //!       any member        its owner                any member    its owner

@@ -84,8 +84,9 @@ pub fn parts() -> Vec<Beat<FailureDetector>> {
     ]
 }
 
-/// Runs in which a question has a different answer than in the story, opened at the event that asks
-/// it.
+/// Alternative runs in which a question has a different answer than in the default story. Each
+/// entry gives the story part that asks the question, the index of the correct answer, and a link
+/// that opens the run at the question.
 pub const ELSEWHERE: &[Elsewhere] = &[
     when("member-crash", 1, "detector=swim&seed=2&at=49"),
     when("member-crash", 2, "detector=swim&seed=3&at=48"),
@@ -147,7 +148,7 @@ fn is_newly_doubted(now: &Now, who: NodeId) -> bool {
     })
 }
 
-// The beginning.
+// Story parts: the opening.
 
 fn group(now: &Now) -> Option<String> {
     (now.step.index == 0).then(|| text::group(&now.protocol.swim))

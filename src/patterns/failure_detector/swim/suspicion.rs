@@ -1,6 +1,9 @@
 //! Lifeguard's suspicion timeout, which starts long and shrinks as other members confirm the
 //! suspicion.
 //!
+//! Below, m is the suspicion multiplier, n is the group size, and C is the number of confirmations
+//! so far.
+//!
 //! ```text
 //! most ┤▔▔▔▔▔╲
 //!      │      ╲▁▁▁

@@ -57,7 +57,8 @@ fn miss_probability(others: u32, passed: u32, j: u32) -> f64 {
     if j <= left {
         return 1.0 - f64::from(j) / m;
     }
-    // The member came up before the crash, and the next round has not reached it yet.
+    // The remaining case: the member's turn in this round came before the crash, and the next round
+    // has not reached it yet.
     let into = (j - left).min(others);
     f64::from(passed) / m * (1.0 - f64::from(into) / m)
 }

@@ -1,4 +1,5 @@
-//! Tests that the monitor detects failed services from which it has not heard since it started.
+//! Tests that the monitor detects a failed service even if it has never received a heartbeat from
+//! that service since its own start.
 
 use super::{assert_no_violations, breaks, count, holds, metric, promised, run, when};
 use crate::patterns::failure_detector::FailureDetector;

@@ -249,7 +249,8 @@ fn no_text_is_too_long() {
             }
         }
         for record in trace.records {
-            // A monitor that was paused has many messages to read at once.
+            // Check only the first three notes, because a monitor that was paused handles many
+            // messages in one step.
             let notes = record.notes.iter().take(3).map(|note| note.text.as_str());
             let all: Vec<&str> = [record.text.as_str()].into_iter().chain(notes).collect();
             check("event", &all.join(" "), 240);

@@ -41,8 +41,8 @@ fn claim_13_failover_lowers_downtime() {
     // An operator takes ten minutes: 26 crashes of 600 s and 4 of 120 s are 16,080 s, or 3.3 nines.
     assert!((3.25..3.35).contains(&yearly_nines(alone)), "{alone}");
     assert!((4.0..4.1).contains(&yearly_nines(restarts)), "{restarts}");
-    // The remainder is about 1 s of detection for each of 30 crashes, plus the GC pauses, which
-    // trigger no failover.
+    // With failover, the remaining downtime is about 1 s of detection for each of 30 crashes, plus
+    // the GC pauses, which trigger no failover.
     assert!((5.35..5.45).contains(&yearly_nines(moves)), "{moves}");
 }
 

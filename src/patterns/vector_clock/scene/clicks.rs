@@ -59,7 +59,8 @@ impl<'s> SceneContext<'s> {
         found.into_values().collect()
     }
 
-    /// Returns a server's last click, unless a note other than a click has followed it.
+    /// Returns the last click at server `id`. Returns `None` if the server is down, or if any node
+    /// has since reported something other than a click.
     pub(super) fn fresh_click(&self, id: NodeId) -> Option<&Click<'s>> {
         let is_click = |note: &Note| matches!(note, Note::Liked(_) | Note::Unliked(_));
         let other = self.shot.notes().iter().rfind(|(.., note)| !is_click(note));

@@ -194,7 +194,8 @@ impl<'s> Sheet<'_, 's> {
         ];
         if layout.is_wide() {
             items.push(self.arrow(y));
-            // Hearts would mislead where the count does not match them.
+            // Draw hearts only if their number equals the count, because they would mislead
+            // otherwise.
             let clicks = self.merged();
             if clicks.len() as i128 == self.comparison.count {
                 let area = Rect::new(frame.x + 12.0, y - 19.0, frame.width - 152.0, 38.0);

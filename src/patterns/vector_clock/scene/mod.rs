@@ -146,7 +146,8 @@ impl<'s> SceneContext<'s> {
 
     fn accuracy(&self, id: NodeId) -> Accuracy {
         let has_heard = |id| self.post(id).clock.counts().covers(self.world.history().given());
-        // Without clocks, a like counts as lost only when the exchange is complete.
+        // If the scene hides the clocks, mark no count as right or wrong until every server has
+        // seen every like.
         let is_early = !self.shows_clocks() && !self.lesson.ids().all(has_heard);
         if self.is_down(id) || !has_heard(id) || is_early {
             Accuracy::Behind

@@ -1,4 +1,5 @@
-//! A phone, which always shows the count of its server, and the like that has just left it.
+//! Draws a user's phone, which shows its server's like count, and the heart that travels from the
+//! phone to the server.
 
 use super::cells::{caption, likes_within, number};
 use super::clicks::{heart, hidden};

@@ -19,7 +19,8 @@ pub(super) fn cargo(ctx: &SceneContext<'_>, from: NodeId, message: &Message) -> 
             let versions = record.versions();
             let value = ctx.lesson.value(from, &versions).filter(|_| versions.len() < 2);
             let figure = stock(value.as_ref(), versions.len());
-            // A single digit would look like one more entry of the vector.
+            // Treat a single-digit stock specially, because on its own it would look like one more
+            // entry of the vector.
             let is_digit = value.is_some_and(|it| it.stock.unsigned_abs() < 10);
             let short = if is_digit { format!("stock {figure}") } else { figure.clone() };
             let has_room = ctx.layout.room == Room::Wide && ctx.layout.is_large();

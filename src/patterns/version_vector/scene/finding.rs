@@ -1,4 +1,5 @@
-//! The conclusion that the inset draws from the latest write or sync.
+//! The `Finding` that the inset reports about the latest write or sync: a conflict, its resolution,
+//! a comparison of vectors, or the record against the true stock.
 
 use super::figures::{Words, amount, width};
 use super::{Accuracy, SceneContext, color, cue};

@@ -1,4 +1,4 @@
-//! Remarks in the inset that belong to one part of a chapter.
+//! Explanatory remarks in the inset, which a chapter requests with a cue.
 
 use super::{SceneContext, cue};
 use crate::patterns::version_vector::version::{letter, number, signed};

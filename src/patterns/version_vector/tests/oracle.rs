@@ -32,7 +32,7 @@ struct Oracle {
 }
 
 impl Oracle {
-    fn look(&mut self, lesson: &VersionVectors, world: &World<VersionVectors>) {
+    fn snapshot(&mut self, lesson: &VersionVectors, world: &World<VersionVectors>) {
         for id in lesson.ids() {
             let it = world.node(id).as_warehouse().expect("a warehouse");
             self.before.insert(id, (it.counted, it.record.dots()));
@@ -100,7 +100,7 @@ impl Oracle {
                 self.writes.insert(op, read);
             }
         }
-        self.look(lesson, world);
+        self.snapshot(lesson, world);
     }
 
     fn command(
@@ -215,7 +215,7 @@ fn play(query: &str, number: u64, tally: &mut Tally) {
         simulation.post((time, Priority::Person), act, at, None);
     }
     let mut oracle = Oracle::default();
-    oracle.look(&lesson, simulation.world());
+    oracle.snapshot(&lesson, simulation.world());
     while let Ok(step) = simulation.step() {
         let (world, flights) = (simulation.world(), simulation.flights());
         oracle.step(&lesson, &step, world, |id| {

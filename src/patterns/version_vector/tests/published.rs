@@ -1,5 +1,5 @@
-//! Tests version vectors against published data: the tests of Voldemort, Riak and Akka, and
-//! examples from two papers, which the engine replays.
+//! Tests version vectors against published data: the unit tests of Voldemort and Riak, and examples
+//! from two papers, which the engine replays.
 
 use super::{A, C, bookings, dot, events, link, run, versions};
 use crate::patterns::testing::{assert_no_violations, badges};

@@ -33,6 +33,8 @@ pub fn asked(who: Writer, command: &Command) -> String {
 
 // Flags on the diagram.
 
+/// Returns the diagram flag for a note. A comparison gives a flag such as `own ∥ [2, 0, 0]`. Longer
+/// vectors get only the verdict, and a record with nothing new gets no flag.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Compared(comparison) => compared(comparison),
@@ -48,9 +50,7 @@ pub fn flag(note: &Note) -> Option<String> {
     }
 }
 
-/// Returns the diagram flag for a comparison, such as `own ∥ [2, 0, 0]`. Longer vectors get only
-/// the verdict, and a record with nothing new gets no flag.
-/// Whether the received version's tag is short enough to be written on a flag.
+/// Returns whether the received version's tag is short enough to be written on a flag.
 fn fits_flag(comparison: &Comparison) -> bool {
     tagged(comparison.theirs.as_ref()).chars().count() <= 10
 }

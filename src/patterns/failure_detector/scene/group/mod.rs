@@ -29,7 +29,7 @@ type Chip<'w> = (&'w str, Color, Option<Sign>);
 /// The text, color and sign of the chip for a member's decision.
 type Decision = (String, Color, Sign);
 
-/// A moment of the run, with its layout.
+/// The drawing context for a SWIM group: one moment of the run, with its layout.
 struct Group<'s> {
     detector: &'s FailureDetector,
     shot: &'s DetectorShot<'s>,
@@ -44,7 +44,8 @@ pub(super) fn draw(
     let group = Group { detector, shot, ring: Ring::new(detector.swim.members, room)? };
     let subject = group.subject();
     let decided = group.decided();
-    // The probe of another member would distract from a decision.
+    // When a member has just made a decision, hide a probe by any other member, which would
+    // distract from it.
     let probe = Probe::open(&group, subject)
         .filter(|probe| decided.as_ref().is_none_or(|(id, _)| *id == probe.prober));
     let mut scene = Scene::new(room);
@@ -81,7 +82,7 @@ pub(super) fn draw(
         }
     }
     if let Some(probe) = &probe {
-        // The labels of the trail give way to the messages.
+        // Place the messages first, so that the trail's labels can avoid them.
         scene.place_capsules();
         probe.add_trail(&group, &busy, &mut scene);
     }

@@ -62,7 +62,8 @@ impl<'s> Probe<'s> {
         let hop = |from, to, words, color| Hop { from, to, words, color };
         let mut hops = vec![hop(self.prober, self.target, "Ping: no ack", Color::Bad)];
         let mut add = |new: Hop| {
-            // An ack replaces the request that it answers, which has the same track.
+            // Remove any earlier hop between the same two members, so that an ack replaces the
+            // request that it answers.
             let ends = [(new.from, new.to), (new.to, new.from)];
             hops.retain(|old| !ends.contains(&(old.from, old.to)));
             hops.push(new);

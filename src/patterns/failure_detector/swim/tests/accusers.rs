@@ -26,7 +26,8 @@ fn a_member_does_not_hear_its_own_suspicion() {
             let mentions: Vec<usize> =
                 nodes.map(|id| text.matches(trace.name(id)).count()).collect();
             assert!(mentions.iter().all(|count| *count <= 1), "{query}: {text}");
-            // Besides the member and the suspect, gossip names the other accuser.
+            // The text names two members if the confirmation came from the member's own probe, and
+            // also a third, the other accuser, if it came by gossip.
             let named: usize = mentions.iter().sum();
             own += u32::from(named == 2);
             gossiped += u32::from(named == 3);

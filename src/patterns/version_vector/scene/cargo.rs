@@ -19,7 +19,7 @@ pub(super) fn cargo(ctx: &SceneContext<'_>, from: NodeId, message: &Message) -> 
             let versions = record.versions();
             let value = ctx.lesson.value(from, &versions).filter(|_| versions.len() < 2);
             let figure = stock(value.as_ref(), versions.len());
-            // Treat a single-digit stock specially, because on its own it would look like one more
+            // Prefix a single-digit stock with "stock". On its own it would look like one more
             // entry of the vector.
             let is_digit = value.is_some_and(|it| it.stock.unsigned_abs() < 10);
             let short = if is_digit { format!("stock {figure}") } else { figure.clone() };

@@ -75,8 +75,8 @@ impl Read {
 }
 
 impl Moments {
-    /// Classifies the validity intervals of several versions. They share a moment if the latest
-    /// start is no later than the earliest end.
+    /// Returns whether the validity intervals in `stood` (start, end) share a moment, which they do
+    /// if the latest start is no later than the earliest end.
     pub fn of(stood: &[(LocalTime, LocalTime)]) -> Moments {
         let begins = stood.iter().map(|(since, _)| since).max();
         let ends = stood.iter().map(|(_, as_of)| as_of).min();

@@ -1,5 +1,7 @@
 //! Generates the sources' tables and their catalog from a seed.
 //!
+//! The columns below are the source, its tables, their columns, and the partitioning key:
+//!
 //! ```text
 //! Portfolios 1…   clients    client_id, name                            split by client_id
 //!                 positions  client_id, symbol, quantity                split by client_id

@@ -1,4 +1,6 @@
-//! The query engine: workers take queries, split them into sub-queries, and combine the rows.
+//! The query engine: workers take queries from a queue, split them into sub-queries, and combine
+//! the rows into a result. A sub-query is served from the cache if possible, and otherwise sent to
+//! the source's replicas in turn.
 //!
 //! ```text
 //! query ─▶ queue ─▶ worker ─▶ split ─▶ sub-queries ─▶ rows ─▶ result
@@ -303,8 +305,8 @@ impl Federation {
         }
     }
 
-    /// Returns the sub-queries that sub-query `at` depends on. Those of the central copy have no
-    /// dependencies.
+    /// Returns the indices of the sub-queries that sub-query `at` depends on. Query number 0, which
+    /// refreshes the central copy, has no dependencies.
     fn needs(&self, number: u32, at: usize) -> &[u8] {
         if number == 0 { &[] } else { &self.split.parts[at].needs }
     }
@@ -326,7 +328,8 @@ impl Federation {
         let again = std::mem::replace(&mut attempt.over, true);
         let took = now.since(attempt.sent);
         if branch.stage != Stage::Asked {
-            // A duplicate of the same message is ignored even if the rule is off.
+            // With `count-once` off, a reply to another attempt is counted too. A duplicate of the
+            // same reply is always ignored.
             if !once && !again && branch.got().is_some() {
                 io.note(Note::Doubled { id, from: got.from });
                 branch.doubled.push(got);

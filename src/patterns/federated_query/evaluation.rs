@@ -1,9 +1,10 @@
 //! Memoized, resumable evaluation of plans.
 //!
-//! The page replays the run to show another moment, the plan tree shows the output of operators
-//! that the engine has already run, and a large query is evaluated [in slices](in_slices) to keep
-//! the page responsive. Plans are therefore cached with their progress and results. Both depend
-//! only on the plan and its tables, so the cache is not observable.
+//! The same plan is often evaluated again: the page replays the run to show another moment, and the
+//! plan tree shows the output of operators that have already run. A large query is also evaluated
+//! [in slices](in_slices) to keep the page responsive. Plans are therefore cached with their
+//! progress and results. Both depend only on the plan and its tables, so the cache is not
+//! observable.
 
 use super::plan::{Cursor, Plan, Progress};
 use super::relation::{Error, Relation, Row, Schema, Snapshot};

@@ -1,4 +1,4 @@
-//! The fields of node state that link digests hash.
+//! Lists the fields of node state that are hashed into a link's digest.
 //!
 //! Stored links depend on these lists: leave a new field out, and list a new variant last.
 

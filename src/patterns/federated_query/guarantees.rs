@@ -176,8 +176,8 @@ fn whole(it: &Federation, world: &Cluster) -> CheckResult {
     let young = |result: &Answer, read: &Read| {
         it.freshness.is_none_or(|bound| result.done.since(read.as_of) <= bound)
     };
-    // A source that was pruned by a stale catalog has no sub-query that could be missing, so only
-    // the rows reveal the gap.
+    // A source that a stale catalog wrongly pruned gets no sub-query, so it never appears in
+    // `absent`. Detect that case by comparing the rows with those of a single database.
     let skipped = |result: &Answer| {
         !it.is_enabled(Line::ProveFirst) && it.check_result(result, world.history()).is_err()
     };

@@ -21,7 +21,8 @@ const MAX_ATTEMPTS: u8 = 4;
 pub struct Manager {
     /// Number of queries sent so far. Durable.
     pub asked: u32,
-    /// Unanswered queries, each with its number of attempts and the time of the first.
+    /// Unanswered queries by number, each with its number of attempts and the time of its first
+    /// attempt.
     pub open: SortedMap<u32, (u8, LocalTime)>,
     /// The last result.
     pub last: Option<Rc<Answer>>,
@@ -122,7 +123,7 @@ impl Federation {
         }
     }
 
-    /// Sells the largest holding in the last result that the feed of node `at` trades.
+    /// Sells the largest holding in the last result among the symbols that node `at`'s feed lists.
     fn sell(&self, node: &mut Manager, at: NodeId, io: &mut Context<'_, Self>) {
         let source = self.source_of(at);
         let holding = |answer: &Rc<Answer>| Some((self.largest(answer, source)?, answer.clone()));
@@ -136,8 +137,8 @@ impl Federation {
         io.send(self.replica(source, 0), Message::Sell { number, symbol, shares, seen });
     }
 
-    /// Returns the largest holding in a result that a feed trades: symbol, shares, and price in
-    /// cents.
+    /// Returns the largest holding in `answer` among the symbols that feed `source` lists, as
+    /// symbol, shares and price in cents.
     fn largest(&self, answer: &Answer, source: u8) -> Option<(Rc<str>, i64, i64)> {
         let schema = answer.rows.schema();
         let find = |name| schema.find(name).ok();

@@ -95,8 +95,8 @@ pub enum Timer {
 pub enum Command {
     /// To the manager: send the query.
     Ask,
-    /// To the manager: sell the largest holding in the result that this feed trades, expecting the
-    /// price in the result.
+    /// To the manager: sell the largest holding among the symbols that this feed lists, expecting
+    /// the price shown in the last result.
     Sell(NodeId),
     /// To the primary of a feed: change all prices by this percentage.
     Tick(i32),

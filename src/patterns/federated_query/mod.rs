@@ -1,5 +1,8 @@
 //! Federated queries over a client's portfolio, whose data stays in several autonomous systems.
 //!
+//! The manager sends a query (ASK) to the engine. The engine sends sub-queries (QUERY) to the
+//! sources, combines their ROWS, and returns the result (ANSWER):
+//!
 //! ```text
 //! manager ──ASK───▶ engine ──QUERY──▶ Portfolio DB  positions      each has a primary and
 //!                                     Feed A, B     prices         replicas, and one of them
@@ -181,7 +184,8 @@ settings! {
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(10))).range(|_| (10, 1_000_000)),
             |it: &Values| it.span("delay");
-        /// A deliberately omitted rule, under its name from the first release.
+        /// A deliberately omitted rule. This setting predates `off` and keeps the first release's
+        /// names.
         mistake: Mistake = Param::mistake::<Mistake>().offering(matters),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.

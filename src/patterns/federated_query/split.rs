@@ -1,5 +1,5 @@
-//! A planned query in the form that the engine executes: sub-queries, their dependencies, and the
-//! final step.
+//! A planned query in the form that the engine executes: sub-queries (*parts*), their dependencies,
+//! and the final step. Each line below is one conversion:
 //!
 //! ```text
 //! Federated (plan)  ──▶  Split: parts, their dependencies, pruned sources

@@ -92,7 +92,8 @@ fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
     }
     if it.hedge == Hedge::P95 && is_replicated {
         let hedge = part("hedge", hedges);
-        // With the rule off, the result may be computed before the second reply arrives.
+        // Ask the question only if `count-once` is on. Otherwise the result may be computed before
+        // the second reply arrives.
         all.push(match it.is_enabled(Line::CountOnce) {
             true => hedge.asking(text::WHOSE_ROWS, |_| true, whose_rows),
             false => hedge,
@@ -155,7 +156,7 @@ fn note<'m, T>(now: &Now<'m>, select: impl Fn(NodeId, &'m Note) -> Option<T>) ->
 }
 
 /// Returns the result that the engine computed in this event.
-fn has_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
+fn computed_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
     note(now, |_, note| match note {
         Note::Answered { answer } => Some(&**answer),
         _ => None,
@@ -163,7 +164,7 @@ fn has_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
 }
 
 /// Returns the result that the manager received in this event.
-fn has_received<'m>(now: &Now<'m>) -> Option<&'m Answer> {
+fn received_result<'m>(now: &Now<'m>) -> Option<&'m Answer> {
     note(now, |_, note| match note {
         Note::Received { answer, .. } => Some(&**answer),
         _ => None,
@@ -232,7 +233,8 @@ fn split(now: &Now) -> Option<String> {
 }
 
 fn from_copy(now: &Now) -> Option<String> {
-    // One step may finish a query and take the next.
+    // One step may finish a query and take the next, so check that the answered query is the one
+    // planned in this step.
     let is_planned = |of: u32| {
         now.notes().any(|(_, note)| matches!(note, Note::Planned { number, .. } if *number == of))
     };
@@ -350,14 +352,14 @@ fn took(now: &Now) -> Span {
 }
 
 fn result(now: &Now) -> Option<String> {
-    has_received(now).map(|result| result_caption(now, result, turns(now, result)))
+    received_result(now).map(|result| result_caption(now, result, turns(now, result)))
 }
 
 /// Returns the sum of a result's sub-query latencies, and the time that the engine actually waited.
 fn waits(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     let last: Option<&Finished> = now.world.node(ENGINE).engine()?.last.as_deref();
     let Finished { running, .. } = last.filter(|it| it.answer.number == result.number)?;
-    // The engine waited until the end for a sub-query that returned no rows.
+    // A sub-query that returned no rows counts as lasting until the result was computed.
     let took = running.branches.iter().filter_map(|branch| match branch.got() {
         Some(got) => Some(got.took.0),
         None => branch.attempts.first().map(|attempt| result.done.since(attempt.sent).0),
@@ -387,7 +389,7 @@ fn rule_off(now: &Now) -> Option<String> {
 }
 
 fn all_results(now: &Now) -> Option<String> {
-    has_received(now)?;
+    received_result(now)?;
     let it = &now.world.history().figures;
     let (first, last) = it.first.zip(it.last)?;
     let (whole, count) = (last.since(first), it.took.len() as u64);
@@ -475,8 +477,9 @@ fn pays(now: &Now) -> Option<String> {
 }
 
 /// Returns a freshness bound that would have prevented this sale at a stale price, if there is one.
-/// It is a lower bound on the age of the exchange's prices when a replica read them for this
-/// result, provided that the primary had newer prices by then.
+///
+/// Such a bound exists only if the primary already had newer prices when a replica served this
+/// result. The value is at most the age that the replica's prices had then.
 fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
     let (exchange, history) = (now.arrived()?.0, now.world.history());
     let source = now.protocol.source_of(exchange);
@@ -509,7 +512,7 @@ fn catches_up(now: &Now) -> Option<String> {
 }
 
 fn again(now: &Now) -> Option<String> {
-    let result = has_received(now)?;
+    let result = received_result(now)?;
     let has_sold = now.world.history().figures.sold > 0;
     (has_sold && behind(now, result).is_none()).then(|| result_caption(now, result, Turns::Unsaid))
 }
@@ -521,12 +524,12 @@ fn has_several(now: &Now) -> bool {
     now.protocol.split.parts.len() > 2 && now.protocol.cache.is_none()
 }
 
-/// Answers whether a result took less time than the sum of its sub-queries. The answer is revealed
-/// when the result arrives, where the story part explains it.
+/// Returns the correct option for the question whether the query is faster than the sum of its
+/// sub-queries. Returns `None` until the result arrives, which is when the story explains it.
 fn is_faster(now: &Now) -> Option<usize> {
     const YES: usize = 0;
     const NO: usize = 1;
-    let (together, waited) = waits(now, has_received(now)?)?;
+    let (together, waited) = waits(now, received_result(now)?)?;
     Some(if waited.0 * 20 >= together.0 * 19 { NO } else { YES })
 }
 
@@ -534,7 +537,7 @@ fn whose_rows(now: &Now) -> Option<usize> {
     const OF_THE_FASTER: usize = 0;
     const OF_BOTH: usize = 1;
     const OF_NEITHER: usize = 2;
-    let result = has_result(now)?;
+    let result = computed_result(now)?;
     let is_twice = result.reads.windows(2).any(|two| two[0].branch == two[1].branch);
     Some(match (is_twice, result.absent.is_empty()) {
         (true, _) => OF_BOTH,
@@ -553,7 +556,7 @@ fn next_result_answer(now: &Now) -> Option<usize> {
     const WITH_OLD_PRICES: usize = 0;
     const COMPLETE: usize = 1;
     const PARTIAL: usize = 2;
-    let result = has_result(now)?;
+    let result = computed_result(now)?;
     Some(match behind(now, result) {
         Some(_) => WITH_OLD_PRICES,
         None if result.missing.is_empty() => COMPLETE,

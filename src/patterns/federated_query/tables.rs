@@ -40,8 +40,8 @@ thread_local! {
 const CENT: i64 = 10_000;
 
 impl Federation {
-    /// Evaluates a sub-query at a source after these updates. Also returns the number of rows
-    /// scanned.
+    /// Evaluates a sub-query on a source's tables as of the price updates in `ticks`. Returns the
+    /// result and the number of rows scanned.
     pub(super) fn read(&self, source: u8, ticks: &[Tick], query: &Request) -> (Relation, u64) {
         let tables = self.tables(source, ticks, &query.plan);
         let scanned = tables.iter().map(|(_, table)| table.rows().len() as u64).sum();
@@ -49,8 +49,8 @@ impl Federation {
         (rows.unwrap_or_else(|_| Relation::empty(Schema::new(&[]))), scanned)
     }
 
-    /// Evaluates a sub-query on the central copy. The oldest copied table determines the
-    /// provenance.
+    /// Evaluates a sub-query on the central copy, or returns `None` if a table has not been copied.
+    /// The rows get the source node, version and timestamps of the oldest table that was read.
     pub(super) fn read_copies(&self, node: &Engine, query: &Request) -> Option<Got> {
         let mut tables = Snapshot::new();
         let mut oldest: Option<&Got> = None;
@@ -63,7 +63,7 @@ impl Federation {
         Some(Got { rows, ..oldest?.clone() })
     }
 
-    /// Returns the tables that `plan` reads from a source, as of these updates.
+    /// Returns the tables that `plan` reads from a source, as of the price updates in `ticks`.
     pub(super) fn tables(&self, source: u8, ticks: &[Tick], plan: &Plan) -> Snapshot {
         let base = &self.data.sources[source as usize];
         let mut tables = Snapshot::new();
@@ -92,7 +92,8 @@ impl Federation {
         concatenated(old.schema().clone(), &parts)
     }
 
-    /// Applies `inspect` to a feed's prices before and after each of these updates.
+    /// Calls `inspect` with all versions of a feed's prices: the initial ones, followed by those
+    /// after each update in `ticks`.
     fn versions<T>(
         &self,
         source: u8,
@@ -147,8 +148,8 @@ impl Federation {
         self.versions(source, base, ticks, |all| cents(&all[all.len() - 1].rows()[at][1]))
     }
 
-    /// Returns the engine's catalog. To make it stale, moves symbols from one feed to the other in
-    /// `data` after copying the catalog.
+    /// Returns the catalog that the engine plans with. For `Known::Stale`, this also changes
+    /// `data`: some symbols move to another feed, while the returned catalog keeps the old layout.
     pub(super) fn catalog_of(data: &mut Data, known: Known) -> Catalog {
         if known == Known::Fresh {
             return data.catalog.clone();

@@ -1,11 +1,11 @@
-//! Plain statements of what happened, for verdicts and exercises.
+//! Plain-language statements about a run's guarantees and events, for verdicts and exercises.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Ordered by how directly a user would notice the violation.
+/// The statements about guarantees, ordered by how directly a user would notice a violation.
 const GUARANTEES: &[Statement] = &[
     statement("equal", "a query returned a wrong result", "no query has returned a wrong result"),
     statement(

@@ -139,7 +139,8 @@ fn account_with_transit(bank: &Bank, amount: i64) -> Picture {
     Picture::Money { amount: money(bank.balance), change, is_locked: false }
 }
 
-/// Returns a row that is volatile if a crash `loses` its value, and durable otherwise.
+/// Returns an inspector row, marked as volatile if `loses` is set (a crash would lose the value),
+/// and as durable otherwise.
 fn row(name: &str, value: String, loses: bool) -> Row {
     match loses {
         true => Row::volatile(name, value),

@@ -20,7 +20,8 @@ pub struct Desk {
     /// The last transaction id issued. Ids are reserved in blocks before use, so none is reused
     /// after a crash. That disk write is not counted.
     pub numbered: u32,
-    /// The last transaction id issued before the current boot.
+    /// The last transaction id issued before the current boot. A transaction with an id up to this
+    /// one began before the last crash.
     pub before: u32,
     /// The open transactions. Volatile.
     pub deals: SortedMap<Tx, Deal>,
@@ -132,16 +133,16 @@ impl TwoPhaseCommit {
             Input::Timer(Timer::Silence(_)) => {}
             Input::Forced(token) => {
                 for record in desk.log.forced(token) {
-                    self.desk_record_is_durable(desk, &record, io);
+                    self.on_desk_record_durable(desk, &record, io);
                 }
                 desk.log.forget(|record| self.allows_forgetting(record));
             }
         }
     }
 
-    /// Whether this durable record lets the coordinator forget its transaction. END does, because
-    /// every recipient has the decision on disk and will not ask again. Under presumed abort ABORT
-    /// does too, because a missing decision also means abort.
+    /// Whether this durable record lets the coordinator forget its transaction. An END record
+    /// allows it, because every recipient has the decision on disk and will not ask again. Under
+    /// presumed abort, an ABORT record allows it too, because a missing decision also means abort.
     fn allows_forgetting(&self, record: &Record) -> bool {
         match record {
             // A backup that takes over may still ask for the record.
@@ -233,9 +234,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Handles a yes vote. A vote on a forgotten transaction from before the last crash is treated
-    /// as a decision request. The participants of transactions begun since then have already been
-    /// sent the decision.
+    /// Handles a yes vote. If the transaction began before the last crash and is no longer open,
+    /// the vote is treated as a decision request. Later transactions need no such answer, because
+    /// their participants have already been sent the decision.
     fn on_yes_vote(
         &self,
         desk: &mut Desk,
@@ -342,14 +343,14 @@ impl TwoPhaseCommit {
         }
     }
 
-    fn desk_record_is_durable(&self, desk: &mut Desk, record: &Record, io: &mut Context<'_, Self>) {
-        if self.ballot_is_durable(desk, record, io) {
+    fn on_desk_record_durable(&self, desk: &mut Desk, record: &Record, io: &mut Context<'_, Self>) {
+        if self.on_ballot_record_durable(desk, record, io) {
             return;
         }
         let tx = record.tx();
         let Some(deal) = desk.deals.get(&tx) else { return };
         match (record, deal.phase) {
-            _ if self.variant == Variant::Saga => self.saga_is_durable(desk, record, io),
+            _ if self.variant == Variant::Saga => self.on_saga_record_durable(desk, record, io),
             (Record::Precommit { .. }, Phase::Readying) => {
                 self.highlight(Line::AllVotes, io);
                 io.line(SECOND_PLACE);
@@ -493,9 +494,9 @@ impl TwoPhaseCommit {
             Phase::Voting | Phase::Readying | Phase::Asking | Phase::Proposing => {
                 self.decide(desk, tx, to, Why::Told(from), io);
             }
-            // Count this as an acknowledgment. An abort need not be durable yet, because a query
-            // about a forgotten transaction is answered with abort. Only an ACK proves that a
-            // commit is durable.
+            // A participant's ABORT counts as an acknowledgment even if it is not durable, because
+            // a forgotten transaction is presumed aborted. A COMMIT does not count: only an ACK
+            // proves that a commit is durable.
             Phase::Telling(Decision::Abort) => self.on_ack(desk, tx, to, from, io),
             _ => {}
         }

@@ -1,4 +1,5 @@
-//! Steps that version 158ba08 handled differently because of a bug.
+//! Identifies the simulation steps that version 158ba08 handled differently because of a bug that
+//! has since been fixed.
 
 use super::algorithm::Line;
 use super::message::Message;

@@ -284,7 +284,8 @@ fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> 
 fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     match on_its_way(lesson, world).first() {
         Some((tx, amount)) => Err(open::on_its_way(&named(lesson, world, *tx), *amount)),
-        // Only a message in flight keeps a wrong sum from being reported as a violation.
+        // No saga has money in transit. If the sum is still wrong, a message in flight carries the
+        // difference, or the violation would already have been reported.
         None => conserved(lesson, world).map_err(|_| open::IN_A_MESSAGE.to_string()),
     }
 }

@@ -1,6 +1,9 @@
 //! The metrics of a run, their theoretical predictions, and sweeps that compare both over many
 //! seeds.
 //!
+//! A commit takes the slowest of the n participants' round trips, each with a forced write, plus
+//! the coordinator's forced write:
+//!
 //! ```text
 //! begin ── PREPARE ──▶ forced ── vote ──▶ all votes ── forced: the commit point
 //!          └───────── slowest of n ─────┘
@@ -120,8 +123,8 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let n = f64::from(n);
     let (messages, forced, commit) = match lesson.variant {
         Variant::None => (2.0 * n, n, None),
-        // A credited node gets two requests and forces two records. Steps run sequentially, so the
-        // mean delay counts rather than the maximum.
+        // Each credited node gets two requests (credit and release) and forces two records. Steps
+        // run sequentially, so the latency uses the mean delay, not the maximum.
         Variant::Saga => {
             let given = (n - 1.0).min(lesson.amount as f64);
             let commit = n * (2.0 * delay + force) + 2.0 * force;

@@ -1,5 +1,7 @@
 //! Two-phase commit, illustrated by transfers between accounts on different nodes.
 //!
+//! `C` is the coordinator, `N1` and `N2` are participants, and `═▶ log` is a forced write (fsync):
+//!
 //! ```text
 //!             C ──PREPARE──▶ N1 N2     each validates, locks, forces PREPARED …
 //!             C ◀────YES──── N1 N2     … and must no longer decide on its own
@@ -113,7 +115,8 @@ settings! {
                 true => <u16 as Setting>::read(it, "coordinators"),
                 false => 1,
             };
-        /// A deliberately disabled rule, under its name from the first release.
+        /// A deliberately disabled rule. This setting predates `off` and keeps the first release's
+        /// names.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
@@ -365,7 +368,7 @@ impl Lesson for TwoPhaseCommit {
         }
     }
 
-    /// Long enough to ask several times for a decision that was lost.
+    /// The settling time is long enough for a participant to request a lost decision several times.
     fn settle(&self) -> Span {
         Span(self.vote_timeout.0 + self.retry.0 * 10)
     }
@@ -405,7 +408,8 @@ impl Lesson for TwoPhaseCommit {
             spec("share", text::SHARE, &[FROM, AMOUNT]),
             spec("audit", text::AUDIT, &[]),
         ];
-        // Without a protocol, one account could have paid when another one cannot.
+        // `collect` debits several accounts, so it needs a protocol. Without one, one account could
+        // be debited although another cannot pay.
         if self.variant != Variant::None {
             all.push(spec("collect", text::COLLECT, &[TO, AMOUNT]));
         }

@@ -133,8 +133,9 @@ impl Protocol for TwoPhaseCommit {
         history.record(now, who, note);
     }
 
-    /// A protocol with every rule enabled must never depend on a single message, so its violations
-    /// are reported immediately.
+    /// Whether `message` may still restore a violated guarantee, because it is the only record of a
+    /// change. A protocol with every rule enabled must not depend on a single message, so this
+    /// returns false for it, and its violations are reported immediately.
     fn may_restore(
         &self,
         world: &World<Self>,

@@ -225,7 +225,7 @@ impl TwoPhaseCommit {
             | Input::Command(_) => {}
             Input::Forced(token) => {
                 for record in bank.log.forced(token) {
-                    self.bank_record_is_durable(bank, &record, io);
+                    self.on_bank_record_durable(bank, &record, io);
                 }
             }
         }
@@ -371,7 +371,7 @@ impl TwoPhaseCommit {
         io.send(COORDINATOR, Message::No { tx });
     }
 
-    fn bank_record_is_durable(&self, bank: &mut Bank, record: &Record, io: &mut Context<'_, Self>) {
+    fn on_bank_record_durable(&self, bank: &mut Bank, record: &Record, io: &mut Context<'_, Self>) {
         let tx = record.tx();
         match record {
             Record::Prepared { .. } => {
@@ -385,8 +385,8 @@ impl TwoPhaseCommit {
                 self.vote_no(bank, tx, io);
                 self.answer_waiting_peers(bank, tx, io);
             }
-            Record::Commit { .. } => self.decision_is_durable(bank, tx, Decision::Commit, io),
-            Record::Abort { .. } => self.decision_is_durable(bank, tx, Decision::Abort, io),
+            Record::Commit { .. } => self.on_decision_durable(bank, tx, Decision::Commit, io),
+            Record::Abort { .. } => self.on_decision_durable(bank, tx, Decision::Abort, io),
             Record::Moved { .. } => self.reply_to_move(bank, tx, Decision::Commit, io),
             Record::Precommit { .. } => self.send_ready(bank, tx, io),
             Record::Compensated { .. } => io.send(COORDINATOR, Message::Compensated { tx }),
@@ -398,7 +398,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    fn decision_is_durable(
+    fn on_decision_durable(
         &self,
         bank: &mut Bank,
         tx: Tx,

@@ -28,14 +28,16 @@ pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
         })
     };
     match now.step.event {
-        // A forced write's cause is the step that requested it.
+        // The refusal has just become durable. If the step that started this write was a decision
+        // request, that request is the reason.
         Some(Event::Forced { node, .. }) if node == who => {
             let answers_question = asked_at(&|step| Some(step) == now.step.cause);
             if answers_question {
                 return Some(Refusal::Asked);
             }
         }
-        // A repeated vote does not show which of the two reasons came first.
+        // The no vote is a repeat. If the node was ever asked for the decision, the reason could be
+        // that request or the balance, so report neither.
         _ if asked_at(&|_| true) => return None,
         _ => {}
     }

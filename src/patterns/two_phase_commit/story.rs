@@ -351,7 +351,8 @@ fn abort(now: &Now) -> Option<String> {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
             Some(text::aborted(&name(now, *tx), *why, commits(now, *tx)))
         }
-        // A coordinator that lost its memory does not report a presumed abort as a decision.
+        // A restarted coordinator emits no `Verdict` note for a presumed abort, so narrate the
+        // abort when a participant applies it.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
             let silent = now.world.node(COORDINATOR).desk()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && silent;
@@ -496,7 +497,8 @@ fn first_ask(now: &Now) -> Option<(NodeId, Tx)> {
     })
 }
 
-/// Returns whether the node asks any node other than a crashed coordinator.
+/// Returns whether a participant has requested the decision and can get a reply: the coordinator is
+/// up, or the protocol lets it ask peers or backups.
 fn can_be_answered(now: &Now) -> bool {
     let asks_others = now.protocol.is_replicated()
         || matches!(now.protocol.variant, Variant::Cooperative | Variant::ThreePhase);

@@ -1,6 +1,6 @@
 //! The termination protocols for a participant in doubt: one that is prepared and has not learned
-//! the decision. It asks the coordinator first and, if the protocol allows it and the vote timeout
-//! has passed, its peers. In three-phase commit it decides from the states of the peers that reply.
+//! the decision. It asks the coordinator first. If the protocol allows it and the vote timeout has
+//! passed, it also asks its peers, and acts on the states of those that reply:
 //!
 //! ```text
 //!  a peer has committed             → commit

@@ -12,8 +12,8 @@ use crate::sim::{NodeId, Status, World};
 
 type Flights<'f> = &'f [Envelope<TwoPhaseCommit>];
 
-/// Returns the transfer of `message` and the change that `to` still owes for it, if the message
-/// completes or undoes a transfer that has already changed a balance.
+/// Returns the transaction and the balance change that `to` has yet to apply for `message`. Returns
+/// `None` unless the message completes or undoes a transfer that has already changed a balance.
 fn payload(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
@@ -98,7 +98,7 @@ fn carried_by(
     all
 }
 
-/// Returns all money of the bank, including what only messages in flight account for.
+/// Returns the bank's total money, including amounts that are recorded only in messages in flight.
 pub(super) fn total(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,

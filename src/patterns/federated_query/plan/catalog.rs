@@ -1,6 +1,8 @@
 //! The engine's catalog: the location of each table's rows, the sources' capabilities, and
 //! statistics.
 //!
+//! A table is split into fragments, each with a key range and the source that holds it:
+//!
 //! ```text
 //! positions ┬ fragment 0  client_id 1–50     Portfolios 1   2 replicas
 //!           └ fragment 1  client_id 51–100   Portfolios 2   2 replicas

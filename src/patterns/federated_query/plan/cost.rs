@@ -1,5 +1,7 @@
 //! Cardinality and cost estimates for plans.
 //!
+//! The time of one sub-query (a *part*), and of several that run in parallel, is estimated as:
+//!
 //! ```text
 //! part       latency + rows read × time per row + bytes / bandwidth
 //! parallel   the slowest part; a bind join first waits for the side whose keys it ships

@@ -172,8 +172,9 @@ impl Query {
         self.sides(other, |_, last| last.eq(1))
     }
 
-    /// Returns the distinct rows of both sides, filtered by the first and the last side (1 or 2) on
-    /// which each occurs.
+    /// Returns the distinct rows of both operands for which `wanted` holds. The left operand is
+    /// side 1 and the right is side 2, and `wanted` gets the lowest and the highest side on which
+    /// the row occurs.
     fn sides(self, other: Query, wanted: impl FnOnce(Expr, Expr) -> Expr) -> Query {
         self.with(other, |two| {
             let side = two.fresh("side");

@@ -1,5 +1,7 @@
 //! Evaluates a plan over local tables, either at once or incrementally.
 //!
+//! Operators run in post-order. This evaluation is suspended in the middle of its join:
+//!
 //! ```text
 //! steps, in post-order:        scan   scan   join   filter   sort
 //!                              done   done   ◀ here, 4,200 of 10,000 rows

@@ -1,4 +1,4 @@
-//! The fields of the plans in node state that link digests hash.
+//! Lists the fields of plans that are hashed into a link's digest, as part of node state.
 //!
 //! Stored links depend on these lists: leave a new field out, and list a new variant last.
 

@@ -1,5 +1,7 @@
 //! Pushdown of aggregates, DISTINCT and limits to the sources.
 //!
+//! The engine merges the sources' partial results as follows:
+//!
 //! ```text
 //! disjoint groups      sources are partitioned by a grouping key: each computes whole groups
 //! overlapping groups   COUNT  = SUM of COUNTs       MIN = MIN of MINs

@@ -1,5 +1,7 @@
 //! Data lineage: the tables that contributed to each row of a result.
 //!
+//! Each scan adds a *marker* column, which the other operators pass on as follows:
+//!
 //! ```text
 //! Scan        TRUE AS from_1              Join        the markers of both sides
 //! Aggregate   MAX of its rows' markers    Left join   NULL for unmatched rows

@@ -1,5 +1,5 @@
-//! Turns branches into parts: numbered sub-queries, each with its eligible replicas and a result
-//! table that the engine reads.
+//! Turns the per-source branches of a plan into numbered sub-queries (*parts*). Each part gets its
+//! eligible replicas and a result table that the engine reads.
 
 use super::catalog::{Replica, SourceId};
 use super::cost::Estimate;

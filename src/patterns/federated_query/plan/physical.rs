@@ -1,4 +1,5 @@
-//! Physical plans: the sub-queries for the sources, and the engine's plan over their results.
+//! Physical plans: the sub-queries for the sources (*parts*), and the engine's plan over their
+//! results (`finish`). For example:
 //!
 //! ```text
 //! finish    Aggregate                          the engine

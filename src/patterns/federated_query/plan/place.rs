@@ -1,6 +1,8 @@
 //! Operator placement: operators are pushed down to the sources as far as capabilities and
 //! correctness allow, and the rest run in the engine.
 //!
+//! A placed plan is either remote or local. A *part* is a sub-query that is sent to a source.
+//!
 //! ```text
 //! Remote    a union of branches, each a plan for one source     Scan, Filter, Project …
 //! Local     the engine's plan over the results of parts         part_0, part_1 …

@@ -55,7 +55,7 @@ impl Work {
             Plan::Scan(scan) => {
                 let table = tables.table(&scan.table);
                 let table = table.ok_or_else(|| Error::NoTable(scan.table.clone()))?;
-                fits(&scan.schema, table.schema())?;
+                check_columns(&scan.schema, table.schema())?;
                 return Ok((Work::Scan, Rows::Shared(table.shared())));
             }
             Plan::Nothing(_) => Work::Scan,
@@ -89,7 +89,8 @@ impl Work {
             Plan::Limit(_, window) => Work::Limit(*window),
             Plan::Union(branches) => {
                 let schema = plan.schema()?;
-                let wider = branches.iter().map(|branch| Ok(wider(&branch.schema()?, &schema)));
+                let wider =
+                    branches.iter().map(|branch| Ok(union_casts(&branch.schema()?, &schema)));
                 Work::Union { wider: wider.collect::<Result<_, Error>>()?, branch: 0, at: 0 }
             }
             Plan::Distinct(_) => Work::Distinct { seen: Index::default(), at: 0 },
@@ -171,8 +172,8 @@ pub(super) fn slice<'r>(rows: &'r [Row], at: &mut usize, budget: &mut u64) -> &'
 }
 
 fn project(columns: &[Expr], row: &Row) -> Result<Row, Error> {
-    // Collecting an iterator of known length fills the row in place, but collecting into a `Result`
-    // does not.
+    // Errors are stored in `first_error`, because collecting into a `Result` would lose the
+    // iterator's known length, which lets `collect` fill the row in place.
     let mut first_error = None;
     let value = |column: &Expr| {
         column.value(row).unwrap_or_else(|error| {
@@ -185,12 +186,13 @@ fn project(columns: &[Expr], row: &Row) -> Result<Row, Error> {
 }
 
 /// Checks that a table has the columns that the plan expects.
-fn fits(planned: &Schema, table: &Schema) -> Result<(), Error> {
+fn check_columns(planned: &Schema, table: &Schema) -> Result<(), Error> {
     if planned.len() != table.len() {
         return Err(Error::Branches(planned.len() as u32, table.len() as u32));
     }
     for (column, other) in planned.columns().iter().zip(table.columns()) {
-        // A part that returned only NULLs in a column has an unknown type there.
+        // The table's column type must equal the planned type or widen to it. This admits
+        // `Type::Unknown`, the type of a column in which a sub-query returned only NULLs.
         if column.kind.common(other.kind) != Some(column.kind) {
             return Err(Error::Expected(column.kind, other.kind, column.label.clone()));
         }
@@ -199,7 +201,7 @@ fn fits(planned: &Schema, table: &Schema) -> Result<(), Error> {
 }
 
 /// Returns the casts from a branch's column types to the union's, or `None` if none is needed.
-fn wider(branch: &Schema, union: &Schema) -> Option<Vec<Expr>> {
+fn union_casts(branch: &Schema, union: &Schema) -> Option<Vec<Expr>> {
     let pairs = branch.columns().iter().zip(union.columns());
     if pairs.clone().all(|(from, to)| from.kind == to.kind || from.kind == Type::Unknown) {
         return None;

@@ -1,4 +1,5 @@
-//! The fields of the relations and expressions in node state that link digests hash.
+//! Lists the fields of relations and expressions that are hashed into a link's digest, as part of
+//! node state.
 //!
 //! Stored links depend on these lists: leave a new field out, and list a new variant last.
 

@@ -29,7 +29,7 @@ impl Plot {
 }
 
 /// Returns the sequential total of the sub-query latencies, if parallel execution saved time.
-fn one_by_one(work: &Work<'_>) -> Option<Span> {
+fn sequential_total(work: &Work<'_>) -> Option<Span> {
     let is_comparable = work.answer.is_some() && work.is_smooth();
     Some(work.total()).filter(|total| is_comparable && total.0 > work.elapsed.0 + 1_000)
 }
@@ -46,7 +46,7 @@ fn mark(ctx: &SceneContext<'_>, work: &Work<'_>) -> (String, Color) {
         (format!("{} timeout", short(request.took())), Color::Bad)
     } else if ctx.lesson.execution == Execution::Sequential {
         (format!("one by one: {time}"), Color::Warn)
-    } else if one_by_one(work).is_some() {
+    } else if sequential_total(work).is_some() {
         (format!("in parallel: {time}"), Color::Answer)
     } else {
         (format!("slowest: {time}"), if work.is_smooth() { Color::Answer } else { Color::Warn })
@@ -57,7 +57,7 @@ fn mark(ctx: &SceneContext<'_>, work: &Work<'_>) -> (String, Color) {
 pub(super) fn conclusion(ctx: &SceneContext<'_>) -> (String, Color) {
     let Some(work) = &ctx.work else { return (String::new(), Color::Soft) };
     let (words, color) = mark(ctx, work);
-    match one_by_one(work) {
+    match sequential_total(work) {
         _ if work.requests.is_empty() => ("No source was asked".to_string(), color),
         Some(total) => (format!("Sub-queries {words}, not {}", short(total)), color),
         None if work.answer.is_none() => {
@@ -71,12 +71,13 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (lesson, frame) = (ctx.lesson, ctx.layout.inset);
     let (top, pitch) = (ctx.layout.pick([33.0, 29.0, 0.0]), ctx.layout.pick([21.0, 16.0, 0.0]));
     let area = frame.part(84.0, top, frame.width - 100.0, 4.0 * pitch);
-    // The scale must not depend on the future, so it starts from the mean time of a sub-query.
+    // The time axis must not reveal how long the query will take, so its initial span is based on
+    // the mean time of a sub-query.
     let usual = (2 * lesson.delay.0 + lesson.work.0) * 11 / 10;
     let span = match &ctx.work {
         Some(work) if !work.is_smooth() => work.elapsed.0.max(usual * 3 / 2),
         Some(work) => {
-            let longest = one_by_one(work).unwrap_or(work.elapsed);
+            let longest = sequential_total(work).unwrap_or(work.elapsed);
             longest.0.max(usual * work.branches.len() as u64)
         }
         None => usual,
@@ -107,7 +108,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let Some(work) = &ctx.work else { return inset };
     let lane = |request: &Request| lanes[usize::from(request.id.branch)];
     let mut before = Span(0);
-    for request in work.requests.iter().filter(|_| one_by_one(work).is_some()) {
+    for request in work.requests.iter().filter(|_| sequential_total(work).is_some()) {
         let after = Span(before.0 + request.took().0);
         let ghost = plot.bar(lane(request), before, after);
         let hull = Shape::rect(ghost, 3.0).hollow().stroke(Color::Soft, 1.0).dash(Dash::Dashed);
@@ -154,8 +155,9 @@ fn marks(ctx: &SceneContext<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
     let y = (area.bottom() + frame.bottom()) / 2.0;
     let mut end = frame.right() - 8.0;
     let now = mark(ctx, work);
-    // The labels are placed from the right, so the first one leaves room for the second.
-    let reserved = one_by_one(work).map_or(0.0, |_| 8.0 + text::width(&now.0, MIN_SIZE));
+    // Labels are placed from right to left. Reserve room on the left for the current-time label, so
+    // that the label of the sequential total cannot crowd it out.
+    let reserved = sequential_total(work).map_or(0.0, |_| 8.0 + text::width(&now.0, MIN_SIZE));
     let mut start = frame.x + 8.0 + reserved;
     let mut item = |key: &str, time: Span, (words, color): (String, Color)| {
         let (x, width) = (plot.x(time), text::width(&words, MIN_SIZE));
@@ -166,7 +168,7 @@ fn marks(ctx: &SceneContext<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
         let label = if color == Color::Soft { label } else { label.bold() };
         Item::new(key, frame).shapes([Shape::rect(line, 0.0).solid(color), label]).backdrop()
     };
-    let slow = one_by_one(work).map(|total| {
+    let slow = sequential_total(work).map(|total| {
         item("one-by-one", total, (format!("one by one: {}", short(total)), Color::Soft))
     });
     slow.into_iter().chain([item("now", work.elapsed, now)]).collect()

@@ -1,5 +1,5 @@
-//! The engine with its plan: a scan or a copy for each source, one step that combines their rows,
-//! and one that computes the result.
+//! Draws the engine with its plan: a scan or a copy for each source, one step that combines their
+//! rows, and one that computes the result.
 
 use super::shapes::{self, Line, Paint};
 use super::{SceneContext, figures, sources};
@@ -30,7 +30,8 @@ pub(super) fn engine(ctx: &SceneContext<'_>) -> Item {
     let mut item =
         things::server("engine", layout.engine, name, Color::Ink, ctx.shot.status(ENGINE));
     if let Some((word, color, sign)) = things::outage(ctx.shot.status(ENGINE)) {
-        // The title bar of a small engine has room only for the icon.
+        // The title bar of a small engine has no room for the outage label, so show the label in a
+        // chip inside the engine.
         let frame =
             Rect::around(layout.sum().center().toward(layout.join().center(), 0.5), 76.0, 22.0);
         if item.children.iter().all(|child| child.texts().is_empty()) {

@@ -243,8 +243,8 @@ impl Layout {
             .line_to(end)
     }
 
-    /// Returns the track of an update. It begins and ends inside the nodes, and updates rest on the
-    /// [arrow](Layout::arrow) between them.
+    /// Returns the track of an update from a primary to a replica. It begins and ends inside the
+    /// nodes, and its resting point is on the [arrow](Layout::arrow) between them.
     fn update_track(&self, source: u8, replica: u16) -> Track {
         let (primary, frame) = (self.primary(source), self.replica(source, replica));
         let rest = self.arrow(source, replica).at(if self.is_stacked() { 0.15 } else { 0.5 });

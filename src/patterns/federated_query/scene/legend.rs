@@ -19,7 +19,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         let heading = plain(at, "Sub-queries", Anchor::Middle, Color::Request).bold();
         return vec![Item::of_text("wanted", heading)];
     }
-    // The story comes to the updates when a connection is cut.
+    // Show the legend for updates only once a replica is cut off, which is when the story discusses
+    // them.
     let is_cut = |source| ctx.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, 1));
     if !ctx.shot.has_cue(cue::LEGEND) || !lesson.all_sources().any(is_cut) {
         return Vec::new();

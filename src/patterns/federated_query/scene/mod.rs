@@ -1,5 +1,6 @@
-//! The scene: the manager's screen, the engine with its plan, the sources with their replicas, and
-//! an inset with the time of each sub-query or with a live price against its copy.
+//! Draws the scene: the manager's screen, the engine with its plan, the sources with their
+//! replicas, and an inset. The inset shows either each sub-query's latency, or a live price beside
+//! its copy.
 
 mod bars;
 mod chart;

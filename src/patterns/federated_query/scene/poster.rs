@@ -1,4 +1,5 @@
-//! The picture on the home page: the price on the manager's screen beside the price that she got.
+//! The picture on the home page: the price on the manager's screen beside the price that her sale
+//! actually got.
 
 use super::figures::{price, seconds};
 use super::shapes;

@@ -40,7 +40,7 @@ impl Line {
     }
 
     fn shapes(&self, center: Point, room: f64) -> Vec<Shape> {
-        // Regular text is narrower than the bold text that is measured.
+        // Text is measured as bold. Regular text is narrower, so allow it slightly more room.
         let room = if self.is_bold { room } else { room / 0.96 };
         let words = text::first_fitting(&self.wordings, MIN_SIZE, room);
         let width = text::width(words, MIN_SIZE);

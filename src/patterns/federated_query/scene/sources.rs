@@ -1,4 +1,4 @@
-//! The sources: each primary is live, and its replicas show the age of their data.
+//! Draws the sources: each primary with its live data, and each replica with the age of its data.
 
 use super::shapes::{self, Line, Paint, plain};
 use super::{SceneContext, figures};

@@ -1,4 +1,5 @@
-//! Tracks, the messages on them, and the outcomes that stay on a track until the next query.
+//! Draws the tracks between nodes, the messages on them, and outcome labels (such as a timeout),
+//! which stay until the next query.
 
 use super::shapes::plain;
 use super::work::{Outcome, Request};

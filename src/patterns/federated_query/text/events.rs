@@ -212,11 +212,12 @@ impl fmt::Display for Note {
     }
 }
 
-/// Returns the sentence for a note. It names sources where the note's `Display` has only numbers.
+/// Returns the sentence for a note. Unlike the note's `Display`, it uses source names instead of
+/// indices.
 pub fn note(lesson: &Federation, note: &Note) -> String {
     match note {
         Note::Sent { source, why: Why::First, id, .. } => {
-            // A copy asks a source once for each of its tables.
+            // Query number 0 is the central copy, which fetches each table with its own sub-query.
             let verb = if id.ask == 0 { "copies a table of" } else { "asks" };
             format!("It {verb} {}.", lesson.source_name(*source))
         }

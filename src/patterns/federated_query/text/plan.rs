@@ -146,7 +146,8 @@ pub fn hash_join([left, right]: &[Vec<Name>; 2], cost: &Estimate) -> String {
     )
 }
 
-/// Compares the plan's cost with full pushdown, with no pushdown, and as chosen.
+/// Compares the estimated costs of three plans: full pushdown (`all`), fetching whole tables
+/// (`whole`), and the chosen plan (`some`).
 pub fn compared(all: &Estimate, whole: &Estimate, some: &Estimate) -> String {
     format!(
         "If sources did all that they can, the query would take about {}. Whole tables would take \

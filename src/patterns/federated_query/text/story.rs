@@ -440,8 +440,8 @@ pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
 pub const NOTHING_TO_SELL: &str = "\
 The manager has no result that shows a price for shares of this feed, so nothing is sold.";
 
-/// Describes the proceeds of a sale, with prices in cents. `bound` is a lower bound on the price's
-/// age when a replica read it, if a newer price existed by then.
+/// Describes the proceeds of a sale, with prices in cents. `bound` is a freshness bound that would
+/// have prevented the sale at a stale price, if there is one.
 pub fn pays(shares: i64, seen: i64, paid: i64, bound: Option<Span>) -> String {
     let off = (seen - paid) * shares;
     let (seen, paid) = (money(seen), money(paid));

@@ -26,7 +26,7 @@ impl TwoPhaseCommit {
             Input::Timer(_) => {}
             Input::Forced(token) => {
                 for record in backup.log.forced(token) {
-                    self.backup_is_durable(backup, &record, io);
+                    self.on_backup_record_durable(backup, &record, io);
                 }
             }
         }
@@ -205,7 +205,12 @@ impl TwoPhaseCommit {
         }
     }
 
-    fn backup_is_durable(&self, backup: &mut Backup, record: &Record, io: &mut Context<'_, Self>) {
+    fn on_backup_record_durable(
+        &self,
+        backup: &mut Backup,
+        record: &Record,
+        io: &mut Context<'_, Self>,
+    ) {
         let me = io.me();
         match record {
             Record::Promised { tx, ballot } if self.owner(*ballot) == me => {

@@ -54,8 +54,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// The commit point: any node that takes over will find COMMIT. The record only saves asking
-    /// again.
+    /// Commits once a majority has accepted, so that any node that takes over will find COMMIT. The
+    /// COMMIT record is not forced, because it only saves asking the backups again.
     fn commit_chosen(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         desk.log.write(Record::Commit { tx });
         self.send_decision(desk, tx, Decision::Commit, io);
@@ -63,7 +63,7 @@ impl TwoPhaseCommit {
 
     /// Handles a Paxos record that became durable at the coordinator. Returns false for any other
     /// record.
-    pub(crate) fn ballot_is_durable(
+    pub(crate) fn on_ballot_record_durable(
         &self,
         desk: &mut Desk,
         record: &Record,

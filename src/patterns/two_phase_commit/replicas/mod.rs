@@ -1,6 +1,8 @@
 //! A replicated coordinator, whose decision is final once a majority of the coordinators has it on
 //! disk. A backup can therefore find any decision that may have been made, and complete it.
 //!
+//! `C` is the coordinator, and `N3` and `N4` are backups. The last three lines show a takeover:
+//!
 //! ```text
 //!  C ──ACCEPT COMMIT──▶ N3 N4    ballot 0 belongs to the coordinator and needs no phase 1
 //!  C ◀──ACCEPTED─────── N3 N4    a majority has it, the coordinator included: the commit point

@@ -27,8 +27,8 @@ impl Deal {
 
 impl Desk {
     /// Returns the steps of `tx` to compensate, in reverse order: all that were requested and not
-    /// rejected. A coordinator that has crashed since does not know how far it got, so it
-    /// compensates every step.
+    /// rejected. If `tx` began before the last crash (its id is at most `before`), the coordinator
+    /// does not know how far it got, so it compensates every step.
     fn steps_to_compensate(&self, tx: Tx) -> Vec<(NodeId, i64)> {
         let Some(deal) = self.deals.get(&tx) else { return Vec::new() };
         let mut steps = deal.steps();
@@ -148,7 +148,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    pub(crate) fn saga_is_durable(
+    pub(crate) fn on_saga_record_durable(
         &self,
         desk: &mut Desk,
         record: &Record,
@@ -231,8 +231,11 @@ impl TwoPhaseCommit {
         to_send.collect()
     }
 
-    /// Resends the unanswered messages. Also sends the next compensation, which does not wait for a
-    /// node that is down.
+    /// Handles a retry or continues a saga: sends the current step's request, the unacknowledged
+    /// releases, or the unacknowledged compensations.
+    ///
+    /// Each call adds one more compensation to those already sent, even if they are unanswered, so
+    /// a node that is down does not block the others.
     pub(crate) fn resend_saga(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let open = self.unacknowledged(desk, tx);
         let Some(deal) = desk.deals.get_mut(&tx) else { return };

@@ -1,6 +1,9 @@
 //! A saga (Garcia-Molina and Salem 1987), which has no votes and no locks. Every node commits its
 //! step immediately. If a later step fails, compensations undo the completed ones.
 //!
+//! `C` is the coordinator, `N1` pays `N2`, and `═▶ log` is a forced write. The lower branch shows a
+//! failed credit:
+//!
 //! ```text
 //!  BEGIN ═▶ log   C ──DEBIT──▶ N1 ──DONE──▶ C ──CREDIT──▶ N2 ──DONE──▶ C    COMMIT ═▶ log
 //!                                                 │                         C ──RELEASE──▶ N2

@@ -1,4 +1,4 @@
-//! A participant as a bank: its balance, banknotes, padlock, log and state.
+//! Draws a participant as a bank, with its balance, banknotes, padlock, log and state.
 
 use super::{SceneContext, log};
 use crate::draw::text::{self, MIN_SIZE};

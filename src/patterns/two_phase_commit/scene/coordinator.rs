@@ -158,7 +158,8 @@ fn tally(deal: &Deal, row: Rect) -> Vec<Item> {
     items
 }
 
-/// Returns a row of circles that starts at `left`: a node's number until it has answered.
+/// Returns one circle per participant, in a row that starts at `left`. A circle shows the node's
+/// number until it has answered, and then its answer.
 fn pips(deal: &Deal, left: Point) -> Vec<Item> {
     let (title, answers) = answers(deal);
     let pip = |(place, (id, answer)): (u32, (NodeId, Option<bool>))| {

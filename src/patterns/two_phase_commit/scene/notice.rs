@@ -1,4 +1,5 @@
-//! A card that names the current step of the protocol, shown when a part gives its cue.
+//! A card that names the current step of the protocol. A chapter shows it with one of the cues
+//! below.
 
 use super::SceneContext;
 use crate::draw::text::{MIN_SIZE, first_fitting};

@@ -70,7 +70,7 @@ fn applied(query: &str) -> Vec<(NodeId, Tx, Decision, Why)> {
     applied.collect()
 }
 
-/// Returns the time of the first event that reports this fact, in microseconds.
+/// Returns the time of the first event with a note whose id is `fact`, in microseconds.
 #[track_caller]
 fn time_of(trace: &Trace, fact: &str) -> u64 {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);

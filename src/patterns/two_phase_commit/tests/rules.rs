@@ -84,8 +84,9 @@ fn a_decision_is_acknowledged_when_it_is_durable_and_only_that_one() {
     }
 }
 
-/// A node is only asked to commit what it has prepared, so one that does not know the transfer has
-/// forgotten a promise. Its silence keeps the transaction open at the coordinator.
+/// A node is only asked to commit transfers that it has prepared. If it does not know the transfer,
+/// it has lost its PREPARED record and must not acknowledge, so that the coordinator keeps the
+/// transaction open.
 #[test]
 fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
     for protocol in ["basic", "presumed-abort", "cooperative", "three-phase"] {

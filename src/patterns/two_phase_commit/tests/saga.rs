@@ -183,7 +183,8 @@ fn claim_14_other_transactions_see_a_half_done_saga() {
     let seen = run(link("saga-seen"));
     assert_eq!(balances(&seen), ["$2,500", "$2,500"], "$2,000 could have been paid");
     assert_eq!(breaks(&seen, ISOLATED), broken::isolated(N1, "Transfer 1", SECOND));
-    // Under locks the same audit waits, and the same payment is made.
+    // For comparison, two-phase commit makes the audit wait for the locks, so it finds the correct
+    // total.
     let locked = run("latency=constant&do=30ms.audit.C");
     assert_eq!(metric(&locked, "audit"), Some(5_000.0));
     for trace in [audit, seen, locked] {

@@ -120,7 +120,8 @@ fn the_story_names_the_account_that_stays_locked() {
     assert!(!words(link("one-no")).contains(stays_locked), "it is aborted");
 }
 
-/// A node that guesses never asks, so no answer to the question about the response would be right.
+/// A node that guesses never requests the decision, so the question about the reply to that request
+/// must not be asked.
 #[test]
 fn a_node_that_decides_alone_is_narrated_without_asking_who_responds() {
     let trace = run("latency=constant&off=never-guess&do=0.drop.C-N1.2");

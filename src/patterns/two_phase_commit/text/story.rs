@@ -614,7 +614,8 @@ pub fn end(tx: &str, ends: Ends, (sum, opening): (i64, i64)) -> String {
 }
 
 pub fn audit(sum: i64, opening: i64) -> String {
-    // Without a protocol, money may have been in transit, so the bank can have more than was read.
+    // A differing sum is not described as lost money: without a protocol, some may have been in
+    // transit during the audit.
     let then = match sum == opening {
         true => "as much as the bank had at the start".to_string(),
         false => format!("but the bank had {} at the start", money(opening)),

@@ -13,7 +13,8 @@ pub(in super::super) fn narrow(plan: &Plan, needed: &[Name]) -> Result<Plan, Err
         Plan::Filter(input, predicate) => {
             let schema = input.schema()?;
             match &**input {
-                // Project above the filter, because the columns that it reads need not be sent.
+                // For a filter directly on a scan, project above the filter, so that columns used
+                // only by the predicate are not sent.
                 Plan::Scan(_) => kept(plan.clone(), &schema, needed),
                 _ => {
                     let all = with(needed, [predicate]);

@@ -1,5 +1,7 @@
 //! Predicate pushdown: filters move as far down as they can without changing the result.
 //!
+//! The table lists each move and the predicates for which it is allowed:
+//!
 //! ```text
 //! through a projection, a sort, DISTINCT       always
 //! below an aggregation                         predicates on the grouping keys only
@@ -86,8 +88,8 @@ impl PredicatePushdown<'_> {
         for branch in branches {
             schemas.push(branch.schema()?);
         }
-        // A predicate may evaluate differently on a column whose type is wider in the union than in
-        // a branch.
+        // Check that the column has the same type in the union and in every branch. A predicate may
+        // evaluate differently on a narrower type.
         let same = |label: &Name| {
             let Ok(at) = schema.find(label) else { return false };
             let kind = schema.columns()[at].kind;

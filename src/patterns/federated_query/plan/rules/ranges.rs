@@ -1,5 +1,8 @@
 //! Partition pruning with declared range constraints.
 //!
+//! For example, a fragment with `client_id` 1–50 is queried for the first predicate below, and
+//! pruned for the second:
+//!
 //! ```text
 //! client_id 1–50      client_id = 7 ▸ may match      client_id > 50 ▸ pruned
 //! ```

@@ -1,4 +1,7 @@
-//! Converts a counterexample, which is an untimed path of the model checker, into a link.
+//! Converts a model checker's counterexample (a path of moves) into a link that reproduces it.
+//!
+//! Below are a path and the start of its link. In the link, `~` separates interventions, and
+//! `A-B.1` names the first message from A to B.
 //!
 //! ```text
 //! checker   write.A · WRITE arrives at B · read.C · READ arrives at B · HAS arrives at C
@@ -11,8 +14,8 @@
 //! does not always work, because the timers of one node fire in the order of its clock. Such events
 //! then happen early, and the run may deviate from the path along the way.
 //!
-//! In a path of the timed checker, nothing is postponed. A move takes a few microseconds, so that
-//! the moves within a tick stay in order.
+//! A path from the timed checker needs no postponing. Each move then takes a few microseconds, so
+//! that the moves within a tick stay in order.
 //!
 //! Messages are known only once they are sent, so the link is built incrementally: run the link up
 //! to the current move, find the message, and set its arrival time. The link is returned only if
@@ -43,7 +46,7 @@ pub(crate) enum LinkMove {
     Local(String, RecordKind),
     /// A fault's verb, such as `crash`, and the code of the affected node.
     Fault(&'static str, String),
-    /// A clock setting that applies from the start: `A.0,60%`.
+    /// A node's initial clock setting, as node code, offset and rate: `A.0,60%`.
     Clock(String),
     /// Time advances to this tick.
     Tick(Time),
@@ -87,9 +90,13 @@ type Name = String;
 pub(crate) trait Runner {
     /// Returns the nodes.
     fn cast(&self) -> &[Actor];
-    /// Runs `link` until `see` returns false, and returns the messages sent so far.
-    fn glimpse(&self, link: &Link, rest: Rest, see: &mut dyn FnMut(Glimpse) -> bool)
-    -> Vec<Letter>;
+    /// Runs `link` until `keep_going` returns false, and returns the messages sent so far.
+    fn glimpse(
+        &self,
+        link: &Link,
+        rest: Rest,
+        keep_going: &mut dyn FnMut(Glimpse) -> bool,
+    ) -> Vec<Letter>;
     /// Runs `link` to the end and returns its verdicts.
     fn verdicts(&self, link: &Link) -> Vec<Verdict>;
 }
@@ -103,7 +110,8 @@ struct LinkBuilder<'d> {
     /// The send time and arrival times of each message. A duplicated message arrives twice.
     arrivals: SortedMap<Name, (Time, Vec<Time>)>,
     lost: SortedSet<Name>,
-    /// The disks and clocks that are slowed down to postpone an fsync or a timer.
+    /// The disks and clocks that are slowed down to postpone an fsync or a timer, as (node code,
+    /// kind of postponed event).
     slow: SortedSet<(String, RecordKind)>,
     early: EarlyPolicy,
     now: Time,
@@ -133,9 +141,10 @@ enum EarlyPolicy {
 /// default, which links omit.
 const SEEDS: std::ops::RangeInclusive<u32> = 1..=8;
 
-/// Durations of a move to try, in microseconds. The longest that lets no timer interfere is used.
+/// Candidate durations of one move, in microseconds. The longest one with which no timer fires out
+/// of turn is used.
 const STEPS_US: [u64; 4] = [10_000, 5_000, 2_000, 1_000];
-/// Durations of a move to try in a timed path, where ticks are long.
+/// Candidate durations of one move in a path from the timed checker, in microseconds.
 const TIMED_STEPS_US: [u64; 2] = [100, 10];
 
 /// Builds a link whose run follows `path` and violates `property`. Returns the link, the violating
@@ -238,7 +247,8 @@ impl LinkBuilder<'_> {
                 let (name, _) = self.find_pending(&messages, from, to, label)?;
                 self.lost.insert(name);
             }
-            // In a timed path the event happens when it is due, possibly ahead of earlier moves.
+            // In a timed path, a timer or fsync happens when it is due, possibly before earlier
+            // moves. So never set the time back.
             LinkMove::Local(..) if self.ticks.is_some() => {
                 self.now = self.now.max(next);
                 return Some(());
@@ -249,15 +259,18 @@ impl LinkBuilder<'_> {
         Some(())
     }
 
-    /// Returns the time of the next move and the messages sent by then. If the move is the timer or
-    /// fsync `own`, that is the time of its event; otherwise it is `next`. Other timers and fsyncs
-    /// that would complete earlier are postponed by slowing down their clocks and disks now.
+    /// Returns the time of the next move, and the messages sent by then.
+    ///
+    /// If the move is a timer or an fsync, `own` gives its node and kind, and the move happens when
+    /// that event does. Any other move happens at `next`. Other timers and fsyncs that would
+    /// complete earlier are postponed by slowing down their clocks and disks.
     fn schedule(
         &mut self,
         own: Option<(&str, RecordKind)>,
         next: Time,
     ) -> Option<(Time, Vec<Letter>)> {
-        // In a timed path, the event lies between the previous tick and the current one.
+        // In a timed path, search for the event `own` from the previous tick on, because it happens
+        // between that tick and the current one.
         let from = match (own, self.ticks) {
             (Some(_), Some((before, _))) => before,
             _ => self.now,
@@ -266,7 +279,7 @@ impl LinkBuilder<'_> {
             let cast = self.runner.cast();
             let mut turn = own.is_none().then_some(next);
             let mut early = None;
-            let mut see = |seen: Glimpse| {
+            let mut keep_going = |seen: Glimpse| {
                 if turn.is_some_and(|turn| seen.time > turn) {
                     return false;
                 }
@@ -277,7 +290,8 @@ impl LinkBuilder<'_> {
                 }
                 true
             };
-            let messages = self.runner.glimpse(&self.link(&SortedSet::new()), Rest::Held, &mut see);
+            let messages =
+                self.runner.glimpse(&self.link(&SortedSet::new()), Rest::Held, &mut keep_going);
             let turn = turn?;
             let Some((code, kind)) = early.filter(|_| self.early == EarlyPolicy::Postpone) else {
                 return Some((turn, messages));
@@ -328,8 +342,8 @@ impl LinkBuilder<'_> {
         let mut held: SortedSet<Name> = SortedSet::new();
         loop {
             let link = self.link(&held);
-            let mut see = |seen: Glimpse| seen.time <= self.now;
-            let messages = self.runner.glimpse(&link, Rest::Free, &mut see);
+            let mut keep_going = |seen: Glimpse| seen.time <= self.now;
+            let messages = self.runner.glimpse(&link, Rest::Free, &mut keep_going);
             let sent = messages.into_iter().filter(|message| message.sent <= self.now);
             let names = sent.map(|message| self.name(&message));
             let known = |name: &Name| {
@@ -351,7 +365,8 @@ impl LinkBuilder<'_> {
         for (name, (sent, times)) in &self.arrivals {
             match times.as_slice() {
                 [once] => acts.push(format!("0.delay.{name}.{}", once.since(*sent).exact())),
-                // The duplicate of a held message arrives immediately.
+                // To deliver a message twice, hold it and duplicate it at the first arrival time:
+                // the duplicate arrives immediately. Release the original at the second time.
                 [first, again] => {
                     acts.push(format!("0.hold.{name}"));
                     acts.push(format!("{}.dup.{name}", first.exact()));

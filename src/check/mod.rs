@@ -205,7 +205,8 @@ impl<L: Lesson> Plan<L> {
         let moves = violation.path.iter().map(|mv| mv.words(&self.lesson)).collect();
         let found = build_link(self, &self.base, commands, &link_moves, violation.property);
         let (run, why) = match found {
-            // Prefer the run's description: unlike the path, it includes times.
+            // Prefer the violation text from the simulated run, which includes times. The checker's
+            // text does not.
             Some((link, event, why)) => (Some((link, event)), why),
             None => (None, violation.why.clone()),
         };
@@ -226,9 +227,9 @@ impl<L: Lesson> Runner for Plan<L> {
         &self,
         link: &Link,
         rest: Rest,
-        see: &mut dyn FnMut(Glimpse) -> bool,
+        keep_going: &mut dyn FnMut(Glimpse) -> bool,
     ) -> Vec<Letter> {
-        glimpse::<L>(link, rest, see)
+        glimpse::<L>(link, rest, keep_going)
     }
 
     fn verdicts(&self, link: &Link) -> Vec<Verdict> {

@@ -1,4 +1,5 @@
-//! Capsules: the appearance of messages on their tracks, and their placement between two events.
+//! Capsules, the labeled shapes that represent messages in a scene: their appearance, and their
+//! placement on a track.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};
@@ -13,7 +14,7 @@ const DOT: f64 = 12.0;
 const CELL: f64 = 20.0;
 /// Room for the arrowhead or the cross in front of a capsule.
 const TIP: f64 = 17.0;
-/// Number of resting places that are tried along a track.
+/// Number of positions along a track that are tried when placing a capsule.
 const PLACES: u32 = 24;
 
 /// The delivery status of a message.
@@ -31,7 +32,7 @@ pub enum Progress {
     Lost,
 }
 
-/// A message that is visible at a moment, without its content.
+/// The id and delivery status of a message that is drawn in a scene. `Cargo` has its content.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Flight {
     /// Its index in the trace.

@@ -4,7 +4,7 @@ use super::geometry::Rect;
 use super::shape::Shape;
 use crate::sim::NodeId;
 
-/// The part of a run that a click on an item selects.
+/// The node or message that a click on an item selects.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// A node. Exactly one top-level item stands for each node.

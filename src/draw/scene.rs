@@ -60,7 +60,8 @@ impl Room {
         let mut rooms = Room::ALL.to_vec();
         rooms.retain(|room| *room == Room::Narrow || size(room) >= LEGIBLE_PX);
         sort_by_key(&mut rooms, |room| {
-            // The narrow room drops detail, which is not worth slightly larger text.
+            // Penalize the narrow room: it omits detail, so slightly larger text is no reason to
+            // choose it.
             let worth = size(room) * if *room == Room::Narrow { 0.85 } else { 1.0 };
             if size(room) >= text_px { i64::MIN } else { -(worth * 100.0) as i64 }
         });
@@ -75,7 +76,8 @@ pub struct Scene {
     pub room: Room,
     /// A sentence or two that describe it to a screen reader.
     pub summary: String,
-    /// A live verdict on the settings or the run, shown beside the settings.
+    /// A summary of the settings' effect or the run's result, and its color. Shown beside the
+    /// settings.
     pub verdict: Option<(String, Color)>,
     /// Its items, back to front. Backdrops lie below all others.
     pub items: Vec<Item>,
@@ -136,8 +138,8 @@ impl Scene {
         self.items.iter().find(|item| item.subject == Some(Subject::Node(node)))
     }
 
-    /// Draws a halo behind the item with this key: red if the item is outlined in red, else blue.
-    /// A backdrop stands out by itself.
+    /// Draws a halo behind the item with this key: red if the item is outlined in red, else blue. A
+    /// backdrop gets no halo, because it already stands out.
     pub fn highlight(&mut self, key: &str) {
         let Some(item) = self.item(key).filter(|item| !item.is_backdrop) else { return };
         let is_alarming = |shape: &Shape| {

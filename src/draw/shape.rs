@@ -109,7 +109,8 @@ impl Shape {
             let command = if d.is_empty() { 'M' } else { 'L' };
             d.push_str(&format!("{command}{} {}", tenths(point.x), tenths(point.y)));
         }
-        // Integer tenths, scaled back down, keep float formatting out of the WebAssembly binary.
+        // The path data is in integer tenths, which keeps float formatting out of the WebAssembly
+        // binary. Scale it back down.
         Shape::path(Point::default(), d).scaled(0.1)
     }
 

@@ -1,7 +1,7 @@
 //! CSV for spreadsheets: a writer for saved tables, and a lenient reader for pasted lists.
 //!
-//! The `csv` crate writes the tables. It cannot read the lists: they mix delimiters, and it would
-//! let one stray quote swallow the rest of the class.
+//! The writer uses the `csv` crate. The reader is hand-written, because pasted lists mix
+//! delimiters, and with the crate one stray quote would swallow all following lines.
 
 use csv::{QuoteStyle, WriterBuilder};
 
@@ -34,8 +34,9 @@ pub(crate) fn escape(text: &str) -> String {
 
 /// Formats one record. A possible formula gets a leading apostrophe.
 fn line(fields: &[String]) -> String {
-    // Spreadsheets may also split at semicolons and tabs. The writer quotes a field that has the
-    // comment character, but it has no setting for a second such character.
+    // Quote fields that contain a semicolon or a tab, because spreadsheets may split there.
+    // Declaring `;` as the comment character makes the writer quote it. There is no such setting
+    // for a tab, so a tab turns on quoting for the whole record.
     let has_tab = fields.iter().any(|field| field.contains('\t'));
     let mut writer = WriterBuilder::new()
         .comment(Some(b';'))

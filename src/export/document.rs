@@ -342,7 +342,8 @@ fn clock(trace: &Trace, at: u32) -> Option<BTreeMap<&str, u64>> {
 
 fn metrics(all: &[Metric]) -> BTreeMap<&'static str, Option<f64>> {
     let mut named = BTreeMap::new();
-    // Insert one by one: `collect` would pull a sort routine into the page just for this map.
+    // Insert one by one: `collect` would add a sort routine to the WebAssembly binary just for this
+    // map.
     for metric in all {
         named.insert(metric.name, metric.value);
     }

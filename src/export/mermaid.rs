@@ -1,5 +1,7 @@
 //! Exports a run as a Mermaid sequence diagram, for wikis and pull requests.
 //!
+//! Messages become arrows, and other events become notes. Sample output is on the left:
+//!
 //! ```text
 //! A->>B: WRITE v2A (6ms to 12.636ms)     a message, drawn when it arrives; `--` for answers,
 //! A-xE: WRITE v2A (lost at 9.642ms)      `)` for questions, `x` for lost messages

@@ -9,7 +9,7 @@ const COUNT: usize = PROFILES.len();
 /// Maximum number of pieces in an assembled text.
 const PIECES_MAX: usize = 256;
 
-/// Evaluates to the `&'static str` that a constant [`Pieces`] spells.
+/// Concatenates a constant [`Pieces`] into a `&'static str`.
 macro_rules! joined {
     ($pieces:expr) => {{
         const PIECES: Pieces = $pieces;
@@ -21,7 +21,8 @@ macro_rules! joined {
     }};
 }
 
-/// Evaluates to one text of every profile, with the pattern's name, in the order of the path.
+/// Evaluates to an array of (pattern name, the profile's field `$text`), in the order of the
+/// learning path.
 macro_rules! by_name {
     ($text:ident) => {{
         let (mut all, mut at) = ([("", ""); COUNT], 0);
@@ -56,7 +57,8 @@ const fn learning_path() -> [&'static Profile; COUNT] {
     path
 }
 
-/// Joins the cards, and leaves out a question that repeats the one before it.
+/// Joins the patterns' texts for the home page. Omits a question that is the same as the previous
+/// pattern's.
 const fn home(path: &[&Profile]) -> Pieces {
     let (mut pieces, mut previous, mut at) = (Pieces::EMPTY, "", 0);
     while at < path.len() {
@@ -101,7 +103,7 @@ const fn parse_rank(heading: &str) -> u32 {
     panic!("a heading in a pattern's which.txt must be `# rank N`")
 }
 
-/// Spells the sentence below the headline for `count` patterns.
+/// Builds the sentence below the home page's headline, for `count` patterns.
 const fn promise(count: usize) -> Pieces {
     const NUMBERS: [&str; 13] = [
         "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",

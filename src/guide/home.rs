@@ -43,8 +43,8 @@ impl Entry {
         Link::parse(&format!("{}?{}", self.pattern, self.first_chapter))
     }
 
-    /// Returns the index of the chapter that `link` is in. The second chapter of every story is
-    /// the pattern's default run.
+    /// Returns the index of the chapter that `link` belongs to. A link to the default run always
+    /// belongs to the second chapter.
     pub(super) fn chapter(&self, link: &Link) -> usize {
         let sorted = |mut link: Link| {
             sort_by_key(&mut link.params, |(name, _)| name.clone());

@@ -1,6 +1,9 @@
 //! The guide: the home page, closing pages, interview questions, a pattern chooser, comparisons and
 //! the glossary.
 //!
+//! The text files are parsed into sections, which are rendered as markup. Tests run the links in
+//! them to verify their claims.
+//!
 //! ```text
 //! texts/*.txt ─read─▶ sections ─┬─▶ markup ─▶ the lab, and static pages that need no engine
 //!                               └─▶ links ──▶ tests/guide checks each claim against its run

@@ -14,7 +14,7 @@
 pub struct Section<'t> {
     /// The kind of section, such as `ask`.
     pub kind: &'t str,
-    /// A stable id, for sections about which state is stored. May be empty.
+    /// A stable id, for a section that has stored state. May be empty.
     pub id: &'t str,
     /// The title. May be empty.
     pub title: &'t str,

@@ -1,7 +1,7 @@
 //! The cards of a closing page: one picture and one takeaway for each chapter.
 //!
-//! A pattern's `guide/recap.txt` has a line for each chapter: the id of the part to show, a title
-//! and a text. A chapter without a line shows its last part in that part's words.
+//! A pattern's `guide/recap.txt` has a line for each chapter: the id of the story part to show, a
+//! title and a text. A chapter without a line uses the title and text of its last part.
 
 use super::assemble::RECAPS;
 use super::pictures;
@@ -22,7 +22,7 @@ pub(super) fn lines(pattern: &str) -> Vec<Item<'static>> {
 /// The summary of a chapter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recap {
-    /// The link to the part that shows it best.
+    /// The link to the story part that the card shows.
     pub link: Link,
     /// The chapter's title.
     chapter: &'static str,
@@ -49,7 +49,8 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
         Some(line) => (line.part(1), line.part(2).to_string()),
         None => (part.title, part.pieces().map(|(piece, _)| piece).collect()),
     };
-    // An event number without a suffix selects the last part at that event.
+    // A bare event number selects the last story part at that event. An earlier part needs a suffix
+    // with its position, as in `12.1`.
     let at = if parts.get(index + 1).is_some_and(|next| next.event == part.event) {
         let number = parts[..=index].iter().filter(|other| other.event == part.event).count();
         format!("{}.{number}", part.event)

@@ -31,10 +31,11 @@ use crate::sim::lines::Lines;
 use crate::sim::sorted::sort_by_key;
 use std::fmt::Write;
 
-/// A marker that a step runs like a line. If pseudocode lists a line in two handlers, the marker
-/// selects the second occurrence. It has no id, so exports never show it.
+/// A pseudo-line for pseudocode that lists the same line in two handlers. A step that also reports
+/// this marker highlights the second occurrence. The marker has no id, so exports never show it.
 pub(crate) const SECOND_PLACE: Lines = Lines::at(63);
-/// Marks a pseudocode line that is switched off together with its owner, but never highlighted.
+/// Marks a pseudocode line tagged `~id`: it is switched off with the line `id`, but never
+/// highlighted.
 const NEVER_LIT: Lines = Lines::at(62);
 /// The comment on code that runs in place of a rule that is off.
 const INSTEAD: &str = "  // instead";
@@ -99,8 +100,8 @@ pub enum Row {
 /// A line of the listing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// The engine's handle for the line. A line without an id holds its owner's handle, if it has
-    /// an owner: see [`Algorithm::owner`].
+    /// The value by which the engine refers to the line. A line without an id has the value of the
+    /// line that it belongs to, if any: see [`Algorithm::owner`].
     pub line: Lines,
     /// The stable id used in links and exports. Empty if the line has none.
     pub id: &'static str,
@@ -254,7 +255,7 @@ impl Algorithm {
         self.all_lines().find(|line| line.is_named() && line.id == id)
     }
 
-    /// Returns the named line that `line` is or belongs to.
+    /// Returns `line` if it has an id, or else the line whose id it is tagged with.
     pub fn owner(&self, line: &Line) -> Option<&Line> {
         let owns = |it: &&Line| it.line == line.line || it.line.with(NEVER_LIT) == line.line;
         self.all_lines().filter(|it| it.is_named()).find(owns)
@@ -280,8 +281,8 @@ impl Algorithm {
         lit
     }
 
-    /// Returns the [present](Algorithm::present) line, or its second occurrence if the step ran
-    /// that one.
+    /// Like [`present`](Algorithm::present), but returns the line's second occurrence if `came`
+    /// contains `SECOND_PLACE`.
     pub(crate) fn current(&self, came: Lines) -> Option<&Line> {
         let line = self.present(came)?;
         let is_second = |it: &&Line| it.line == line.line.with(SECOND_PLACE);

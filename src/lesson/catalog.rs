@@ -149,7 +149,7 @@ impl Catalog {
             listed.also.iter().find(|(also, _)| *also == word).map(|(_, settings)| *settings)
         };
         let found = self.listed.iter().find_map(|listed| Some((listed, also(listed)?)));
-        // If the link ends a sentence, the pattern is the last word.
+        // Fall back to the last word, because `name` may be a sentence that ends with the link.
         found.or_else(|| self.lookup(name.trim().rsplit_once(' ')?.1))
     }
 

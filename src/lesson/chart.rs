@@ -1,5 +1,8 @@
 //! Time-series charts of a run, which a pattern declares as data.
 //!
+//! A chart has lines (sampled values), levels (thresholds, which the user may be able to drag) and
+//! ticks (marks for events):
+//!
 //! ```text
 //!  value ┤        ╱│          level (a parameter) ─ ─ ─ ─◯
 //!        │   ╱│ ╱  │    ╱      line: sampled from the state, so it moves between events too
@@ -126,7 +129,8 @@ impl Chart {
         param.text(param.of((amount as i64).clamp(least, most)))
     }
 
-    /// Returns the number of the smallest units of `param` in one unit of this chart.
+    /// Returns the conversion factor from this chart's unit to the integer unit of `param`, such as
+    /// 1,000 from milliseconds to microseconds.
     pub fn amounts(&self, param: &Param) -> f64 {
         match (param.kind, self.unit) {
             (Kind::Number { decimals, .. }, _) => 10_i64.pow(u32::from(decimals)) as f64,

@@ -1,12 +1,16 @@
-//! The story's directions for a scene: its cues and its focus.
+//! `Direction`: the display options that the story passes to a scene, such as the items to
+//! highlight.
 
-/// The story's directions for a scene.
+/// The display options that the current story part passes to a scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Direction {
-    /// The cues of the chapter and of its current part.
+    /// The cues of the chapter and of its current part. A cue is a named flag that changes what the
+    /// scene draws.
     pub cues: Vec<&'static str>,
-    /// The keys of the items to highlight. Without any, the node of the event is highlighted.
+    /// The keys of the items to highlight. If empty, the scene highlights the node at which the
+    /// current event happened.
     pub focus: &'static [&'static str],
-    /// Messages that were lost after this event stay visible. `None` shows only the current loss.
+    /// The event after which lost messages stay visible in the scene. With `None`, a lost message
+    /// is visible only at the event in which it is lost.
     pub losses_after: Option<u32>,
 }

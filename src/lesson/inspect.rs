@@ -1,4 +1,5 @@
-//! A node's state prepared for display, as data without markup.
+//! Display data for a node's state, without markup: cards, their rows and cells, pictures, and
+//! diffs between cards.
 
 use crate::sim::time::Time;
 use serde::{Deserialize, Serialize};
@@ -121,8 +122,8 @@ pub fn grouped(cells: &[Cell]) -> bool {
 pub struct Mark {
     /// The name, such as "commit". Marks with the same name are drawn alike.
     pub name: String,
-    /// The code of the node that the mark refers to. Empty for a mark of the row's own node, which
-    /// applies to every cell up to its position.
+    /// The code of the node that the mark describes, such as a follower. Empty if the mark
+    /// describes the row's own node, in which case it covers every cell up to its position.
     pub whose: String,
     /// The position in the pattern's own terms, such as a log index.
     pub value: String,

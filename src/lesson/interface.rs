@@ -260,8 +260,8 @@ pub trait Lesson: Protocol {
     /// [`storyboard`](Self::storyboard). Without a scene, the nodes are shown as a ring of
     /// [cards](Self::card).
     ///
-    /// The layout may depend on the settings and the room, but not on the moment, so that nothing
-    /// jumps.
+    /// The layout may depend on the settings and the room, but not on the current event, so that
+    /// items do not move during playback.
     fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
         None
     }
@@ -455,8 +455,8 @@ pub trait Lesson: Protocol {
         crate::check::begin::<Self>(check)
     }
 
-    /// Whether the protocol depends on how long things take. If so, untimed interleavings say
-    /// nothing about its runs, and are not used to prove that an exercise's solution is minimal.
+    /// Whether the protocol depends on timing. If so, results of the untimed checker do not apply
+    /// to its runs, and are not used to prove that an exercise's solution is minimal.
     fn rests_on_time() -> bool {
         false
     }
@@ -507,8 +507,8 @@ pub trait Lesson: Protocol {
     }
 
     /// Whether a released version handled this step differently, because of a bug that has since
-    /// been fixed. If a shared digest differs from this step on, it is reported as coming from an
-    /// earlier version instead of from another run.
+    /// been fixed. If a shared link's digest diverges from this step on, the page reports that the
+    /// link is from an earlier version instead of reporting a mismatch.
     fn is_corrected(&self, _moment: &Moment<'_, Self>) -> bool {
         false
     }

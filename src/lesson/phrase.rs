@@ -42,8 +42,8 @@ pub struct Phrases {
     pub experiments: &'static [Phrase],
     /// The model checks.
     pub checks: &'static [Phrase],
-    /// The id of each guarantee, with the stable name that exports use for it. If the pattern has
-    /// no phrases for its guarantees yet, that name is also the property's name.
+    /// Pairs of a guarantee's id and its stable name in exports. In a pattern without `guarantees`
+    /// phrases, the exported name is also the property's name.
     pub exported: &'static [(&'static str, &'static str)],
     /// Runs in which the prediction questions have other answers than in the story.
     pub elsewhere: &'static [Elsewhere],

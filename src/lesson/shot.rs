@@ -1,4 +1,4 @@
-//! The input of a scene: one moment of a finished run, with its types.
+//! `Shot`, the input for drawing a scene: the typed state of a finished run at one event.
 
 use super::direction::Direction;
 use super::look::Look;
@@ -75,7 +75,8 @@ impl<'s, P: Protocol> Shot<'s, P> {
     /// lost.
     pub fn flights(&self) -> Vec<(Flight, Sent<'s, P>)> {
         let visible = visible_flights(self.trace, self.event, self.direction).into_iter();
-        // Hide old losses at a restarted node: they would suggest that it still loses messages.
+        // Hide a message that was lost because its receiver was down, once the receiver has
+        // restarted. Otherwise the node would seem to still lose messages.
         let visible = visible.filter(|flight| {
             let message = &self.trace.letters[flight.id as usize];
             !matches!(message.ending, Ending::Lost(_, Loss::Down))

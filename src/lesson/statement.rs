@@ -26,9 +26,9 @@ pub struct Statement {
 
 /// Declares the outcomes of the guarantee with this name.
 ///
-/// `happened` describes a violation, or for a "sometimes" property the state that is reached.
-/// `absent` says that this has not happened. It must read well with "yet" appended, unless the
-/// guarantee is judged only at the end of a run.
+/// `happened` describes a violation or, for a "sometimes" property, the state that is reached.
+/// `absent` is its negation. The word "yet" may be appended to `absent`, unless the guarantee is
+/// checked only at the end of a run.
 pub const fn statement(
     guarantee: &'static str,
     happened: &'static str,
@@ -65,12 +65,12 @@ pub const fn quantity(metric: &'static str, unit: Unit, template: &'static str) 
 }
 
 impl Quantity {
-    /// Sets the whole verdict for a value of 0 where the goal needs more.
+    /// Sets the text that replaces the verdict if the metric is 0 and the goal requires more.
     pub const fn if_zero(self, text: &'static str) -> Quantity {
         Quantity { zero: Some(text), ..self }
     }
 
-    /// Sets the whole verdict for a run in which the metric has no value.
+    /// Sets the text that replaces the verdict if the metric has no value.
     pub const fn if_unmeasured(self, text: &'static str) -> Quantity {
         Quantity { unmeasured: Some(text), ..self }
     }

@@ -116,7 +116,7 @@ impl<'m, P: Protocol> Moment<'m, P> {
 /// A part of the story. It waits for a trigger and then narrates what happened. If the trigger
 /// never occurs, the story says so.
 pub struct Beat<P: Protocol> {
-    /// The part's id, or else a title that is true under all settings.
+    /// The part's id. A pattern without ids uses a title that is true under all settings.
     pub title: &'static str,
     /// The trigger: returns the narration if the part occurs at this moment.
     pub when: fn(&Moment<'_, P>) -> Option<String>,

@@ -64,7 +64,7 @@ pub struct Chapter {
     pub parts: &'static [Part],
 }
 
-/// One stop of a chapter. Two parts may share an event and differ in their cues.
+/// One step of a chapter's narration. Two parts may share an event and differ in their cues.
 #[derive(Copy, Clone, Debug)]
 pub struct Part {
     /// An id that is unique in the storyboard.

@@ -1,5 +1,7 @@
 //! Parameter sweeps: predefined surveys that plot metrics against the values of one parameter.
 //!
+//! Each point of a plot is the mean of a metric over many seeds:
+//!
 //! ```text
 //!  metric ┤          ╱ ○  a series: the base link plus its settings; ○ is a mean over many seeds
 //!         │      ○ ╱      with its 95% confidence interval

@@ -1,5 +1,7 @@
 //! An operator tree beside the stage, such as a query plan, which a pattern declares as data.
 //!
+//! Each row shows an operator (○ while it waits) and the statistics of its output:
+//!
 //! ```text
 //!                           rows   bytes   time   as of       columns, named by the pattern
 //! ● sum of values              1       8   31 ms   1.2 s

@@ -1,5 +1,5 @@
-//! Undoes HTML damage to a link: escapes such as `&amp;`, and accidental entities such as `¢` for
-//! the start of `&cent…`.
+//! Undoes HTML damage to a link. Decodes escapes such as `&amp;`, and restores text that was
+//! wrongly decoded as an entity, such as `&cent` turned into `¢`.
 
 /// The entities for characters that occur in links. `&` comes first, and may be escaped repeatedly.
 const ENTITIES: &[(&str, &str)] = &[
@@ -58,8 +58,8 @@ pub(super) fn without_entities(text: &str) -> String {
         let first = rest[at..].chars().next().unwrap_or('&');
         rest = &rest[at + first.len_utf8()..];
         if first != '&' {
-            // Restore the entity only before the rest of a parameter name. Elsewhere the character
-            // is literal.
+            // Turn a character such as `¢` back into `&cent` only if lowercase letters and `=`
+            // follow, as in a parameter name. Elsewhere the character is literal.
             let end = rest.find(|c: char| !c.is_ascii_lowercase() && c != '_');
             let names = end.is_some_and(|end| end > 0 && rest[end..].starts_with('='));
             let sign = LEGACY_ENTITIES.iter().find(|(sign, _)| names && *sign == first);

@@ -88,7 +88,8 @@ impl Link {
     pub fn parse(text: &str) -> Link {
         let size = length(text);
         let link = (size <= LENGTH_MAX).then(|| Link::read(text));
-        // Encoding can make a link longer than it was typed, and the encoded form must also parse.
+        // Also check the length after percent-encoding, which can make a link longer. Otherwise an
+        // accepted link could be too long to parse once it is shared.
         let fits = |link: &Link| size < LENGTH_MAX / 4 || length(&link.address()) <= LENGTH_MAX;
         link.filter(fits).unwrap_or_else(|| Link::too_long(text))
     }
@@ -221,7 +222,8 @@ impl Link {
             }
             let all: Vec<String> = acts.iter().map(|act| encode(act, also)).collect();
             let mut all = all.join("~");
-            // An encoded `~` is read as a separator unless the list has a literal one, so add one.
+            // The parser treats an encoded `~` as a separator if the list has no literal `~`.
+            // Prepend a literal one if the list would otherwise be misread.
             if all.contains('%') && !all.contains('~') && parts::acts(&all) != *acts {
                 all.insert(0, '~');
             }
@@ -258,7 +260,7 @@ impl Link {
             text.push('?');
             text.push_str(&parts.join("&"));
         }
-        // These would be mistaken for the end of a sentence.
+        // Escape trailing punctuation, which the parser would strip as the end of a sentence.
         escape_last(&mut text, &['.', ',', ':']);
         text
     }

@@ -1,8 +1,8 @@
 //! Splits a link into its parts at `&`, and a list of interventions at `~`.
 //!
-//! A free-text argument of an intervention may contain any character. So an encoded or mangled
-//! separator counts as a separator only where free text cannot occur, or where no other reading
-//! makes sense.
+//! A free-text argument of an intervention may contain any character. So a percent-encoded or
+//! mangled `&` or `~` is treated as a separator only outside free text, or if no other
+//! interpretation is valid.
 
 use super::decode;
 use super::intervention::{holds_text, loose_time};
@@ -104,7 +104,8 @@ pub(super) fn acts(value: &str) -> Vec<String> {
 
 /// Whether `link` ends with free text.
 pub(super) fn ends_with_text(link: &str) -> bool {
-    // Free text may contain `?`, but `&` only in encoded form.
+    // Split at the first `?` and the last `&`: free text may contain a literal `?`, but never a
+    // literal `&`.
     let query = link.split_once('?').map_or(link, |(_, query)| query);
     let last = query.rsplit('&').next().and_then(|part| part.split_once('='));
     if last.is_some_and(|(name, _)| matches!(reserved_name(name.trim()), Some("task" | "note"))) {

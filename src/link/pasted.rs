@@ -189,7 +189,8 @@ fn extent(text: &str) -> String {
         let names = next.trim_end_matches(ends_sentence).contains('.');
         let goes_on = out.ends_with(['&', '=', '~'])
             || next.contains(['&', '=', '~'])
-            // Software wraps lines at about 72 characters; manual breaks come earlier.
+            // Treat a break after a long line as automatic wrapping, which happens at about 72
+            // characters. Manual breaks come earlier.
             || broken && line >= 60 && (is_last || names)
             || broken && out.ends_with(['?', '#', '%', '/'])
             || !broken && names_node(&out, next)

@@ -34,9 +34,9 @@ pub(crate) fn experiment<L: Lesson>(id: &str) -> &'static str {
     Entry::<L>::new().experiment(id).unwrap_or_else(|| panic!("no experiment is called {id}")).link
 }
 
-/// Calls `see` with every moment of a run, typed for `L`.
-pub(crate) fn moments<L: Lesson>(query: &str, see: impl FnMut(&Moment<'_, L>)) {
-    watch::<L>(&Link::parse(&format!("{}?{query}", L::about().name)), see);
+/// Calls `visit` with every moment of a run, typed for `L`.
+pub(crate) fn moments<L: Lesson>(query: &str, visit: impl FnMut(&Moment<'_, L>)) {
+    watch::<L>(&Link::parse(&format!("{}?{query}", L::about().name)), visit);
 }
 
 /// Returns every note of a run, with its time and node.

@@ -1,5 +1,7 @@
 //! The happened-before relation between the events of a run (Lamport 1978).
 //!
+//! Below, each dot is an event at node A or B, and each diagonal is a message.
+//!
 //! ```text
 //! A  ──●─────────●────────▶     an event depends on the previous event at its node
 //!       ╲       ╱               and on its cause, such as a send or the arming of a timer

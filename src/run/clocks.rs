@@ -1,5 +1,8 @@
 //! The history of each node's physical clock: its initial setting and every later change.
 //!
+//! The history is a sequence of intervals. This clock runs at the true rate, and is then set 2 s
+//! ahead and 50% fast:
+//!
 //! ```text
 //! Node A   ├── 100 % ──┤├────── 150 %, +2 s ──────▶      intervals, each with a constant rate
 //! ```
@@ -65,7 +68,7 @@ impl Dials {
             pieces[last].until = Some(set.since);
             pieces.push(piece(set.from, set.since, set.clock.clone()));
         }
-        // Of several simultaneous settings, only the last lasts for any time.
+        // Drop empty intervals, which occur when a clock is set several times at the same instant.
         pieces.retain(|piece| piece.until.is_none_or(|until| until > piece.since));
         pieces
     }

@@ -1,6 +1,8 @@
 //! Cuts of a run, and whether they are consistent. A cut gives the last included event of each
 //! node.
 //!
+//! Below, dots are events, diagonals are messages, and the vertical line is the cut.
+//!
 //! ```text
 //! A  ──●───●──│───────▶     inside: everything to the left of the cut
 //!       ╲     │  ╱          a message that leaves the cut is in a channel

@@ -1,5 +1,8 @@
 //! Derives a run incrementally, so that the page stays responsive during long computations.
 //!
+//! The recorder is an async function that yields after each event. The page polls it for a few
+//! milliseconds between frames:
+//!
 //! ```text
 //! recorder   event ─ yield ─ event ─ yield ─ …  ─▶ Trace       one async function, which can be
 //! page         └ 8 ms ┘ frame └ 8 ms ┘ frame                   suspended at every yield point
@@ -7,7 +10,8 @@
 //!
 //! Protocol steps, captions and properties are synchronous functions, so they cannot yield. A
 //! function with much work does it [`in_slices`] and memoizes its progress. If it runs out of
-//! budget, its result is discarded and [`retry_until_complete`] calls it again:
+//! budget, its result is discarded and [`retry_until_complete`] calls it again. Below, `▓` is work
+//! done in an attempt, `─` is memoized work, and `░` is work that remains:
 //!
 //! ```text
 //! attempt 1    join ▓▓▓▓▓░░░                   interrupted
@@ -29,15 +33,15 @@ const ATTEMPT_BUDGET: u64 = 4_000;
 #[derive(Copy, Clone, PartialEq)]
 enum Budget {
     /// No limit: the function is not running under `retry_until_complete`.
-    All,
+    Unlimited,
     /// The units left in this attempt.
-    Left(u64),
+    Remaining(u64),
     /// The attempt has been interrupted.
     Exhausted,
 }
 
 thread_local! {
-    static BUDGET: Cell<Budget> = const { Cell::new(Budget::All) };
+    static BUDGET: Cell<Budget> = const { Cell::new(Budget::Unlimited) };
 }
 
 /// Runs a long computation in slices. Each call of `go_on` processes about `rows` rows (or similar
@@ -48,11 +52,11 @@ thread_local! {
 pub fn in_slices(rows: u64, mut go_on: impl FnMut() -> bool) -> bool {
     loop {
         match BUDGET.get() {
-            Budget::All => {}
-            Budget::Left(left @ 1..) => {
-                BUDGET.set(Budget::Left(left.saturating_sub(rows)));
+            Budget::Unlimited => {}
+            Budget::Remaining(left @ 1..) => {
+                BUDGET.set(Budget::Remaining(left.saturating_sub(rows)));
             }
-            Budget::Left(0) | Budget::Exhausted => {
+            Budget::Remaining(0) | Budget::Exhausted => {
                 BUDGET.set(Budget::Exhausted);
                 return false;
             }
@@ -68,10 +72,10 @@ pub fn in_slices(rows: u64, mut go_on: impl FnMut() -> bool) -> bool {
 pub(crate) async fn retry_until_complete<T>(mut work: impl FnMut() -> T) -> T {
     let mut most = ATTEMPT_BUDGET;
     loop {
-        BUDGET.set(Budget::Left(most));
+        BUDGET.set(Budget::Remaining(most));
         most += most / 32;
         let result = work();
-        if BUDGET.replace(Budget::All) != Budget::Exhausted {
+        if BUDGET.replace(Budget::Unlimited) != Budget::Exhausted {
             return result;
         }
         yield_now().await;

@@ -1,5 +1,7 @@
 //! Intervals of node states, and overlaps between intervals that should be mutually exclusive.
 //!
+//! For example, nodes A and B both believe that they hold a lease (tokens 33 and 34):
+//!
 //! ```text
 //! A   ├──── holds, 33 ────────┤
 //! B                     ├─────▒────── holds, 34 ────┤      ▒ overlap
@@ -16,21 +18,23 @@ pub struct Bar {
     pub node: NodeId,
     /// The event that began the interval.
     pub from: u32,
-    /// The event that ended the interval, or the first at which the node could see that it had
-    /// expired. `None` if there is no such event.
+    /// The event that closed the interval, or `None` if it is still open at the end of the run.
+    ///
+    /// A state can expire between events. This is then the node's first event after the expiry, and
+    /// `Bar::end` gives the exact time.
     pub to: Option<u32>,
     /// The state, as of the node's last step in the interval.
     pub what: Lasting,
 }
 
 impl Bar {
-    /// Returns the end time: that of the ending event, or the expiry by the node's clock if that is
-    /// earlier. `None` if the run ended first.
+    /// Returns the time at which the interval ended: the time of event `to`, or the state's expiry
+    /// time if that is earlier. Returns `None` if the run ended first.
     pub fn end(&self, trace: &Trace) -> Option<Time> {
         let seen = self.to.map(|to| trace.record(to).time);
         let last = trace.record(trace.last()).time;
-        let counted = self.what.until.filter(|until| *until <= seen.unwrap_or(last));
-        counted.or(seen)
+        let expiry = self.what.until.filter(|until| *until <= seen.unwrap_or(last));
+        expiry.or(seen)
     }
 }
 

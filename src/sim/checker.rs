@@ -222,7 +222,8 @@ impl<P: Protocol> Space for Checker<P> {
 }
 
 impl<P: Protocol> Local for Checker<P> {
-    /// Commands have a fixed order, so using a command's index as its time adds no states.
+    /// Returns a command's index as its time if the protocol compares timestamps, and 0 otherwise.
+    /// Commands have a fixed order, so this adds no states.
     fn when(&self, state: &State<P>, mv: &Move<P>) -> Time {
         match mv {
             Move::Event(Event::Command { .. }) if self.protocol.goes_by_clocks() => {

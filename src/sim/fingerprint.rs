@@ -173,7 +173,8 @@ impl<T: Fingerprint> Fingerprint for Vec<T> {
 
 impl<T: Fingerprint> Fingerprint for VecDeque<T> {
     fn feed(&self, hasher: &mut Quick) {
-        // Item by item, because the split into two slices depends on the queue's history.
+        // Feed the items one by one. The queue's two internal slices depend on its history, so
+        // equal queues can split differently.
         hasher.write_usize(self.len());
         self.iter().for_each(|item| item.feed(hasher));
     }
@@ -240,7 +241,7 @@ mod tests {
         assert_ne!(fingerprint(&After::New), fingerprint(&After::Free));
     }
 
-    /// The first digests were computed with `Hash`.
+    /// Digests in released links were computed with `Hash`, so fingerprints must match it.
     #[test]
     fn containers_have_the_same_fingerprint_as_their_hash() {
         fn assert_same(value: impl Fingerprint + Hash) {

@@ -1,5 +1,8 @@
-//! The kernel: a deterministic cluster simulator and its model checkers. It has no DOM access,
-//! knows no lesson and has no fallible operations.
+//! The simulation kernel: a deterministic cluster simulator and its model checkers. It has no DOM
+//! access, does not depend on lessons, and has no fallible operations.
+//!
+//! A protocol defines one node's step, and a world applies one event to a cluster. The simulation
+//! and the two checkers differ in which event they apply next:
 //!
 //! ```text
 //! Protocol ── step(node, input) ─▶ effects          a pure function, written once

@@ -86,8 +86,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     }
 
     /// Whether `message`, in flight to `to`, may still restore `property`, which does not hold in
-    /// `world`. A violation is reported only once no such message is left: money that a message
-    /// carries is not missing. Applies to invariants over the whole world.
+    /// `world`. A violation is reported only once no such message is left. For example, money in
+    /// transit is not missing. Applies to invariants over the whole world.
     fn may_restore(
         &self,
         _world: &World<Self>,

@@ -60,7 +60,8 @@ impl Random {
     /// Returns a uniformly random integer from `0` to `sides − 1`, or `0` if `sides < 2`.
     pub fn roll(&mut self, sides: u32) -> u32 {
         match self {
-            // Rolls with only one outcome are recorded too, so they must be consumed.
+            // Match this arm first: a recording includes rolls with `sides < 2`, so replay must
+            // consume them.
             Random::Recorded(rolls) => rolls.next().unwrap_or(0),
             _ if sides < 2 => 0,
             Random::Seeded(pcg) => below(pcg, u64::from(sides)) as u32,

@@ -1,5 +1,8 @@
 //! Breadth-first search of a state space, which finds the shortest counterexample to a property.
 //!
+//! Both model checkers implement `Space`, which gives `Search` the initial states and the
+//! enabled moves:
+//!
 //! ```text
 //! Checker        messages in any order, timers at any moment   untimed
 //! TimedChecker   messages and timers when they are due         time in ticks
@@ -260,8 +263,10 @@ impl<S: Space> Search<S> {
         self.check_properties(When::Always, scope, id);
     }
 
-    /// Checks the properties of kind `when` in state `id`. `scope` is `World` if the state's
-    /// history was seen before: history-only properties are checked just once per distinct history.
+    /// Checks the properties of kind `when` in state `id`.
+    ///
+    /// History-only properties are checked once per distinct history. To skip them, the caller
+    /// passes the `scope` `World` if this state's history has been checked before.
     fn check_properties(&mut self, when: When, scope: Scope, id: u32) {
         let width = self.parts.width();
         let key = &self.keys[id as usize * width..][..width];

@@ -1,6 +1,8 @@
 //! Timed model checker: explores every schedule in discrete time, with bounded delays and drifting
 //! clocks.
 //!
+//! True time advances in equal ticks, and each node's clock runs at its own rate:
+//!
 //! ```text
 //! tick        0     1     2     3     4     5     6         true time, in equal steps
 //! slow clock  0        1        2        3        4         its timers are due later

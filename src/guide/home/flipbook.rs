@@ -11,7 +11,7 @@ use maud::{Markup, PreEscaped, html};
 /// The time between two frames of a transition, in ms.
 const FRAME_MS: u32 = 33;
 
-/// A shape during consecutive frames.
+/// One shape, and the range of consecutive frames that show it.
 struct Cel {
     markup: String,
     /// The opacity, in percent.
@@ -66,7 +66,8 @@ impl Flipbook {
                 cel.until.get_or_insert(now);
             }
         };
-        // Cels are only matched in order, so that every frame keeps its own stacking.
+        // Match shapes to existing cels only in back-to-front order, so that each frame keeps its
+        // z-order.
         let mut next = 0;
         for (markup, opacity) in shapes {
             let is_same =

@@ -1,5 +1,8 @@
 //! Parses pseudocode listings, and edits them by line id to form variants.
 //!
+//! A `##` heading starts a role. A trailing `#` tag ties a line to a line id of the engine, as the
+//! table below describes.
+//!
 //! ```text
 //! ## Participant: each node with an account     a role, and who plays it
 //! on Prepare(change):            # on-prepare   the line with this id

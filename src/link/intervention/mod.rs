@@ -1,5 +1,8 @@
 //! Parses interventions such as `12ms.crash.E`, `6ms.write.A.penicillin` and `18ms.drop.A-B.3`.
 //!
+//! An intervention is a time, a verb and arguments, separated by dots. Below, X and A to E are node
+//! codes.
+//!
 //! ```text
 //! <time>.crash.X      .crash.X.k (in the middle of a step, after k more messages)
 //!        restart.X    pause.X    resume.X    heal
@@ -31,9 +34,9 @@ pub enum ArgKind {
     Number(i64, i64, i64),
     /// A node of this kind.
     Node(&'static str),
-    /// A row of the target node's card: a prefix of the row's name, and an example of the rest. The
-    /// form offers the rows with that prefix, and a link gives the rest of the name. This must be
-    /// the last argument, because it may contain dots.
+    /// A row of the target node's card. The fields are a prefix of the row's name and an example of
+    /// the remainder. The form offers the rows that have the prefix, and a link contains only the
+    /// remainder. This must be the last argument, because it may contain dots.
     Row(&'static str, &'static str),
 }
 

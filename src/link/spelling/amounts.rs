@@ -115,8 +115,8 @@ fn interpretations(number: &str) -> Vec<String> {
     {
         let before = if before.is_empty() { Some("0".to_string()) } else { whole(before) };
         // A separator that is repeated groups thousands, so it cannot be the decimal separator.
-        let again = signs > 1 && digits.matches(',').count() % signs == 0;
-        all.extend(before.filter(|_| !again).map(|before| format!("{before}.{after}")));
+        let is_repeated = signs > 1 && digits.matches(',').count() % signs == 0;
+        all.extend(before.filter(|_| !is_repeated).map(|before| format!("{before}.{after}")));
     }
     all.into_iter().map(|text| format!("{sign}{text}")).collect()
 }

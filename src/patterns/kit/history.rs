@@ -6,14 +6,15 @@ use std::hash::{Hash, Hasher};
 
 /// Step limit of each check. Enough for any history that a user creates by hand.
 const BOUND: u32 = 5_000;
-/// A history of up to this many operations is always checked completely. The operations and their
-/// subsets have 1,957 orderings, and the search never repeats a step.
+/// A history of up to this many operations is always checked completely. Six operations and their
+/// subsets have 1,957 orderings, which is below the step limit, and the search never repeats a
+/// step.
 pub const SHORT: usize = 6;
 /// Maximum length of a history that is checked, in operations.
 pub const JUDGED: usize = 150;
 
-/// Display-only data. `Eq` and `Hash` ignore it, so histories that differ only in this data are
-/// equal.
+/// A wrapper for display-only data. `Eq` and `Hash` ignore it, so histories that differ only in
+/// this data are equal.
 #[derive(Clone, Debug, Default)]
 pub struct Shown<T>(pub T);
 

@@ -26,8 +26,8 @@ pub const fn cited(authors: &'static str, title: &'static str, year: u16) -> Cit
     Citation { authors, title, year }
 }
 
-/// Names a run in which the question of `part` has the correct answer at index `answer`, at the
-/// moment when it is asked.
+/// Declares that in `run`, the correct answer to the question of story part `part` is the option at
+/// index `answer`. The link must open at the event where the question is asked.
 pub const fn when(part: &'static str, answer: usize, run: &'static str) -> Elsewhere {
     Elsewhere { part, answer, run }
 }

@@ -99,8 +99,8 @@ pub(super) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<Outline> {
         quorum.replicas().filter(holds).collect()
     };
     let wrote: Vec<NodeId> = history.last_write().map(has).unwrap_or_default();
-    // Hide the read group once a member's copy changes: the groups would no longer show what the
-    // read saw.
+    // Hide the read group once a member's copy changes, because the outlined copies would no longer
+    // be the ones that the read saw.
     let is_unchanged = |(id, copy): &(NodeId, Copy)| world.node(*id).copy == *copy;
     let replies = Some(history.answers()).filter(|all| all.iter().all(is_unchanged));
     let read: Vec<NodeId> = replies.into_iter().flatten().map(|(id, _)| *id).collect();

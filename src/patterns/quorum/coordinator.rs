@@ -77,8 +77,8 @@ impl Quorum {
 
     /// Creates a version of the record that holds `value` and supersedes `base`.
     ///
-    /// If clocks are accurate, the version is newer than every write confirmed earlier, without a
-    /// query to other replicas. Regardless of clocks, it is newer than any version that this
+    /// With accurate clocks, the version is newer than every write confirmed earlier, even without
+    /// querying other replicas. With any clocks, it is newer than every version that this
     /// coordinator holds or has issued.
     fn new_version(
         &self,
@@ -305,9 +305,10 @@ impl Quorum {
         newest
     }
 
-    /// Read repair: sends the newest copy to every replica that replied with an older one. After a
-    /// `late` reply, repairs only its sender, or all other replicas if the late reply was the
-    /// newest.
+    /// Read repair: sends the newest copy to every replica that replied with an older one.
+    ///
+    /// `late` is the sender of a reply that arrived after the quorum. Then only that sender is
+    /// repaired, unless its reply was the newest, in which case the other replicas are.
     fn repair(&self, op: &Op, late: Option<NodeId>, io: &mut Context<'_, Self>) {
         let newest = self.newest(op);
         let late_is_newest = late.is_some_and(|late| {

@@ -67,8 +67,8 @@ fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
     quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NOT_COMPARED.to_string())
 }
 
-/// Attributes a stale read to clock skew: without a query before each write, only clocks order two
-/// writes.
+/// Returns the reason that freshness is not guaranteed if a write used a skewed clock. Without a
+/// query before each write, only timestamps order two writes.
 pub(super) fn excuse(world: &World<Quorum>, guarantee: &str) -> Option<String> {
     let who = world.history().skewed().filter(|_| guarantee == FRESH)?;
     Some(unless::clocks_are_right(who))
@@ -135,7 +135,7 @@ fn converged(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
 
 fn answered(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     let waiting = world.history().entries().find(|(op, entry)| {
-        // A coordinator that crashed has lost its pending operations.
+        // Ignore operations whose coordinator crashed: it has forgotten them and cannot answer.
         let slot = world.slot(op.at);
         let knows = slot.status == Status::Up && slot.node.ops.contains_key(&op.number);
         entry.ended.is_none() && knows

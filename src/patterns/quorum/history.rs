@@ -184,8 +184,8 @@ impl History {
         saved.take_while(move |(_, saved)| *saved < place).map(|(version, _)| *version)
     }
 
-    /// Returns the first clinic that issued a skewed timestamp, from its own clock or by following
-    /// an earlier skewed one.
+    /// Returns the first clinic that issued a timestamp that differs from true time, because its
+    /// clock was skewed or because it had to exceed an earlier skewed timestamp.
     pub fn skewed(&self) -> Option<NodeId> {
         self.skewed
     }
@@ -225,8 +225,8 @@ impl History {
     /// that has no valid order. A history that cannot be checked passes here, and
     /// [`judged`](History::judged) reports that case.
     pub fn linearizable(&self) -> Result<(), String> {
-        // An invocation cannot break linearizability, and the prefix of a long history was checked
-        // while it was short.
+        // Skip the check unless an operation just completed, because an invocation cannot break
+        // linearizability. Also skip a history that is too long: its prefix was checked earlier.
         if self.ended.is_none() || self.entries.len() > JUDGED {
             return Ok(());
         }

@@ -17,9 +17,9 @@ choice! {
     }
 }
 
-/// Returns the delays of the legs W, A, R, S for a distant clinic, followed by the same four for a
-/// nearby one. The fits are from PBS (2012), table 3, with rates per millisecond converted to
-/// means.
+/// Returns the delay distributions of the four WARS legs (write, acknowledgment, read, response)
+/// for a distant clinic, then for a nearby one. The fits are from PBS (2012), table 3, with rates
+/// per millisecond converted to means.
 pub(super) fn legs(latency: Latency, delay: Span) -> Vec<Delay> {
     let mix = |share, least, alpha, mean| {
         let pareto = Delay::Pareto { least: Span(least), alpha };

@@ -5,9 +5,12 @@
 //! confirmation.
 //!
 //! There are two models, and neither runs the protocol. A closed form covers quorums chosen at
-//! random. The WARS model of PBS (Bailis and others 2012) covers requests sent to all replicas: a
-//! read is fresh if one of its first R replies left a replica after the write arrived there, w_t +
-//! t + R_i ≥ W_i.
+//! random. The WARS model of PBS (Probabilistically Bounded Staleness, Bailis and others 2012)
+//! covers requests sent to all replicas.
+//!
+//! In WARS, a read is fresh if one of its first R replies left a replica after the write arrived
+//! there: w_t + t + R_i ≥ W_i. Here w_t is the write's latency, t is the delay before the read, and
+//! R_i and W_i are the times that the read and the write take to reach replica i.
 
 use super::history::Ended;
 use super::message::Ask;

@@ -1,5 +1,8 @@
 //! Quorum reads and writes, illustrated by a patient record replicated at five clinics.
 //!
+//! In this example, clinic A coordinates a write and clinic D a read. Each sends to all N replicas,
+//! but waits for only W or R replies.
+//!
 //! ```text
 //!  doctor ── write ──▶ A ──WRITE──▶ A B C D E      N = 5 copies
 //!                      A ◀──ACK──── A · C          the third ACK (W = 3) confirms the write
@@ -100,7 +103,8 @@ settings! {
         /// Delay between the last write and the read in the probe workload.
         after: Span, group(Group::More), range(|_| (0, 60_000_000)),
             default(|_| Value::Span(Span(0))), when(probes);
-        /// A deliberately disabled rule, under its name from the first release.
+        /// A deliberately disabled rule. Links from the first release use this setting instead of
+        /// `off`.
         mistake: Mistake, group(Group::Mistake);
     }
     and {

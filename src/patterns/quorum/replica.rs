@@ -90,9 +90,9 @@ impl Protocol for Quorum {
         history.record(now, who, note);
     }
 
-    /// Timestamps order versions, with two exceptions. A writer that has queried a read quorum
-    /// knows every confirmed version and uses counters, which clock skew cannot affect. Siblings
-    /// are ordered by causal history.
+    /// Whether timestamps order versions. They do not if a writer first queries a read quorum: it
+    /// then knows every confirmed version and uses counters, which clock skew cannot affect. Nor do
+    /// they with siblings, which are ordered by causal history.
     fn goes_by_clocks(&self) -> bool {
         self.uses_timestamps()
     }
@@ -247,7 +247,8 @@ impl Quorum {
             changed
         };
         if changed {
-            // Disabling this line has no effect until a crash.
+            // Only highlight the line here. Switching it off has an effect only when the clinic
+            // crashes.
             io.line(Line::SaveFirst);
         }
     }

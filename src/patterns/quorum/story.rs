@@ -135,7 +135,8 @@ fn ended(ask: Ask, count: usize) -> impl Fn(&Now) -> bool {
 
 /// Returns the story parts that can occur under these settings.
 pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
-    // If one of these rules is off, the violated guarantee explains the effect on versions instead.
+    // Parts that assume that the newest version wins need all of these rules. If one is off, the
+    // violated guarantee explains the outcome instead.
     let sound =
         [Line::NewestCopy, Line::KeepNewest, Line::SaveFirst, Line::BreakTies, Line::NumberOnce];
     let newest_wins = quorum.conflict == Conflict::LastWriterWins
@@ -311,7 +312,8 @@ fn at_once(now: &Now) -> Option<String> {
     if have + usize::from(quorum.r) <= usize::from(quorum.n) {
         return None;
     }
-    // A counter exceeds every counter that its writer knew of.
+    // Use counters to rule out a deliberate overwrite: a winner that knew of the other write would
+    // have a higher counter.
     let number = |write: &Entry| write.version.map(|version| version.counter);
     let beaten = |write: &&Entry| {
         let together = !write.precedes(winner) && !winner.precedes(write);
@@ -366,8 +368,8 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("read", 2, "r=5&do=24ms.crash.B&at=13"),
 ];
 
-// The preconditions of the questions, and their correct answers as indexes into the options in
-// `text.rs`.
+// The functions below give each question's precondition, and its correct answer as an index into
+// the options in `text.rs`.
 
 fn some_are_down(now: &Now) -> bool {
     now.protocol.replicas().any(|id| now.world.slot(id).status == Status::Down)

@@ -399,8 +399,8 @@ pub(super) fn confirmed(
     }
 }
 
-/// Returns "Only 1 of 3 answers came in time", or "No answer came in time". `of` precedes the
-/// total.
+/// Returns "Only 1 of 3 answers came in time", or "No answer came in time". The text `of` is
+/// inserted before the total.
 fn came_in_time(had: u16, of: &str, needs: u16, what: &str) -> String {
     match had {
         0 => format!("No {what} came in time"),

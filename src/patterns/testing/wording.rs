@@ -1,5 +1,5 @@
-//! Extracts a passage from two variants of a product text. A test can then check which variant was
-//! chosen without repeating its words or knowing every value in it.
+//! Extracts the passage that two variants of a displayed text share or differ in. Tests use it to
+//! check which variant is shown, without hard-coding the wording or the values in it.
 
 /// Shorter passages could occur in an unrelated text by accident.
 const LENGTH_MIN: usize = 8;

@@ -23,16 +23,16 @@ impl Bars {
         let all = &mut self.all;
         let open = self.open.entry(node).or_default();
         // Fast path: usually nothing has changed.
-        let lasts = |(place, what): (&u32, &Lasting)| all[*place as usize].what == *what;
-        if open.len() == now.len() && open.iter().zip(&now).all(lasts) {
+        let is_unchanged = |(place, what): (&u32, &Lasting)| all[*place as usize].what == *what;
+        if open.len() == now.len() && open.iter().zip(&now).all(is_unchanged) {
             return;
         }
         open.retain(|place| {
             let bar = &mut all[*place as usize];
-            // An interval that expired by the node's clock stays closed, even if the expiry moves
-            // later.
-            let over = bar.what.until.is_some_and(|until| until < time);
-            let goes_on = now.iter().find(|what| !over && bar.what.goes_on_as(what));
+            // Close an interval whose expiry time has passed, even if the node now reports the same
+            // state with a later expiry.
+            let has_expired = bar.what.until.is_some_and(|until| until < time);
+            let goes_on = now.iter().find(|what| !has_expired && bar.what.goes_on_as(what));
             match goes_on {
                 Some(what) => bar.what.until = what.until,
                 None => bar.to = Some(at),

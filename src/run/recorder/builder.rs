@@ -260,8 +260,9 @@ impl TraceBuilder {
     }
 }
 
-/// Returns the event from which the story needs each node. That is the start, except for a node
-/// that joins `later`: it is needed from its first step or the first message sent to it.
+/// Returns, for each node, the first event at which the story needs it. This is event 0 unless
+/// `later` is true for the node. Then it is the node's first step, or the first event that sends it
+/// a message.
 fn entrances(later: &[bool], records: &[Record], letters: &[Message]) -> Vec<u32> {
     let mut all: Vec<u32> = later.iter().map(|later| if *later { u32::MAX } else { 0 }).collect();
     let steps = (0..).zip(records).skip(1).filter_map(|(at, record)| Some((record.node?, at)));

@@ -14,8 +14,9 @@ pub(super) struct Judge<'l, L: Lesson> {
     lesson: &'l L,
     properties: Vec<Property<L>>,
     pub(super) verdicts: Vec<Verdict>,
-    /// Whether a violation has been deferred because of a message in flight. From then on a lost
-    /// message can break a property, although it changes no node.
+    /// Whether a violation has been deferred because a message in flight might restore the
+    /// property. If so, properties must also be checked when a message is lost, although a loss
+    /// changes no node.
     has_deferred: Cell<bool>,
 }
 

@@ -58,7 +58,7 @@ impl Ledger {
                 self.asked.entry(op).or_insert(step.index);
             }
             Milestone::Completes(op) => {
-                // An operation that completes in the step that requested it has no separate start.
+                // An operation without a recorded start was requested in this same step.
                 let asked = self.asked.get(&op).copied().unwrap_or(step.index);
                 self.costs.operations += 1;
                 self.costs.message_delays += self.hops(step, asked);

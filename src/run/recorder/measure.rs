@@ -151,10 +151,10 @@ impl<L: Lesson> Plan<L> {
     }
 }
 
-/// Calls `see` with every typed step of the run of `link`, so that tests can compare facts instead
+/// Calls `visit` with every typed step of the run of `link`, so that tests can compare facts instead
 /// of sentences.
 #[cfg(test)]
-pub fn watch<L: Lesson>(link: &Link, mut see: impl FnMut(&Moment<'_, L>)) {
+pub fn watch<L: Lesson>(link: &Link, mut visit: impl FnMut(&Moment<'_, L>)) {
     let (values, _) = L::params().resolve(&link.params);
     let lesson = L::new(&values);
     let mut simulation = begin(&lesson, &values, EVENTS_MAX);
@@ -164,7 +164,7 @@ pub fn watch<L: Lesson>(link: &Link, mut see: impl FnMut(&Moment<'_, L>)) {
     while let Ok(step) = simulation.step() {
         let (world, flights) = (simulation.world(), simulation.flights());
         let moment = Moment { protocol: &lesson, world, step: &step, flights };
-        see(&moment);
+        visit(&moment);
         let due = due(&mut recorder.waiting, &moment);
         recorder.post(due, &step, &mut simulation);
     }

@@ -43,12 +43,12 @@ pub struct Letter {
     pub label: String,
 }
 
-/// Runs `link`, which must skip the script, until `see` returns false. Returns the messages sent so
+/// Runs `link`, which must skip the script, until `keep_going` returns false. Returns the messages sent so
 /// far, without duplicates.
 pub fn glimpse<L: Lesson>(
     link: &Link,
     rest: Rest,
-    see: &mut dyn FnMut(Glimpse) -> bool,
+    keep_going: &mut dyn FnMut(Glimpse) -> bool,
 ) -> Vec<Letter> {
     let (values, _) = L::params().resolve(&link.params);
     let lesson = L::new(&values);
@@ -59,7 +59,7 @@ pub fn glimpse<L: Lesson>(
         let (kind, node) = StepSummary::of(&step).place();
         let is_own = matches!(kind, RecordKind::Timer | RecordKind::Forced);
         let own = node.filter(|_| is_own).map(|node| (node, kind));
-        if !see(Glimpse { time: step.time, own }) {
+        if !keep_going(Glimpse { time: step.time, own }) {
             break;
         }
     }

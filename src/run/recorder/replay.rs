@@ -56,11 +56,11 @@ impl<L: Lesson> Replay<L> {
         self.log.push((event, step.time, step.applied.rolls.clone()));
     }
 
-    /// Calls `see` with the state after event `at`.
-    fn after<T>(&self, at: u32, see: impl FnOnce(&World<L>) -> T) -> T {
+    /// Calls `read` with the state after event `at`.
+    fn after<T>(&self, at: u32, read: impl FnOnce(&World<L>) -> T) -> T {
         let mut recent = self.recent.borrow_mut();
         self.seek(&mut recent, at as usize);
-        see(&recent[recent.len() - 1].1)
+        read(&recent[recent.len() - 1].1)
     }
 
     /// Makes the state after event `at` the last entry of the cache.
@@ -107,7 +107,8 @@ impl<L: Lesson> Replay<L> {
         direction: &Direction,
         draw: impl FnOnce(&Shot<'_, L>) -> T,
     ) -> T {
-        // Copies, because a scene may look at other moments while it is drawn.
+        // Clone the states out of the cache, because a scene may query other events while it is
+        // drawn.
         let before = &self.after(at.saturating_sub(1), World::clone);
         let world = &self.after(at, World::clone);
         let (notes, payloads) = (self.notes.as_slice(), self.payloads.as_slice());

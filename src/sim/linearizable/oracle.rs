@@ -64,8 +64,8 @@ where
     (yes, no)
 }
 
-/// Returns `history` with the timing and outcome of each operation erased, unless its index is in
-/// `set` and is not `one`.
+/// Returns `history` with only the operations in `set`, except `one`, left intact. The timing and
+/// outcome of all others are erased.
 fn only<C: Clone, A: Clone>(
     history: &[Operation<C, A>],
     set: &[usize],

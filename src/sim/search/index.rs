@@ -1,5 +1,8 @@
 //! Hash tables for interning: each distinct value is stored once and gets an integer id.
 //!
+//! For example, a search state with two nodes is stored as five ids: those of the nodes, the
+//! history, the messages in flight (mail) and the used budgets (spent).
+//!
 //! ```text
 //! Node 1 is #17 · Node 2 is #4 · history #230 · mail #51 · spent #9   =   [17, 4, 230, 51, 9]
 //! ```

@@ -1,5 +1,8 @@
 //! Memoizes the transitions of a state space.
 //!
+//! The cache has one table for each part of a state: a node's state (slot), the history, the
+//! messages in flight (mail) and the remaining state (rest).
+//!
 //! ```text
 //! slot, move          ─▶ every outcome: the next slot, and the node's effects
 //! history, outcome    ─▶ history
@@ -20,8 +23,8 @@ use crate::sim::world::{Applied, Outcome};
 use std::cell::RefCell;
 use std::ops::Range;
 
-/// A space whose moves can be memoized: a move affects one node, the mail and the rest, and changes
-/// each of them independently of the others.
+/// A state space whose moves can be memoized. A move changes one node, the messages in flight
+/// (`mail`) and the remaining state (`rest`), each independently of the other two.
 pub trait Local: Space {
     /// Returns the true time that the protocol sees during this move.
     fn when(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Time;

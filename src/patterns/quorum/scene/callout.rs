@@ -1,11 +1,12 @@
-//! A panel that compares alternatives to the run, in the space that messages otherwise use.
+//! A panel that compares quorum sizes, or ways to handle concurrent writes. It is drawn in place of
+//! the messages.
 
 use super::chart::fitting;
 use super::{CHOICES, SceneContext, TWO_WRITERS};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign};
 
-/// One line of the panel, with its wordings from the longest to the shortest.
+/// One line of the panel: its sign, its color, and a long and a short wording.
 type Line = (Sign, Color, [&'static str; 2]);
 
 const QUORUM_SIZES: [Line; 3] = [

@@ -11,7 +11,8 @@ use crate::patterns::quorum::message::Ask;
 use crate::patterns::quorum::record::{Copy, clinic, letter};
 use crate::sim::Status;
 
-/// A doctor's speech bubble, in wordings from long to short. The last one has no user input.
+/// A doctor's speech bubble, with wordings from long to short. The last wording contains no text
+/// that the user typed.
 pub(super) struct Speech {
     pub(super) wordings: Vec<String>,
     mood: Mood,

@@ -1,5 +1,5 @@
-//! Positions: the doctors and coordinators on top, and the clinics in one row, so that an overlap
-//! is always a column.
+//! The positions of the scene's items and tracks. Doctors and coordinators are on top. The clinics
+//! form one row, so a clinic that is in both quorums shows as a column.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::quorum::message::Ask;
@@ -76,8 +76,8 @@ impl Layout {
         curve.line_to(end).resting_before_end(if self.room == Room::Wide { 34.0 } else { 28.0 })
     }
 
-    /// Returns the path of a write on a phone while a read has the only coordinator box. It leads
-    /// from the writing doctor along a lane above the other messages.
+    /// Returns the track of a write in the narrow layout, while the only coordinator box shows a
+    /// read. The track starts at the writing doctor and runs above the other messages.
     pub(super) fn bypass(&self, node: NodeId) -> Track {
         const LANE: f64 = 107.5;
         let (start, end) = (Point::new(4.0, LANE), self.roof(node));

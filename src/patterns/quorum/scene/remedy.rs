@@ -1,4 +1,5 @@
-//! The last two reads as they would have gone if the first one had written its result back.
+//! Shows the effect of write-back: redraws the last two reads as if the first had written its
+//! result back.
 
 use super::chart::short_version;
 use super::requests::{Requests, State};

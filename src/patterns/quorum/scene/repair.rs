@@ -1,4 +1,4 @@
-//! Read repair in retrospect: the replies that came late, and the paths of the repairs.
+//! Draws read repair after it has happened: the late replies, and arrows to the repaired clinics.
 
 use super::requests::Request;
 use super::{READ, REPAIR, SceneContext};

@@ -1,4 +1,4 @@
-//! The rules of a chapter, stated at its opening in the space that messages will use.
+//! The panel that states a chapter's rules at its start, in the space that messages use later.
 
 use super::{READ, SceneContext, WRITE};
 use crate::draw::{Color, Item, Point, Room, Sign, things};

@@ -155,7 +155,8 @@ impl Facts {
     }
 
     fn arrived(&mut self, now: &Moment<'_, Quorum>) {
-        // `last_write.rs` tests the detection of missed writes.
+        // Rely on the engine's history to detect missed writes. `last_write.rs` tests that
+        // separately.
         let history = now.world.history();
         let answered = now.notes().any(|(_, note)| matches!(note, Note::Answered { .. }));
         match now.arrived() {

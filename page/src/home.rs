@@ -40,7 +40,8 @@ pub fn keep_static_parts() {
     if let Ok(Some(links)) = document.query_selector("#home .documents") {
         DOCUMENTS.set(links.outer_html());
     }
-    // The live scene starts again on the next visit, even if the reader has crashed it.
+    // Undo a crash that the reader triggered in the live scene, so that the next visit starts
+    // afresh.
     if let Ok(Some(crashed)) = document.query_selector("#home .live details[open]") {
         let _ = crashed.remove_attribute("open");
     }

@@ -109,14 +109,16 @@ pub fn watch_focus() {
 /// Translates shortcuts into actions until the listener is dropped.
 pub fn listen(send: Callback<Action>, travel: Callback<i32>) -> Listener {
     Listener::new(move |event| {
-        if let Some(by) = travels(&event) {
+        if let Some(by) = history_step(&event) {
             event.prevent_default();
             travel.emit(by);
         } else if event.key() == "Escape" && shows(".lecture") {
             // Escape leaves presentation mode, which has its own listener.
         } else if shows("main.home, article.guide") {
             // No run is shown, so let the keys scroll the page.
-        } else if let Some(action) = free(&event).and_then(|key| meaning(&key, event.shift_key())) {
+        } else if let Some(action) =
+            unclaimed_key(&event).and_then(|key| meaning(&key, event.shift_key()))
+        {
             event.prevent_default();
             let selects = matches!(action, Action::Next(_));
             send.emit(action);
@@ -131,7 +133,7 @@ pub fn listen(send: Callback<Action>, travel: Callback<i32>) -> Listener {
 /// Intercepts shortcuts before the main session does. `handler` returns `true` if handled.
 pub fn listen_first(handler: Callback<Action, bool>) -> Listener {
     let listener = move |event: KeyboardEvent| {
-        let action = free(&event).and_then(|key| meaning(&key, event.shift_key()));
+        let action = unclaimed_key(&event).and_then(|key| meaning(&key, event.shift_key()));
         if action.is_some_and(|action| handler.emit(action)) {
             event.prevent_default();
         }
@@ -160,7 +162,7 @@ pub fn use_keys(handler: Callback<String, bool>) {
     use_effect_with(handler, |handler| {
         let handler = handler.clone();
         let listener = Listener::new(move |event| {
-            if free(&event).is_some_and(|key| handler.emit(key)) {
+            if unclaimed_key(&event).is_some_and(|key| handler.emit(key)) {
                 event.prevent_default();
             }
         });
@@ -169,7 +171,7 @@ pub fn use_keys(handler: Callback<String, bool>) {
 }
 
 /// Returns −1 for the undo shortcut and 1 for redo. Text fields keep their own undo.
-fn travels(event: &KeyboardEvent) -> Option<i32> {
+fn history_step(event: &KeyboardEvent) -> Option<i32> {
     let command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
     let taken = event.default_prevented()
         || inside(event, "input:not([type=range], [type=checkbox]), textarea, dialog[open]");
@@ -181,7 +183,7 @@ fn travels(event: &KeyboardEvent) -> Option<i32> {
 }
 
 /// Returns the key, unless it belongs to the browser, a form field or a dialog.
-fn free(event: &KeyboardEvent) -> Option<String> {
+fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
     if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }

@@ -116,7 +116,8 @@ pub fn Lazy(Props { part }: &Props) -> Html {
             }
         });
     }
-    // The stage has no room for a placeholder, so it floats above the page.
+    // The placeholder for the stage's menu floats above the page, because the stage has no space
+    // for it.
     let class = classes!("later", matches!(part, Part::Toolbar(..)).then_some("coming"));
     match (*state, part) {
         (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),

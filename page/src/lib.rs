@@ -6,6 +6,9 @@
 //! `widgets` and `browser` are shared and import no region. `lazy` loads the views that a first
 //! visit does not need.
 //!
+//! `App` passes the session to the panels, which send back actions. `App` applies each action and
+//! writes the result to the address. The player sends a `Tick` when playback reaches an event.
+//!
 //! ```text
 //! address ─▶ App ── Rc<Session> ─▶ panels ── Action ─▶ App ─▶ Session::update ─▶ address
 //!             └──────────────────▶ player (one animation frame loop) ── Tick ─▶ App

@@ -31,13 +31,15 @@ use yew::prelude::*;
 /// The page of a pattern.
 #[component]
 pub fn Page(props: &Props) -> Html {
+    // The selected tab on a small screen.
     let room = use_state(|| "story");
     let open = use_state(|| None::<Which>);
     let browsing = use_state(|| None::<Choice>);
     let presenting = use_state(|| false);
     let preparing = use_state(|| false);
     let diagram = use_state(|| "auto");
-    // Until the reader chooses, the whole algorithm is open where its switches matter.
+    // The user's choice between the whole algorithm and the running handler. Without one, the whole
+    // algorithm is shown in free play and when a rule is off.
     let chosen_code = use_state(|| None::<bool>);
     let session = &props.session;
     let panel = props.panel();
@@ -231,7 +233,7 @@ fn embedded(props: &Props, part: Embed) -> Html {
     let (session, panel) = (&props.session, props.panel());
     let scenic = session.storyboard().map(|_| "has-scene");
     let class = classes!("embedded", format!("part-{}", part.word()), scenic);
-    // The story's frame shows the task in place of the story.
+    // Show the task above the stage, except in a story embed, where it replaces the story.
     let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
     html! {
         <div {class} style={lanes(session)}>

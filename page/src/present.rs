@@ -1,6 +1,6 @@
 //! The view for a projector: the title on top, the scene at full width, and the text below.
 //!
-//! Space and PageDown do what the button says, PageUp goes back, digits answer the question, `D`
+//! Space and PageDown act like the Next button, PageUp goes back, digits answer the question, `D`
 //! switches between the scene, the diagram and both, and Escape leaves. A pattern without a scene
 //! has its stage and diagram on the left and the text on the right.
 
@@ -24,7 +24,8 @@ const SIZES: [&str; 4] = ["1", ".92", ".84", ".76"];
 
 /// The smallest text of the scene, in CSS pixels.
 const SCENE_TEXT_PX: f64 = 20.0;
-/// The views in turn, each with the label of the button that leads to the next one.
+/// The views in cycling order: each one's name, and the label of the button that switches to the
+/// next.
 const VIEWS: [(&str, &str); 3] =
     [("scene", "Show diagram"), ("both", "Diagram only"), ("diagram", "Show scene")];
 
@@ -96,7 +97,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let is_wide = session.storyboard().is_some();
     let class = if is_wide { Some("wide") } else { crowded.then_some("crowded") };
     let text_px = if is_wide { SCENE_TEXT_PX } else { run.text_px };
-    // Without a story, the sentence about the current event takes its place.
+    // In free play, the caption of the current event replaces the story text.
     let is_free = is_wide && session.story.is_some() && session.notes_now().is_empty();
     let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
     let title = title.or(is_free.then_some(session.declared.about.title));
@@ -142,7 +143,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     }
 }
 
-/// Makes the space bar do what the button says, instead of pausing or starting again.
+/// Makes the space bar advance the story like the Next button, instead of toggling playback.
 #[hook]
 fn use_space(has_button: bool, send: &Callback<Action>) {
     use_effect_with((has_button, send.clone()), |(has_button, send)| {

@@ -53,7 +53,8 @@ pub fn transport(panel: &Panel) -> Html {
                 <a class="button small" href={whole(session)} target="_blank" rel="noopener"
                     data-test="whole-page">{ "Open in patternscope" }</a>
             } else if session.exercise.is_none() {
-                // On a phone, the story's own button may be in another tab.
+                // Repeat the story's Next button here, because on a phone the story may be in a
+                // hidden tab.
                 { onward(panel, "next-part") }
             }
         </footer>
@@ -116,7 +117,8 @@ struct MarksProps {
     last: u32,
 }
 
-/// A component of its own, because the marks rarely change while a run plays.
+/// The marks on the scrubber. They are a separate component because they rarely change during
+/// playback.
 #[component]
 fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
     let mark = |&(at, class): &(u32, &'static str)| {

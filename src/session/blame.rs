@@ -1,7 +1,7 @@
 //! Attribution of a broken guarantee to a rule that is off.
 //!
-//! A rule is blamed only if the same run keeps the guarantee with that rule switched on. So each
-//! rule that is off needs one more run, and several need one with all of them on.
+//! A rule is blamed only if the same run keeps the guarantee with that rule switched on. This takes
+//! one extra run per disabled rule and, if several are disabled, one more with all of them on.
 
 use super::Session;
 use super::variants::Outcome;

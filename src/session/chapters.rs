@@ -47,7 +47,7 @@ impl Session {
     /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
         let is_last = |(_, chapter): (usize, &Chapter)| self.parts_shown() == chapter.parts.len();
-        // The next chapter is another link, so it has to wait for this link's notes.
+        // Going to the next chapter opens another link, so this link's notes must be shown first.
         self.follows() && self.chapter().is_some_and(is_last) && self.next_note().is_none()
     }
 
@@ -133,8 +133,8 @@ impl Session {
         self.with_pending_parts(pending_parts)
     }
 
-    /// Shows the part at the current event that is followed by `pending_parts` more. In a link,
-    /// `at=4.1` is the first part at event 4, and `at=4` is the last.
+    /// Shows the part at the current event that has `pending_parts` more parts after it at that
+    /// event. In a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
     pub(super) fn with_pending_parts(self, pending_parts: usize) -> Session {
         let (cursor, from) = (self.cursor, self.from);
         let mut next = Session { pending_parts, from, ..self.at(cursor) };

@@ -1,11 +1,7 @@
 //! Element-wise comparison of two vectors of counters, such as version vectors.
 //!
-//! ```text
-//!             S1  S2
-//! Server 1     1   0        [1, 0] is behind [1, 1]: every entry ≤, one <
-//!              =   <
-//! Server 2     1   1        [1, 0] and [0, 1]: neither is ahead, they are concurrent
-//! ```
+//! For example, `[1, 0]` is behind `[1, 1]`, because no entry is greater and one is less. `[1, 0]`
+//! and `[0, 1]` are concurrent, because each is ahead in one entry.
 
 use super::Session;
 use crate::lesson::Cell;

@@ -79,8 +79,8 @@ impl Session {
         Some(values.get(param.name))
     }
 
-    /// Returns the number with which a command's form is filled in. In a built-in exercise that is
-    /// the `least` one, because the `usual` one may be the answer.
+    /// Returns the initial value of a number field in a command's form. In a built-in exercise it
+    /// is `least`, because `usual` may be the answer.
     pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
         if self.progress_name().is_some() { least } else { usual }
     }
@@ -100,8 +100,9 @@ impl Session {
             let attempt = session.attempt()?;
             attempt.spent.refused.into_iter().next()
         };
-        // A custom exercise starts from its link's own settings, so only this session's copy of it
-        // can tell that a locked one has changed.
+        // Check the locked settings of a custom exercise against this session's exercise. The
+        // exercise of `next` starts from the already changed settings, so it would not notice the
+        // change.
         let changes_lock = || {
             let exercise = self.exercise.as_ref().filter(|it| it.is_own())?;
             let (params, commands) = (&next.declared.params, &next.declared.commands);
@@ -160,8 +161,9 @@ impl Session {
 
     /// Returns the event that this link shows if it has no `at`.
     ///
-    /// An untouched exercise opens after its setup. A hand-in does not, so stored hand-ins keep
-    /// their moment. Neither does a link with notes, which may stand at earlier events.
+    /// An unmodified exercise opens after its setup. A hand-in does not skip the setup, so that
+    /// stored hand-ins open where they always did. Nor does a link with notes, which may be at
+    /// earlier events.
     pub(super) fn opening(&self) -> u32 {
         let is_untouched = |exercise: &&Exercise| {
             self.link.same_experiment(&exercise.start) && self.link.notes.is_empty()
@@ -170,9 +172,9 @@ impl Session {
         setup.unwrap_or(0).max(if self.hides_story() { 0 } else { self.trace.opening })
     }
 
-    /// Returns the last event of the given interventions, and of the messages and disk writes that
-    /// they cause. If the learner may inject faults, the given commands are there to be interfered
-    /// with, so the setup ends before the first of them.
+    /// Returns the last event of the exercise's setup: its given interventions, and the messages
+    /// and disk writes that they cause. If the learner may inject faults, the setup ends before the
+    /// first given command, so that a fault can still affect that command.
     fn end_of_setup(&self, exercise: &Exercise) -> u32 {
         let trace = &self.trace;
         let is_fault = |allowed: &Allowed| {

@@ -1,4 +1,5 @@
-//! Experiments: prepared runs that open at their own setup and do not repeat the story.
+//! Experiments (`Preset`): prepared runs that open just before their first intervention, and omit
+//! the story parts that the default run already has.
 
 use super::Session;
 use crate::lesson::{AnyLesson, Preset};
@@ -24,8 +25,8 @@ pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Prese
     lesson.presets().iter().filter(|preset| !preset.link.is_empty()).find(is_asked)
 }
 
-/// Returns the first event that is a request or a fault of the link, or an earlier one that breaks
-/// a guarantee. Without such an intervention, the result is `None`.
+/// Returns the event of the link's first command or fault, or of the first violation if that is
+/// earlier. Returns `None` if the link has no such intervention.
 fn first_own_event(trace: &Trace) -> Option<u32> {
     let own = trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
     let is_seen = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
@@ -49,7 +50,7 @@ pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
             (original.name, &original.text, right(original)) == (part.name, &part.text, right(part))
         })
     };
-    // A part at the event that answers a question gives the reason for that answer.
+    // Keep a repeated part if its event decides a question, because its text explains the answer.
     let own = trace.beats.iter().filter(|part| !is_repeat(part));
     let answers: Vec<u32> = own.filter_map(answer).map(|(_, event)| event).collect();
     trace.beats.retain(|part| !is_repeat(part) || part.at.is_some_and(|at| answers.contains(&at)));
@@ -72,8 +73,8 @@ impl Session {
         })
     }
 
-    /// Returns the last event before the first request or fault of the link. A link without any
-    /// begins before its first part. Either way, no broken guarantee is skipped.
+    /// Returns the event at which an experiment opens: just before the link's first command or
+    /// fault or, without one, just before the first story part. It is never past a violation.
     pub(super) fn setup(&self) -> u32 {
         let trace = &self.trace;
         let first_part = trace.beats.iter().filter_map(|part| part.at).chain(first_break(trace));

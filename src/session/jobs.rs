@@ -2,9 +2,8 @@
 //! progress reports (`News`), both as text. Without a worker, the page runs the same scheduler
 //! (`Desk`) between frames.
 //!
-//! ```text
-//! Order ─▶ Desk ── turn ── turn ─▶ News (progress), …, News (result)
-//! ```
+//! Each call of `Desk::turn` runs one job for a time slice and returns a report. A job's last
+//! report is its result.
 
 use super::alternatives;
 use super::survey::Tally;

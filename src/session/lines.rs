@@ -37,7 +37,8 @@ impl Session {
     }
 
     /// Returns the heading of the [running handler](Session::running_handler): "The coordinator
-    /// runs this". Numbered listings also have roles such as "Sync", so there it names the node.
+    /// runs this". A numbered listing names the node instead of the role, because its roles can be
+    /// headings such as "Sync".
     pub fn running_heading(&self) -> Option<String> {
         let (algorithm, now) = (&self.trace.algorithm, self.line_now()?);
         if !algorithm.is_pseudocode() {
@@ -93,8 +94,8 @@ impl Session {
             all.map(|line| line.id)
         };
         if on {
-            // If `off=` does not name the line, the parameter has switched it off, whatever its
-            // value: `prune=2`, `prune=3`.
+            // Remove the alias parameter that disables this line. If `off=` does not name the line,
+            // any value of the alias counts, such as `prune=2` or `prune=3`.
             if let Some((name, value)) = rule.off
                 && (link.param(name) == Some(value) || !is_named && link.param(name).is_some())
             {

@@ -1,9 +1,8 @@
 //! The lab's UI state: one immutable value, and a reducer that applies actions to it.
 //!
-//! ```text
-//! Session ── update(Action) ─▶ Session        a pure function
-//!    └── link ─▶ trace                        only the experiment half of the link affects the run
-//! ```
+//! The value is `Session`, and the reducer is the pure function `Session::update`. A session holds
+//! a link and the trace simulated from it. Only the link's experiment half affects the trace; its
+//! view half holds the cursor and the selection.
 
 mod action;
 pub mod alternatives;
@@ -230,7 +229,8 @@ impl Session {
             }),
             cursor: 0,
             from: 0,
-            // The outcome of the reader's own intervention is shown at once.
+            // Reveal the whole run if it has the reader's own interventions, so that their outcome
+            // is visible.
             seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
             playing: false,
             speed: pace.speed(&trace),

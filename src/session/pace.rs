@@ -14,7 +14,8 @@ const PLAYBACK_MAX_MS: f64 = 240_000.0;
 const READING_SPEED_MAX: u16 = 200;
 /// Reading speed at 1×, in words per minute.
 const WORDS_PER_MINUTE: f64 = 200.0;
-/// Maximum reading time for one caption and, below, for all captions of a run.
+/// Maximum reading time for one caption (`SENTENCE_MS`) and for all captions of a run
+/// (`SENTENCES_MS`).
 const SENTENCE_MS: f64 = 3_000.0;
 const SENTENCES_MS: f64 = 40_000.0;
 

@@ -1,8 +1,7 @@
 //! The story's prediction questions so far, and the grading of the reader's answers.
 //!
-//! ```text
-//! asked ──▶ answered ──▶ decided by the run ──▶ verdict, shown from then on
-//! ```
+//! The story asks a question, the reader answers, and a later event decides it. The verdict is
+//! shown from that event on.
 //!
 //! A verdict depends only on the answer and the current event, not on the navigation in between. It
 //! is shown even if another question has opened, or the reader jumped over the deciding event.
@@ -47,8 +46,9 @@ impl Session {
     /// Returns the questions and answers to display at the current event.
     pub fn predictions(&self) -> Predictions<'_> {
         let mut reached: Vec<Question> = self.reached().collect();
-        // Priority: an open question at this event, the latest open question, one that waits for
-        // the run, and finally the last one decided, until the story moves on.
+        // Choose the question to show, in this order: an open one at the current event, the latest
+        // open one, an answered one that the run has not decided, and the last decided one until
+        // the story moves on.
         let here = |one: &Question| one.told.at == Some(self.cursor);
         // Moving on without an answer skips the question.
         let open = |one: &Question| {
@@ -187,7 +187,8 @@ mod tests {
     fn a_new_question_does_not_hide_an_earlier_verdict() {
         let catalog = catalog();
         for link in ["vector-clock?at=3", "two-phase-commit?at=4", "quorum?at=11"] {
-            // With a setting in its link, the default run is not a chapter.
+            // `seed=1` gives the default run without its chapter, because the link then has a
+            // setting.
             let session = open(&catalog, &format!("{link}&seed=1"));
             assert!(session.question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);

@@ -190,7 +190,7 @@ impl Progress {
     /// one never asked, one that went badly recently, and the least recently asked one.
     pub fn next(&self, all: &[String]) -> Option<usize> {
         let place = |answer: &Answer| all.iter().position(|known| *known == answer.question);
-        // The indexes of the questions already asked, most recent first.
+        // The index of each question already asked and whether it went well, most recent first.
         let known: Vec<(usize, bool)> =
             self.answers.iter().filter_map(|it| Some((place(it)?, it.well))).collect();
         let badly = |latest: usize| known.iter().skip(latest).rfind(|(_, well)| !well);

@@ -53,7 +53,7 @@ impl Session {
             compared: None,
             beside: None,
             cut: None,
-            // There is no story to follow.
+            // Start in free play, which a `Some` here indicates, because a log has no story.
             story: Some(Rc::new(link.clone())),
             exercise: None,
             refused: None,

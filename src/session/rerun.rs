@@ -1,5 +1,5 @@
-//! Re-running with a changed link while keeping the current moment: interventions, parameters, Back
-//! and Forward.
+//! Reruns the simulation with a changed link while keeping the current moment. This handles
+//! interventions, parameter changes, and the browser's Back and Forward buttons.
 
 use super::{Action, Authorship, Guess, Session, pointer};
 use crate::lesson::Catalog;

@@ -1,8 +1,7 @@
 //! Monte Carlo surveys: metrics measured over many seeds, beside their theoretical values.
 //!
-//! ```text
-//! survey ── a line for every setting ── a row for every value ── a run for every seed
-//! ```
+//! A `Survey` has a line for each setting. A line has a row for each value of the varied parameter,
+//! and a row has a run for each seed.
 //!
 //! One mechanism serves both a pattern's declared [`Sweep`] and an ad hoc survey of the current
 //! experiment, which has one line. Runs are split into batches that any worker can take.

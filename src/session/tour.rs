@@ -1,10 +1,8 @@
 //! The story as a guided tour: its stops, the text at each stop, and how much of the run is
 //! revealed.
 //!
-//! ```text
-//! part 1 ── play ──▶ part 2 ── play ──▶ verdict ── play ──▶ part 3
-//!                      └ a question        └ with its reason
-//! ```
+//! Playback stops at each story part. If the reader has answered a part's question, playback also
+//! stops at the event that decides it, to show the verdict and its reason.
 
 use super::predictions::Question;
 use super::{Guess, Session};
@@ -120,7 +118,7 @@ impl Session {
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.beats.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;
-        // While a question is open, only the part that led to it is visible.
+        // While a question is open, the range is the part that led up to the question.
         let asked_at = self.question().and_then(|(part, _)| part.at);
         let from = stops.clone().filter(|event| *event < asked_at.unwrap_or(self.cursor)).max();
         let next = stops.filter(|event| *event >= self.cursor).min();
@@ -160,7 +158,8 @@ impl Session {
         for question in answered.into_iter().filter(|it| it.guess.is_some()) {
             let Some((_, event)) = question.answer else { continue };
             if let Some(reason) = self.quiz_reason(question.told) {
-                // The part after the question answers it.
+                // Show the verdict with the part right after the question. `place` counts from 0,
+                // `number` from 1.
                 let is_next = question.told.place as usize + 2 == number;
                 let judged = Judged { question, reason: Some(reason.to_string()) };
                 if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
@@ -216,7 +215,8 @@ mod tests {
         let catalog = catalog();
         for lesson in catalog.iter() {
             let name = lesson.about().name;
-            // With a setting in its link, the default run is not a chapter.
+            // `seed=1` gives the default run without its chapter, because the link then has a
+            // setting.
             let mut session = open(&format!("{name}?seed=1"));
             let stops = session.stops().len();
             // Each part of a stop is on the page, either by itself or as the explanation of an

@@ -1,4 +1,5 @@
-//! Compare settings: one experiment run with each value of one parameter, on the same seed.
+//! The "Compare settings" table: runs one experiment with each value of one parameter, on the same
+//! seed. Each value is a column, as in this example:
 //!
 //! ```text
 //!                       off    hints   sloppy      one run each: same seed, script, interventions
@@ -278,8 +279,8 @@ impl Variants {
         let own = self.here().and_then(|at| self.all[at].outcome.as_ref());
         let own: &[_] = own.map_or(&[], |outcome| &outcome.unused);
         let unused = variant.outcome.iter().flat_map(|outcome| &outcome.unused);
-        // Report a script line only if this value makes it ineffective. The others are the story's
-        // concern.
+        // Report every ineffective intervention of the link, but a script line only if it is
+        // effective in the current run.
         let reported = unused.filter(|one| matches!(one.0, Source::Link(_)) || !own.contains(one));
         variant
             .dependent_changes

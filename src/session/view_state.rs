@@ -120,7 +120,8 @@ impl Session {
         self.notes = notes;
         self.complaints.extend(complaints);
         if self.link.at.as_deref() == Some(SETUP) {
-            // A link that is shared from here names the event, so it keeps its moment.
+            // Replace `at=setup` by the event number, so that a link shared from here always opens
+            // at that event.
             let setup = self.setup();
             self.link.at = (setup != self.cursor).then(|| setup.to_string());
         }
@@ -269,8 +270,8 @@ impl Session {
         shows(self.hovered).then_some(Lit::Hovered)
     }
 
-    /// Whether `target` is `of` or belongs to it, as a message's ends do, or an event's node and
-    /// message.
+    /// Whether `target` is highlighted along with `of`: it is `of` itself, the send or end event of
+    /// the message `of`, or the node or message of the event `of`.
     fn belongs(&self, target: Target, of: Target) -> bool {
         let letter = |letter: u32, event: u32| {
             let letter = self.trace.letters.get(letter as usize);

@@ -339,8 +339,8 @@ fn nothing_after_the_last_revealed_event_is_drawn() {
     }
 }
 
-/// The doctor sees the write because the read and write quorums overlap, and the drawing shows
-/// that.
+/// The drawing shows whether the read and write quorums overlap, which decides whether a read sees
+/// the write.
 #[test]
 fn groups_are_outlined_and_their_overlap_is_described() {
     let catalog = crate::patterns::catalog();

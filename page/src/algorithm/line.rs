@@ -24,7 +24,7 @@ impl<'s> Progress<'s> {
         Progress { now, handler, ran: session.lit_so_far() }
     }
 
-    /// Returns the parts of a line's look that depend on the moment.
+    /// Returns the aspects of a line's appearance that depend on the current event.
     pub fn look(&self, session: &Session, line: &Line) -> Look {
         let owner = session.trace.algorithm.owner(line).unwrap_or(line);
         Look {
@@ -59,7 +59,7 @@ impl<'s> Progress<'s> {
     }
 }
 
-/// The parts of a line's look that depend on the moment.
+/// The aspects of a line's appearance that depend on the current event.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub struct Look {
     state: [&'static str; 3],
@@ -79,11 +79,12 @@ pub struct Props {
     pub is_asked: bool,
     /// Whether optional rules are shown.
     pub shows_optional: bool,
-    /// Asks for the purpose of the line with this id.
+    /// Opens or closes the explanation of the line with this id.
     pub explain: Callback<&'static str>,
 }
 
-/// The session matters only through its run, and through `look`.
+/// Compares only the session's trace. Everything else that a line needs from the session is in
+/// `look`.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         let plain = |it: &Props| (it.row, it.look, it.is_asked, it.shows_optional);

@@ -30,7 +30,7 @@ pub struct Props {
     pub choose: Option<Callback<bool>>,
 }
 
-/// The algorithm, with the lines that have run and the one that runs.
+/// The algorithm listing, which marks the executed lines and the running line.
 #[component]
 pub fn Listing(props: &Props) -> Html {
     let session = use_deferred(&props.panel.session, Region::Code);
@@ -53,7 +53,7 @@ struct Code {
     list: NodeRef,
     /// Number of the line that was last scrolled into view.
     in_sight: Option<String>,
-    /// Set until the list is laid out.
+    /// The timer that sends `Msg::Reveal` after layout, while one is pending.
     sight: Option<Timeout>,
     /// The line whose explanation the user has opened.
     asked: Option<&'static str>,

@@ -27,7 +27,7 @@ pub enum Msg {
     Progress(&'static Rule, News, bool),
     /// The comparison run with this index has this outcome.
     Made(usize, Outcome),
-    /// The run with this index, in which rules are on again, has this outcome.
+    /// The run with this index, which has some rules switched back on, has this outcome.
     Tried(usize, Outcome),
 }
 
@@ -146,7 +146,7 @@ impl Without {
         let panel = ctx.props();
         let session = &panel.session;
         let statements = session.trace.statements();
-        // The end of the run would give the answer away.
+        // Hide the violation while a question is open, because it would give the answer away.
         let blamed = self.blame.shown(line, &session.trace.verdicts).filter(|_| !session.asked());
         let shown = blamed.map(|(verdict, _)| verdict);
         let without = blamed.map(|(_, cause)| cause.words(line)).unwrap_or_default();
@@ -154,7 +154,8 @@ impl Without {
         let example =
             Link::parse(&format!("{}?{}&off={}", session.trace.pattern, rule.run, rule.line));
         let is_example = example.same_experiment(&session.link.experiment());
-        // In an exercise, finding such a run is the task.
+        // Hide the buttons that find a failing run during an exercise, where finding one is the
+        // task.
         let solves = session.exercise.is_some();
         let find = ctx.link().callback(move |_: MouseEvent| Msg::Find(rule));
         html! {

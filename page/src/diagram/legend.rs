@@ -8,7 +8,8 @@ const LOG_STRIP: &str = "1 1 2";
 /// The legend of this run's symbols, if it has any.
 pub fn signs(panel: &Panel) -> Html {
     let mut all = panel.session.trace.legend();
-    // A scene spells its logs out, so the sign for the strips on cards does not apply.
+    // Omit the legend entry for log strips if the pattern has a scene, which draws its logs in
+    // full.
     all.retain(|(sign, _)| *sign != LOG_STRIP || panel.session.storyboard().is_none());
     html! {
         if !all.is_empty() {

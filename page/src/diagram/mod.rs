@@ -57,8 +57,8 @@ pub fn Diagram(props: &Props) -> Html {
 
 #[component]
 fn Lanes(props: &Props) -> Html {
-    let room = use_node_ref();
-    let (width, height) = use_size(&room);
+    let container = use_node_ref();
+    let (width, height) = use_size(&container);
     let below = use_node_ref();
     let chart = use_size(&below);
     // A small screen shows either the diagram or the chart.
@@ -124,7 +124,7 @@ fn Lanes(props: &Props) -> Html {
         update.force_update();
     });
     let render = Render { props: props.clone(), options, pane, show, held };
-    use_wheel(&room, render.wheel());
+    use_wheel(&container, render.wheel());
     use_wheel(&below, render.wheel());
     use_keys(render.keys());
     let shown = use_state(|| 0);
@@ -135,7 +135,7 @@ fn Lanes(props: &Props) -> Html {
     html! {
         <section class={classes!("diagram", charted.then_some("charted"))}
             aria-label="Space-time diagram" data-test="diagram">
-            <div class="room" ref={room}>
+            <div class="room" ref={container}>
                 if height > 0.0 {
                     <Drawing scene={with_labels(trace, session.cursor, &render.options, part)}
                         layer={Layer::Diagram} player={props.player.clone()}
@@ -261,7 +261,8 @@ impl Render {
             Turn::Pan(by) => {
                 let next = me.pane.panned(me.share_of(by));
                 me.show.emit(next);
-                // At either end the page may scroll instead.
+                // Report the event as unhandled at either end of the axis, so that the page can
+                // scroll.
                 next != me.pane
             }
         })

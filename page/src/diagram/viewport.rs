@@ -17,9 +17,10 @@ pub struct Viewport {
     /// The cursor and the run at the last update.
     cursor: u32,
     run: *const Trace,
-    /// The events of the story's part, while the window is fitted to it.
+    /// The first and last event of the current story part, while the viewport is fitted to that
+    /// part.
     part: Option<(u32, u32)>,
-    /// Whether the reader has taken over the window. The story gets it back when it plays on.
+    /// Whether the user has taken control of the viewport. Resuming playback clears this flag.
     is_held: bool,
 }
 
@@ -50,7 +51,8 @@ impl Viewport {
             next.part = None;
         }
         if self.run != run && next.to - next.from > page(&session.trace, next.axis) {
-            // The same fraction of a longer run could hold thousands of events.
+            // Limit the width to the default, because the same fraction of a longer run could hold
+            // thousands of events.
             next.to = next.from + page(&session.trace, next.axis);
         }
         next.near(session)
@@ -70,11 +72,13 @@ impl Viewport {
         Viewport { from, to: from + width, ..self }
     }
 
-    /// Zoomed so that the events from `first` to `last` fill most of the width.
+    /// Returns the viewport zoomed so that the events from `first` to `last` fill most of the
+    /// width.
     fn around(self, trace: &Trace, (first, last): (u32, u32)) -> Viewport {
         let events = [first, (first + 1).min(last), last];
         let [from, second, to] = events.map(|event| share_of(trace, self.axis, event));
-        // A long wait before anything happens would squeeze the part against the right edge.
+        // Skip a long idle period at the start, which would squeeze the other events against the
+        // right edge.
         let is_idle = trace.record(first).sent.is_empty() && second < to;
         let from = if is_idle && second - from > to - second { second } else { from };
         let width = ((to - from) * 1.4).max(least_width(trace, self.axis) / 2.0).min(1.0);
@@ -82,12 +86,13 @@ impl Viewport {
         Viewport { from, to: from + width, part: Some((first, last)), ..self }
     }
 
-    /// Keeps the story from moving the window.
+    /// Returns the viewport marked as user-controlled, so that it no longer zooms to each story
+    /// part.
     pub fn held(self) -> Viewport {
         Viewport { is_held: true, ..self }
     }
 
-    /// Returns the events of the story's part, while the window follows it.
+    /// Returns the first and last event of the story part that the viewport is fitted to, if any.
     pub fn part(&self) -> Option<(u32, u32)> {
         self.part
     }
@@ -129,8 +134,10 @@ impl Viewport {
     }
 }
 
-/// Returns the part to zoom in on, while the story is read for the first time. A chart shares the
-/// axis and needs its history, and at the start there is nothing to zoom in on.
+/// Returns the event range of the story part to zoom in on, during the first reading of a story.
+///
+/// Returns `None` at the start, while a cut or an event is selected, and if the run has charts,
+/// which share the axis and need to show earlier values.
 fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     let has_begun = session.cursor > session.trace.opening;
     let is_studied = session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)));

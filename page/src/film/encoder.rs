@@ -1,8 +1,7 @@
 //! A GIF encoder driven by byte-encoded commands, so that it can run in a worker.
 //!
-//! ```text
-//! Count, Count, … ─▶ Begin ─▶ Add, Add, … ─▶ End        Begin again: same palette, new file
-//! ```
+//! Send `Count` for each sample frame to build the palette, then `Begin`, `Add` for each frame, and
+//! `End`. Another `Begin` starts a new file with the same palette.
 
 use super::gif_writer::{GifWriter, Histogram, Palette};
 

@@ -13,8 +13,9 @@ use wasm_bindgen_futures::JsFuture;
 
 /// An [`Encoder`] in a worker or on the main thread.
 pub enum Encoding {
+    /// The encoder runs in a web worker.
     Beside(Worker),
-    Here(Box<Encoder>),
+    OnMainThread(Box<Encoder>),
 }
 
 impl Encoding {
@@ -22,15 +23,15 @@ impl Encoding {
     pub async fn begin() -> Encoding {
         match Worker::hire() {
             Ok(worker) if worker.ask(Step::Count(&[])).await.is_some() => Encoding::Beside(worker),
-            _ => Encoding::Here(Box::default()),
+            _ => Encoding::OnMainThread(Box::default()),
         }
     }
 
-    /// Executes a command and returns its reply.
+    /// Executes an encoder command and returns its reply, or an error if the encoder fails.
     pub async fn take(&mut self, step: Step<'_>) -> Result<Vec<u8>, JsValue> {
         let answer = match self {
             Encoding::Beside(worker) => worker.ask(step).await,
-            Encoding::Here(encoder) => {
+            Encoding::OnMainThread(encoder) => {
                 pause(0.0).await;
                 encoder.take(&step.bytes())
             }
@@ -49,19 +50,20 @@ pub struct Worker {
 impl Worker {
     fn hire() -> Result<Worker, JsValue> {
         let waiting: Rc<Cell<Option<Function>>> = Rc::default();
-        let asker = waiting.clone();
+        let resolve = waiting.clone();
         let handler = Closure::<dyn FnMut(JsValue)>::new(move |answer: JsValue| {
-            if let Some(asker) = asker.take() {
-                let _ = asker.call1(&JsValue::NULL, &answer);
+            if let Some(resolve) = resolve.take() {
+                let _ = resolve.call1(&JsValue::NULL, &answer);
             }
         });
-        // A failed worker resolves the request without a value.
+        // The same handler receives replies and failures. A failure resolves the request without a
+        // value.
         let handler = handler.into_js_value();
         Ok(Worker { send: hire(&handler, &handler)?, waiting })
     }
 
     async fn ask(&self, step: Step<'_>) -> Option<Vec<u8>> {
-        let answer = Promise::new(&mut |asker, _| self.waiting.set(Some(asker)));
+        let answer = Promise::new(&mut |resolve, _| self.waiting.set(Some(resolve)));
         self.send.call2(&JsValue::NULL, &"".into(), &Uint8Array::from(&step.bytes()[..])).ok()?;
         Some(JsFuture::from(answer).await.ok()?.dyn_ref::<Uint8Array>()?.to_vec())
     }

@@ -1,9 +1,7 @@
 //! Exports a film frame by frame, yielding to the browser between frames.
 //!
-//! ```text
-//! plan ─▶ sampled frames ─▶ palette, estimated size
-//!         all frames ─────▶ GIF or video ─▶ file
-//! ```
+//! For a GIF, a few sample frames first determine the palette and the estimated file size. This
+//! file also saves a single frame as a PNG.
 
 use super::encoder::{Step, length};
 use super::encoder_client::Encoding;
@@ -95,7 +93,7 @@ pub fn still(session: &Rc<Session>, notify: Callback<String>) {
             let renderer = Renderer::new(&session, Size::Slide, from, to)?.like_page();
             let shot =
                 Frame { event, time: trace.record(event).time, percent: 0, caption: 0, ms: 0 };
-            // A later part may share the event.
+            // Use the caption of the current story part, even if a later part has the same event.
             let is_told = |caption: &Caption| {
                 caption.part.is_empty() || session.part().is_none_or(|it| it.id == caption.part)
             };
@@ -134,7 +132,7 @@ async fn sample(
     stopped: &CancelFlag,
 ) -> Result<Option<(Encoding, usize)>, JsValue> {
     let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
-    // More pixels change at an event than between events.
+    // Sample frame pairs at events separately from those between events, where fewer pixels change.
     let turns = |at: &usize| {
         let (one, next) = (plan.shots[*at], plan.shots[at + 1]);
         (one.event, one.caption) != (next.event, next.caption)

@@ -1,5 +1,7 @@
 //! Renders one frame of a film: the caption, the stage and the diagram, as a single SVG.
 //!
+//! There is a layout for each frame size, chat and slide:
+//!
 //! ```text
 //! chat   caption          slide   caption │ stage
 //!        ─────────                        │
@@ -112,7 +114,7 @@ impl Renderer {
         let (width, height) = size.pixels();
         canvas.set_width(width);
         canvas.set_height(height);
-        // Every frame is read back.
+        // Tell the browser that the pixels of every frame are read back.
         let options = Object::new();
         Reflect::set(&options, &"willReadFrequently".into(), &true.into())?;
         let context = canvas.get_context_with_context_options("2d", &options)?;
@@ -181,8 +183,8 @@ impl Renderer {
         self.context.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0)
     }
 
-    /// Returns pixels in every theme color, since samples can miss colors that are rare or come
-    /// late.
+    /// Returns synthetic pixels in every theme color, for building the palette. Sampled frames
+    /// alone can miss colors that are rare or appear late.
     pub fn inks(&self) -> Vec<u8> {
         const OFTEN: usize = 1_000;
         let colors = self.words.split('#').skip(1).filter_map(|rest| rest.get(..6));
@@ -211,10 +213,10 @@ impl Renderer {
         }
         let (area, scale) = (scene.room.area(), scene.room.scale_in(wide, high));
         let (x, y) = ((wide - area.width * scale) / 2.0, (high - area.height * scale) / 2.0);
-        let ground = self.css.split_once("--bg:")?.1.split(';').next()?.trim();
+        let background = self.css.split_once("--bg:")?.1.split(';').next()?.trim();
         Some(format!(
             "<g transform=\"translate({left} {top})\">\
-             <rect width=\"{wide}\" height=\"{high}\" fill=\"{ground}\"/>\
+             <rect width=\"{wide}\" height=\"{high}\" fill=\"{background}\"/>\
              <g transform=\"translate({x:.0} {y:.0}) scale({scale:.3})\">{}</g></g>",
             stage::to_svg(&scene, &self.css)
         ))
@@ -235,7 +237,7 @@ impl Renderer {
 
     fn diagram(&self, shot: Frame) -> String {
         let [left, top, _, high] = self.size.layout().diagram;
-        // Later events would give answers away.
+        // Hide later events, which would give answers away.
         let until = Some(self.diagram.until.unwrap_or(shot.event).max(shot.event));
         let options = SpacetimeOptions { until, ..self.diagram.clone() };
         let scene = spacetime(&self.session.trace, shot.event, &options);

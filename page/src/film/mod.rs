@@ -251,14 +251,14 @@ impl Film {
                 format!("It will have at most {most}. Recording it takes as long as playing it.")
             }
         };
-        let (is_made, link) = (self.share.is_some(), ctx.link());
+        let (is_running, link) = (self.share.is_some(), ctx.link());
         let (words, test) = match settings.format {
-            _ if is_made => ("Stop", "film-stop"),
+            _ if is_running => ("Stop", "film-stop"),
             Format::Gif => ("Save as GIF", "film-make"),
             Format::Video => ("Save as video", "film-make"),
         };
         let onclick =
-            link.callback(move |_: MouseEvent| if is_made { Msg::Stop } else { Msg::Make });
+            link.callback(move |_: MouseEvent| if is_running { Msg::Stop } else { Msg::Make });
         html! {
             <>
                 <p class="hint" data-test="film-about">
@@ -268,7 +268,7 @@ impl Film {
                     if let Some(share) = self.share {
                         <ProgressBar label="Making the film" {share} />
                     }
-                    <button class={classes!("button", "small", (!is_made).then_some("primary"))}
+                    <button class={classes!("button", "small", (!is_running).then_some("primary"))}
                         data-test={test} {onclick}>{ words }</button>
                 </div>
             </>

@@ -1,8 +1,7 @@
 //! The timeline of a film: its frames, their durations and their captions.
 //!
-//! ```text
-//! event 2 ── hold until the caption is read ── motion frames ── event 3 ── …
-//! ```
+//! At an event with a caption, the film pauses long enough to read it. Motion frames then lead to
+//! the next event.
 
 use patternscope::lesson::sort_by_key;
 use patternscope::run::Trace;
@@ -17,11 +16,11 @@ const PICTURE_MS: u32 = 100;
 const FLIGHT_MS: u32 = 1_600;
 /// Film time for the median gap between events when no message is sent.
 const ALONE_MS: u32 = 600;
-/// Minimum time between events, so that each is visible, and maximum while something moves.
+/// Minimum and maximum film time between two events. The minimum keeps each event visible.
 const GAP_MS: (u32, u32) = (400, 1_500);
 /// Limit on the total time of motion, as long as every event stays visible.
 const MOVING_MS: u32 = 40_000;
-/// The limit on motion for a chapter, whose texts are read while nothing moves.
+/// Replaces `MOVING_MS` in a chapter, where motion does not count toward reading time.
 const CHAPTER_MOVING_MS: u32 = 28_000;
 /// Minimum time that a caption is shown before motion resumes, and maximum reading time.
 const READING_MS: (u32, u32) = (1_200, 8_000);
@@ -82,8 +81,8 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Returns the caption of a shot. On the way from one part of a chapter to the next, the old
-    /// text no longer describes the picture, so only the coming title is shown.
+    /// Returns the caption of a frame. Between two parts of a chapter, the earlier text no longer
+    /// describes the picture, so the caption is only the next part's title.
     pub fn caption(&self, shot: &Frame) -> Caption {
         let said = &self.captions[shot.caption];
         match self.captions.get(shot.caption + 1) {
@@ -144,7 +143,8 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
         let here = captions.iter().enumerate().filter(|(_, one)| one.at == at);
         let mut here: Vec<usize> = here.map(|(number, _)| number).collect();
         if at == from && (here.is_empty() || from > trace.opening) {
-            // These captions describe earlier events, so show only the latest one.
+            // Of the captions at or before the first event, show only the latest. The others
+            // describe events before the film.
             here = vec![caption];
         }
         let next = captions.iter().map(|one| one.at).find(|next| *next > at).unwrap_or(to).min(to);
@@ -244,7 +244,8 @@ pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
         let announced = !session.follows() && !record.notes.is_empty();
         let done = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
         let is_news = at == 0 || announced || done || !record.breaks.is_empty();
-        // A chapter's parts tell everything that matters in it.
+        // In a chapter, add no captions for events after the start, because its parts cover all
+        // that matter.
         if parts.is_empty() && is_news && (session.part().is_none() || at == 0) {
             all.push(said(at, "", &happened(trace, at)));
         }
@@ -349,7 +350,7 @@ mod tests {
     #[test]
     fn a_message_takes_a_moment() {
         let session = open("quorum?seed=1");
-        // From the question of a doctor to the answer.
+        // The events from a doctor's request to its response.
         let (from, to) = (12, 20);
         let gaps = gaps(&session.trace, from, to, MOVING_MS);
         let within = session.trace.letters.iter().filter_map(|letter| match letter.ending {
@@ -392,7 +393,7 @@ mod tests {
             ("quorum?seed=1&at=1", (0, 1)),
             ("quorum?seed=1&at=10", (2, 10)),
             ("quorum?seed=1&at=11", (10, 11)),
-            // A doctor asks: the answers come after it.
+            // Event 12 is a doctor's request, so the range extends forward to the responses.
             ("quorum?seed=1&at=12", (12, 20)),
             ("quorum?seed=1&at=20", (12, 20)),
             ("quorum?seed=1&at=end", (20, 24)),

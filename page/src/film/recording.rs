@@ -86,7 +86,7 @@ impl Recording {
 
 impl Drop for Recording {
     fn drop(&mut self) {
-        // Events can still arrive after the closures are freed.
+        // Detach the handlers, because events can still arrive after the closures are freed.
         self.recorder.set_ondataavailable(None);
         self.recorder.set_onerror(None);
         self.recorder.set_onstop(None);

@@ -9,7 +9,7 @@ use js_sys::Date;
 use wasm_bindgen::JsValue;
 use web_sys::{Blob, MediaRecorder, MediaRecorderOptions};
 
-/// MIME types, with those that presentation software can open first.
+/// MIME types in order of preference. Those that presentation software can open come first.
 const KINDS: [&str; 4] =
     ["video/mp4;codecs=avc1.42E01F", "video/webm;codecs=vp9", "video/webm", "video/mp4"];
 /// Approximate maximum bit rate per pixel, in bits per second.

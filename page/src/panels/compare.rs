@@ -137,7 +137,7 @@ impl Component for Compare {
                     }
                 </div>
                 if open && asked {
-                    // The end of the run would give the answer away.
+                    // Hide the results, which would give the answer away.
                     <p class="hint">{ "Shown when the open question is answered." }</p>
                 }
                 if let Some(variants) = shown {

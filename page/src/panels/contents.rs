@@ -25,7 +25,7 @@ pub fn state(panel: &Panel) -> Html {
     html! {
         <>
             { inspector(panel) }
-            // The whole run would give the answer away.
+            // Hide the costs of the whole run while they could give an answer away.
             if !panel.session.asked() && panel.session.until().is_none() {
                 <Memo panel={panel.clone()} part={costs as fn(&Panel) -> Html} />
             }

@@ -12,7 +12,7 @@ use patternscope::view::Target;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The node that is selected, else the one that acts in this event.
+/// Returns the selected node, or else the node of the current event.
 fn watched(session: &Session) -> NodeId {
     match session.selected {
         Some(Target::Node(node)) => node,
@@ -20,7 +20,7 @@ fn watched(session: &Session) -> NodeId {
     }
 }
 
-/// The node of this event, or of the latest one before that had a node.
+/// Returns the node of the current event, or of the latest earlier event that has one.
 fn acting(session: &Session) -> Option<NodeId> {
     let past = session.trace.records[..=session.cursor as usize].iter();
     past.rev().find_map(|record| record.node)

@@ -50,7 +50,8 @@ fn seen(survey: &Survey, plot: &Plot) -> Vec<Vec<Seen>> {
 /// The survey's results so far.
 #[component]
 pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
-    // Rendering folded tables would take half of the render time.
+    // Render the tables only once they have been unfolded, because they take half of the render
+    // time.
     let was_opened = use_state_eq(|| false);
     let open = was_opened.setter();
     let ontoggle = move |_: Event| open.set(true);
@@ -111,7 +112,7 @@ fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
         lines: survey.lines.iter().zip(seen).map(line).collect(),
     };
     let plotted = graph(&drawn, WIDTH, HEIGHT);
-    // The table offers the same links to keyboard users.
+    // These links are not tab stops, because the table offers the same links to keyboard users.
     let link = |(line, value, at): &(usize, usize, patternscope::view::Point)| {
         let (name, row) = (survey.lines[*line].name, &survey.lines[*line].rows[*value]);
         let (seen, href) = seen[*line][*value].clone().unzip();

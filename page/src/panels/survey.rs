@@ -267,7 +267,7 @@ impl Surveys {
         }
     }
 
-    /// The link without the story, if there is one.
+    /// Returns the current link without the story's script, if the pattern has such a variant.
     fn bare(&self, session: &Session) -> Option<Link> {
         Survey::bare(&self.link, session.declared.study.measure)
     }
@@ -358,7 +358,7 @@ impl Surveys {
         }
     }
 
-    /// Every violation by row, unless the verdict already has all of it.
+    /// Lists the violations of each row, unless the summary above already shows them all.
     fn broken(&self, survey: &Survey) -> Html {
         let is_in_verdict =
             survey.over.is_none() && survey.rows().all(|row| row.broken.len() <= FINDINGS_SHOWN);

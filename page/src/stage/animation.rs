@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub struct Props {
     pub scene: Rc<Scene>,
     pub handles: Rc<[Handle]>,
-    /// The position in the story. When it decreases, the transition plays in reverse.
+    /// The cursor and the story's page number. When they decrease, the transition plays in reverse.
     pub position: (u32, usize),
     /// How long the transition to this scene takes.
     pub duration_ms: f64,
@@ -77,7 +77,8 @@ impl Component for Animation {
     fn update(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.request = None;
         let Some(transition) = &mut self.transition else { return false };
-        // The first frame already moves, or fast playback would restart before anything did.
+        // Backdate the start by one frame. Otherwise fast playback could replace each transition
+        // before it moved.
         let start_ms = *transition.start_ms.get_or_insert(now_ms - 16.0);
         let (time, target) = ((now_ms - start_ms) / transition.duration_ms, &ctx.props().scene);
         if time >= 1.0 {

@@ -31,12 +31,13 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     };
     // Only the most important violation is shown. The Guarantees panel lists the rest.
     let broken = record.breaks.iter().map(|at| &trace.verdicts[*at as usize]);
-    // A chapter reveals a violation at its own pace, possibly after a question.
     let broken = trace.statements().most_important(broken);
+    // In a chapter the caption omits the violation, because the chapter's own text reveals it,
+    // possibly after a question.
     let broken = broken.filter(|_| panel.session.part().is_none());
-    let letters = record.notes.iter().map(|note| note.text.len()).sum::<usize>();
-    let is_long = letters + record.text.len() > LONG;
-    // A scene draws only some connections, so it cannot show every cut.
+    let notes_length = record.notes.iter().map(|note| note.text.len()).sum::<usize>();
+    let is_long = notes_length + record.text.len() > LONG;
+    // List the cut connections as text, because a scene draws only some of the connections.
     let cuts = panel.session.storyboard().map(|_| cuts_in_words(trace, panel.session.cursor));
     let cuts = cuts.unwrap_or_default().join("; ");
     html! {
@@ -57,7 +58,7 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
                     <strong class="breaks">
                         { format!(" {}.", trace.statements().headline(verdict)) }</strong>
                 }
-                <span class="hidden">{ beside(&panel.session) }</span>
+                <span class="hidden">{ screen_reader_text(&panel.session) }</span>
             </p>
             { controls }
         </section>
@@ -65,20 +66,20 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
 }
 
 /// Returns text for screen readers: the story, question, verdicts and running line at this event.
-fn beside(session: &Session) -> String {
+fn screen_reader_text(session: &Session) -> String {
     let mut all = String::new();
     for note in session.notes().iter().filter(|note| note.at == session.cursor) {
         all.push_str(&format!(" Note from the link: {}", note.text));
     }
-    let told = session.trace.beats.iter().filter(|told| told.at == Some(session.cursor));
-    let told = told.filter(|_| !session.hides_story());
-    for told in told.filter(|told| session.part().is_none_or(|part| part.id == told.name)) {
-        all.push_str(&format!(" {}: {}", told.title, told.text));
+    let parts = session.trace.beats.iter().filter(|part| part.at == Some(session.cursor));
+    let parts = parts.filter(|_| !session.hides_story());
+    for part in parts.filter(|part| session.part().is_none_or(|now| now.id == part.name)) {
+        all.push_str(&format!(" {}: {}", part.title, part.text));
     }
     for judged in session.page().judged {
         let question = judged.question;
-        if let (Some(as_said), Some((right, _))) = (question.verdict(), question.answer) {
-            let verdict = if as_said { "You were right" } else { "Your answer was another" };
+        if let (Some(is_correct), Some((right, _))) = (question.verdict(), question.answer) {
+            let verdict = if is_correct { "You were right" } else { "Your answer was another" };
             let answer = question.puzzle.options[right];
             all.push_str(&format!(" {} {answer}. {verdict}.", question.puzzle.question));
         }

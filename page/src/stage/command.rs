@@ -55,7 +55,8 @@ pub fn Command(props: &Props) -> Html {
         })
     };
     let offers: Vec<Vec<Offer>> = spec.args.iter().map(|arg| offers(session, to, arg)).collect();
-    // The chosen row may have left the node's card since.
+    // The text of each argument. If a chosen row is no longer on the node's card, use the first row
+    // on offer.
     let said = typed.iter().zip(spec.args).zip(&offers).map(|((text, arg), offers)| {
         let text = match (text, arg.kind) {
             (None, ArgKind::Number(least, _, usual)) => {
@@ -80,7 +81,7 @@ pub fn Command(props: &Props) -> Html {
                 text.push('.');
                 match arg.kind {
                     ArgKind::Row(..) => text.push_str(said),
-                    // A dot would be read as the end of the argument.
+                    // Replace dots, which separate arguments in a link.
                     _ => text.push_str(&said.trim().replace('.', " ")),
                 }
             }
@@ -93,7 +94,8 @@ pub fn Command(props: &Props) -> Html {
     }
     let is_value = |arg: &ArgSpec| matches!(arg.kind, ArgKind::Number(..) | ArgKind::Word(_));
     let args = spec.args.iter().enumerate().filter(|(_, arg)| !is_quick || is_value(arg));
-    // The same command may be on the page three times.
+    // Prefix element ids with the form's location, because one command can have three forms on the
+    // page.
     let (class, name, place) = match (props.fields, props.to) {
         (Fields::Values, _) => ("quick", "quick", "quick"),
         (Fields::All, Some(_)) => ("row command", "command", "node"),

@@ -15,7 +15,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
     let session = &panel.session;
     let hidden = session.chapter().map_or(&[][..], |(_, chapter)| chapter.hidden_settings);
     let all = session.storyboard().map_or(&[][..], |storyboard| storyboard.settings);
-    // An exercise has its own list of changeable settings.
+    // Hide these settings during an exercise, which has its own list of changeable settings.
     let shown = all.iter().filter(|(name, _)| session.exercise.is_none() && !hidden.contains(name));
     html! {
         <div class="key-settings" data-test="key-settings">

@@ -75,8 +75,8 @@ impl Props {
 /// The pattern's scene, or its nodes on a ring, with the messages in flight.
 #[component]
 pub fn Stage(props: &Props) -> Html {
-    let room = use_node_ref();
-    let (width, height) = use_size(&room);
+    let container = use_node_ref();
+    let (width, height) = use_size(&container);
     let session = &props.session;
     let line = use_state(|| None::<CutLine>);
     let measured = width > 0.0 && height > 0.0;
@@ -118,7 +118,8 @@ pub fn Stage(props: &Props) -> Html {
         let (trace, options, line) = (session.trace.clone(), options.clone(), line.setter());
         let fitted = fitted.clone();
         Callback::from(move |Drag { phase, target, from, to, .. }: Drag| {
-            // A scene has little empty space, so there a line may start on a node.
+            // On the ring, a partition line must start on the background. A scene has little empty
+            // space, so there it may also start on a node.
             if target.is_some() && fitted.is_none() || phase == Phase::Canceled {
                 return line.set(None);
             }
@@ -150,7 +151,7 @@ pub fn Stage(props: &Props) -> Html {
         <>
         { key_settings(&panel, verdict) }
         <VerdictBanner ..panel.clone() />
-        <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={room}>
+        <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={container}>
             if let Some(fitted) = fitted {
                 <SceneView session={session.clone()} {fitted} {gestures} />
             } else if measured {
@@ -167,9 +168,9 @@ pub fn Stage(props: &Props) -> Html {
                 { drawn(line, (options.width, options.height)) }
             }
         </section>
-        if let Some(knife) = &*line {
-            if knife.done {
-                { choice(&panel, knife, side, line.setter()) }
+        if let Some(cut_line) = &*line {
+            if cut_line.done {
+                { choice(&panel, cut_line, side, line.setter()) }
             }
         } else if session.selected.is_some() {
             <Lazy part={Part::Toolbar(panel, side, place, props.inspect.clone())} />
@@ -178,7 +179,7 @@ pub fn Stage(props: &Props) -> Html {
     }
 }
 
-/// Returns the class of a chapter that does not show the pattern's mechanism yet.
+/// Returns the CSS class `no-mechanism` if the current chapter hides the pattern's mechanism.
 pub fn hides_mechanism(session: &Session) -> Option<&'static str> {
     let chapter = session.part().and(session.chapter());
     chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")

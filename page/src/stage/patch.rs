@@ -1,4 +1,4 @@
-//! Keeps the SVG elements of a scene in step with its items.
+//! Patches the SVG elements in the DOM to match a scene's items.
 //!
 //! A transition changes a few attributes of a few shapes in every frame. Writing just those is
 //! several times cheaper than building and comparing a virtual DOM.
@@ -66,9 +66,10 @@ pub struct Group {
     children: Vec<Group>,
 }
 
-/// Makes `groups`, which are the last children of `parent`, show `items`.
+/// Updates the DOM elements in `groups`, which are the last children of `parent`, to match `items`.
 pub fn sync(parent: &Element, groups: &mut Vec<Group>, items: &[&Item], handles: &[Handle]) {
-    // Removing first leaves the other elements in place, and with them the keyboard focus.
+    // Remove stale groups first, so that the remaining elements need not move and keep the keyboard
+    // focus.
     groups.retain(|group| {
         let stays = items.iter().any(|item| item.key == group.key);
         if !stays {

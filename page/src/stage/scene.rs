@@ -1,4 +1,5 @@
-//! A pattern's scene on the stage: scaled to fit, and ready to be clicked and cut.
+//! Shows a pattern's scene on the stage, scaled to fit, with handlers for clicks and partition
+//! lines.
 
 use super::animation::Animation;
 use super::patch::Handle;
@@ -11,11 +12,11 @@ use patternscope::view::{Target, labels, number};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A scene is enlarged until its text is this many times the size that was asked for.
+/// Maximum enlargement of a scene's text, relative to the requested minimum text size.
 const ENLARGEMENT_MAX: f64 = 1.7;
 /// The length of a transition after a single step, in ms.
 const STEP_MS: f64 = 800.0;
-/// While playing, a transition takes until the next event, but no longer than this.
+/// Maximum length of a transition during playback, in ms. Otherwise it lasts until the next event.
 const PLAYING_MS: f64 = 1_100.0;
 
 /// A scene, centered in a stage.
@@ -40,7 +41,7 @@ impl Fitted {
         sides_of_line(&self.scene, self.frame.at(from.x, from.y), self.frame.at(to.x, to.y))
     }
 
-    /// Returns the position of a menu about `target` that does not cover it, in CSS pixels.
+    /// Returns a position for the menu of `target` that does not cover the target, in CSS pixels.
     pub fn menu(&self, target: Target, (width, height): (f64, f64)) -> Option<(f64, f64)> {
         let subject = match target {
             Target::Node(node) => self.scene.node(node)?.bounds,

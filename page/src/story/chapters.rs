@@ -1,4 +1,4 @@
-//! The bar of chapters, and the extras of a chapter's part.
+//! The chapter navigation bar, and the "More detail" text and run links below a chapter's part.
 
 use crate::browser::href;
 use crate::panel::Panel;

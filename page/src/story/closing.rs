@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// Number of story parts in the recap.
 const SEEN: usize = 3;
 
-/// Returns the parts to look back at in a run that is not a chapter, in that run's own words.
+/// Returns the story parts for the recap of a run that is not a chapter, with this run's texts.
 fn seen(session: &Session) -> Vec<Seen> {
     let parts = seen_parts(session.declared.about.name);
     let told = |part: &patternscope::run::trace::NarratedPart| {

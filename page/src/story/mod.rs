@@ -42,11 +42,12 @@ pub fn Column(panel: &Panel) -> Html {
 fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
-    // A chapter's text answers the question, so it must not be scrolled away.
+    // In a chapter, do not scroll to the verdict: the text above it answers the question and must
+    // stay in view.
     let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
     let shown = (page.number, verdicts, page.question.is_some());
     use_effect_with(shown, move |&(part, verdicts, asks)| {
-        // On a short screen, the part and the verdict can be below the fold.
+        // Scroll the story text and the verdict into view, since a short screen can hide them.
         if part > 1 || asks {
             show(".column > .telling", (PROGRESS, 0.0));
         }
@@ -187,7 +188,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// A bar for each stop, and the list of the parts reached so far.
+/// A progress bar segment for each stop of the story, and the list of the parts reached so far.
 pub fn progress(panel: &Panel, page: &Page) -> Html {
     let session = &panel.session;
     let stops = session.stops();
@@ -221,7 +222,7 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// The action that shows a stop, which may be one of several at its event.
+/// Returns the action that goes to `stop`, even if several stops share its event.
 fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     match panel.session.link_to_part(stop.parts[0].name) {
         Some(link) => Action::Open(Box::new(link)),

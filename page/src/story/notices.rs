@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn notices(panel: &Panel) -> Html {
     let session = &panel.session;
     let complaints: Vec<_> = session.complaints().collect();
-    // An exercise has its own verdict on every change.
+    // Omit the divergence notice during an exercise, which gives its own verdict on every change.
     let tells = |notice: Option<Html>| notice.filter(|_| session.exercise.is_none());
     let notes = [shared(panel), tells(differs(panel)), ended(panel)];
     html! {
@@ -47,7 +47,7 @@ fn notice(panel: &Panel, class: &'static str, test: &'static str, body: Html) ->
     }
 }
 
-/// Whether the run is the one that was shared.
+/// A notice that says whether the shared run was reproduced.
 fn shared(panel: &Panel) -> Option<Html> {
     let (class, body) = match panel.session.shared? {
         Reproduced::Yes => {
@@ -113,7 +113,7 @@ fn differs(panel: &Panel) -> Option<Html> {
     Some(notice(panel, "info", "differs", html! { <>{ body }{ for way_back }</> }))
 }
 
-/// Why the run ended, when that is not simply that nothing more can happen.
+/// A notice that says why the run ended, unless it simply ran to completion.
 fn ended(panel: &Panel) -> Option<Html> {
     let session = &panel.session;
     if session.cursor < session.trace.last() {

@@ -44,7 +44,7 @@ pub fn Cells(props: &Props) -> Html {
     let old = props.old.as_ref().unwrap_or(row);
     let all = beside(&old.cells, &row.cells);
     let first = all.iter().position(Beside::changed);
-    // A row in a hidden tab has no size yet.
+    // Scroll again when the row becomes visible, because it has no size in a hidden tab.
     let seen = use_size(&list).0 > 0.0;
     {
         let (list, log) = (list.clone(), grouped(&row.cells));

@@ -53,7 +53,7 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
         Kind::Choice(words) if words == Switch::WORDS => switch(editor, value, &id),
         Kind::Choice(words) => choice(editor, words, value, &id, &[]),
         Kind::Number { .. } | Kind::Span => amount(&editor, value, &id),
-        // The switches are in the algorithm.
+        // Read-only here, because the algorithm listing has the switches for these rules.
         Kind::Several(_) => html! { <output>{ param.text(value) }</output> },
     };
     let meaning = match param.kind {

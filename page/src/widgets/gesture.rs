@@ -67,7 +67,7 @@ pub struct Gestures {
 struct State {
     fingers: Vec<(i32, Point)>,
     drag: Option<(Drag, bool)>,
-    swallow: bool,
+    ignore_click: bool,
 }
 
 /// The handlers of a drawing.
@@ -92,7 +92,7 @@ impl Handlers {
         let me = self.clone();
         Callback::from(move |event: PointerEvent| {
             let mut state = me.state.borrow_mut();
-            state.swallow = false;
+            state.ignore_click = false;
             if event.button() != 0 {
                 return;
             }
@@ -112,7 +112,7 @@ impl Handlers {
             let mut state = me.state.borrow_mut();
             if state.fingers.len() == 2 {
                 let pinch = pinch(&mut state.fingers, event.pointer_id(), at);
-                state.swallow = true;
+                state.ignore_click = true;
                 drop(state);
                 if let Some(pinch) = pinch {
                     me.gestures.pinch.emit(pinch);
@@ -148,7 +148,7 @@ impl Handlers {
             let Some((drag, true)) = state.drag.take() else {
                 return;
             };
-            state.swallow = true;
+            state.ignore_click = true;
             drop(state);
             me.gestures.drag.emit(Drag { phase, ..drag });
         })
@@ -158,7 +158,7 @@ impl Handlers {
         let me = self.clone();
         Callback::from(move |event: MouseEvent| {
             // Ignore the click that ends a drag.
-            if std::mem::take(&mut me.state.borrow_mut().swallow) {
+            if std::mem::take(&mut me.state.borrow_mut().ignore_click) {
                 return;
             }
             let (target, at) = (target_of(&event), me.place(&event));

@@ -16,7 +16,8 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
         let watched = node.cast::<Element>().and_then(|element| {
             let measured = element.clone();
             let measure = Closure::<dyn FnMut()>::new(move || {
-                // In print, an element takes its drawing's size, so tracking it would shrink both.
+                // Ignore resizes while printing. The element then takes its drawing's size, so each
+                // would keep shrinking the other.
                 if !is_printing() {
                     let (width, height) = (measured.client_width(), measured.client_height());
                     setter.set((f64::from(width), f64::from(height)));

@@ -1,10 +1,8 @@
 //! Runs long jobs in web workers, each of which is this program without a page (static/worker.js).
 //! If the browser refuses workers, jobs run on the main thread in time slices.
 //!
-//! ```text
-//! panel ─ Order ─▶ pool ─┬─ text ─▶ worker ─ text ─▶ pool ─ News ─▶ panel
-//!                        └─ no worker: Desk, 10 ms at a time ─ News ─▶ panel
-//! ```
+//! A panel submits a job request (`Order`) to the pool and receives progress reports (`News`). The
+//! pool exchanges both with its workers as JSON text.
 //!
 //! In a release build, the pool and the worker are a separate chunk that is loaded on demand.
 

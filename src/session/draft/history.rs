@@ -1,4 +1,5 @@
-//! Keeps a draft in step with the author's run, and keeps the draft that a new one replaces.
+//! Draft history: updates a draft when the author's run changes, and keeps the previous draft so
+//! that it can be restored.
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
 use crate::exercise::altered::goal_without_record;
@@ -11,7 +12,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 /// Maximum number of entries in a [`Recent`].
 const RECENT_MAX: usize = 50;
 
-/// The hashes of some recent lists of notes. They tell a draft's own notes from another link's.
+/// Hashes of recently used note lists, for distinguishing a draft's own notes from another link's.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub(super) struct Recent(Vec<u64>);
 
@@ -54,8 +55,9 @@ impl Drafts {
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// Continues after the form was closed. Notes stay in a link when its run is edited, so a run
-    /// that has lost them is an unrelated one, and starts a new draft.
+    /// Resumes editing when the form is reopened. Starts a new draft if the session shows another
+    /// experiment without the draft's notes. Editing a run keeps its notes, so that run is
+    /// unrelated.
     pub fn resume(&mut self, session: &Session) {
         let run = &self.current.run;
         let has_lost_notes = !run.notes.is_empty() && session.link.notes.is_empty();
@@ -91,7 +93,7 @@ impl Drafts {
             return None;
         }
         self.current.sent.insert(&notes);
-        // Notes can change the event at which a link opens, and the author must not be moved.
+        // Pin the current event in the link, because adding notes can change where a link opens.
         let at = session.link.at.clone().or_else(|| Some(session.cursor.to_string()));
         Some(Link { notes, at, ..session.link.clone() })
     }
@@ -115,10 +117,11 @@ impl Drafts {
         self.earlier.is_some()
     }
 
-    /// Exchanges the draft with the earlier one, and returns the run that belongs to that.
+    /// Swaps the current draft with the earlier one, and returns the restored draft's run.
     pub fn restore(&mut self, session: &Session) -> Option<Link> {
         let mut earlier = self.earlier.take()?;
-        // The session still has the other draft's notes until the returned link is opened.
+        // Mark both note lists as known, so that `follow` does not start a new draft: the session
+        // keeps the other draft's notes until the returned link is opened.
         earlier.left.insert(&session.link.notes);
         earlier.left.insert(&earlier.run.notes);
         let link = earlier.run.clone();
@@ -141,7 +144,8 @@ impl Draft {
         *self != Draft { run, left, sent, ..Draft::default() }
     }
 
-    /// Keeps an intervention given if `next` differs from the last run by an edit of it.
+    /// If `next` edits exactly one intervention and that one has `Role::Given`, moves the role to
+    /// its new text.
     fn carry_role(&mut self, next: &Link) {
         let (old, new) = (&self.run.acts, &next.acts);
         let edits: Vec<_> = old.iter().zip(new).filter(|(old, new)| old != new).collect();
@@ -162,7 +166,8 @@ impl Draft {
             let param = declared.params.get(name)?;
             Some((param.name.to_string(), param.text(values.get(param.name))))
         };
-        // A link's own text is read, so that an invalid part shows up in the form.
+        // Prefer the link's raw text to the parsed exercise, so that invalid parts appear in the
+        // form.
         let goals: Vec<String> = match &goal_without_record(&session.link) {
             Some(text) => entries(text).map(String::from).collect(),
             None => exercise.goals.iter().map(ToString::to_string).collect(),

@@ -1,10 +1,8 @@
 //! A run that is being prepared for others: its notes and, optionally, an exercise.
 //!
-//! ```text
-//! Session ── follow ─▶ Draft ── review ─▶ the link to share, or the problems that prevent it
-//!    ▲                   │
-//!    └──── annotate ─────┘        the author sees the notes in the run, and the address has them
-//! ```
+//! `Drafts::follow` updates the draft from the session, and `Drafts::annotate` writes the draft's
+//! notes into the session's link. `Draft::review` returns the link to share, or the problem that
+//! prevents sharing.
 //!
 //! The author works in an ordinary run, in which nothing is locked. The draft says which of its
 //! interventions are given to the students; the others are the author's solution. Fields hold text
@@ -60,9 +58,11 @@ pub struct Draft {
     given: Vec<String>,
     /// The author's run, with its notes, when the draft last saw it.
     run: Link,
-    /// The notes of runs that the author has left, and can return to with Back.
+    /// The note lists of earlier runs, which the author can return to with the browser's Back
+    /// button.
     left: Recent,
-    /// The notes that were last written to the session, which may receive them after further edits.
+    /// The note lists recently written to the session. One may arrive there after the draft has
+    /// changed again.
     sent: Recent,
 }
 
@@ -162,7 +162,8 @@ impl Draft {
                 Role::Solution => link.acts.push(act),
             }
         }
-        // In a hand-in, an omitted setting has the exercise's value and not the default.
+        // Write each unlocked setting explicitly, because in a hand-in an omitted setting takes the
+        // exercise's starting value instead of the default.
         let declared = &session.declared;
         for param in self.settings.iter().filter_map(|(name, _)| declared.params.get(name)) {
             link = link.with_param(param.name, Some(&param.text(declared.values.get(param.name))));

@@ -78,7 +78,7 @@ impl Draft {
         if notes.len() > NOTES_MAX {
             return Err(format!("A link may have {NOTES_MAX} notes. Remove some."));
         }
-        // By default a link opens at the first part of the story, which may be after a note.
+        // Open at event 0 if a note precedes the story's first part, where a link opens by default.
         let is_skipped = notes.first().is_some_and(|note| note.at < runs.start.opening);
         let mut link = Link {
             notes: self.note_parts(&runs.start),
@@ -98,7 +98,8 @@ impl Draft {
             link.goal = Some(self.goal_text(session, runs)?);
             link.may = Some(self.budget_text(session)?);
             link.task = unless_empty(self.task.trim().to_string());
-            // A student's run with such an error would never be graded.
+            // Reject a starting link with an invalid part, because no student's run of it would be
+            // graded.
             if let Some(complaint) = runs.start.complaints.first() {
                 return Err(format!("The students' run has an error: {complaint}."));
             }

@@ -23,7 +23,8 @@ impl Draft {
             acts.iter().filter_map(|act| split_time(act)?.1.split('.').next()).collect();
         let row = |(verb, _): (&str, String)| {
             let count = verbs.iter().filter(|it| **it == verb).count();
-            // Repairs are free, but delivering a message that was not held repairs nothing.
+            // Repairs need no budget. `deliver` counts as a repair only if the solution also holds
+            // a message.
             let is_free = is_repair(verb) && (verb != "deliver" || verbs.contains(&"hold"));
             (count > 0 && !is_free).then(|| BudgetRow::new(verb, count))
         };
@@ -48,8 +49,9 @@ fn is_kept(verdict: &Verdict) -> bool {
     verdict.promised.is_ok() && matches!(verdict.standing, Standing::Held | Standing::Reached(_))
 }
 
-/// Returns a bound that separates the two runs. Only metrics that the pattern can put into words
-/// are considered, because the others, such as message counts, change with every intervention.
+/// Returns a goal that bounds a metric so that `solution` meets it and `start` does not. Only
+/// metrics that the pattern can put into words are considered, because the others, such as message
+/// counts, change with every intervention.
 fn changed_metric(start: &Trace, solution: &Trace) -> Option<GoalRow> {
     solution.metrics.iter().find_map(|metric| {
         solution.statements().quantity(metric.name)?;

@@ -2,7 +2,8 @@
 
 use crate::lesson::{Kind, Param, Value, Values};
 
-/// Largest range that is listed in full and, below, the number of values picked from a larger one.
+/// `MOST` is the largest range that is listed in full. `HANDFUL` values are picked from a larger
+/// one.
 const MOST: i64 = 9;
 const HANDFUL: usize = 5;
 

@@ -1,14 +1,11 @@
-//! A time-series chart that shares its x-axis with the space-time diagram above it: curves,
-//! threshold levels, event ticks and shaded intervals.
+//! A time-series chart that shares its x-axis with the space-time diagram above it: axes, curves,
+//! threshold levels, event marks and shaded intervals.
 //!
-//! ```text
-//! title                                     roof
-//!  16 ┤ failover 8 ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─ ─      larger values are clamped to the top
-//!   8 ┤        ╱│▒▒▒│  ░░░░░░░░░░░░░░░░░          ░ the veil over the future
-//!   0 ┼──╱╱──╱╱─┴───┴──░░░░░░░░░░░░░░░░░  floor
-//!        ' '  '   '                          a row of ticks per line, or one shared row
-//!      10s      20s      30s
-//! ```
+//! `Frame::axes` in this file draws the tick marks of both axes, as grid lines with labels.
+//! `y_axis.rs` only converts between values and y-coordinates.
+//!
+//! Below the plot area, each line of the chart has a row of event marks, or all share one row. A
+//! veil covers the time after the playhead.
 
 pub mod histogram;
 pub mod sweep;
@@ -188,7 +185,7 @@ impl Frame<'_> {
         })
     }
 
-    /// Returns the top of a line's row of ticks, or `None` if its ticks are hidden.
+    /// Returns the top of a line's row of event marks, or `None` if its marks are hidden.
     fn row(&self, at: usize) -> Option<f64> {
         let row = match self.chart.lines.len() > ROWS_MAX {
             false => at,
@@ -211,7 +208,7 @@ impl Frame<'_> {
         Shape::path(path, "curve-ticks")
     }
 
-    /// Shades a line's intervals, both under its curve and in its row of ticks.
+    /// Shades a line's intervals, both under its curve and in its row of event marks.
     fn shades(&self, at: usize, line: &Line, curve: &Curve) -> Vec<Shape> {
         let shaded = |bar: &&Bar| {
             let same = |shade: &&crate::lesson::chart::Shade| {

@@ -1,13 +1,8 @@
 //! The graph of a parameter sweep: means with 95% confidence bands, and the theoretical curves.
 //!
-//! ```text
-//! title, unit                      roof ── top
-//! 40 ┤            ░░○──○           a line with a marker at each mean, and its band
-//! 20 ┤     ░○──·░·─                ─·─ theory, which has no markers
-//!  0 ┼──┬────┬─────┬────┬──       floor ── 0, or the minimum on a logarithmic y-axis
-//!     500ms  1s    2s   4s        value labels, as many as fit
-//!               parameter
-//! ```
+//! The x-axis shows the parameter's values, and the y-axis the measured quantity. Either can be
+//! logarithmic. Measured lines have a marker at each mean, and theoretical curves have none. This
+//! file also draws the axes and the legend.
 
 use super::line_class;
 use super::y_axis::step;

@@ -1,13 +1,11 @@
-//! A chart's y-axis: converts between values and coordinates.
+//! The scale of a chart's y-axis: converts between values and y-coordinates, and formats values.
 //!
-//! ```text
-//! title
-//! roof ── top      larger values are clamped to the top
-//!  ·
-//! floor ── 0
-//! rows of ticks
-//! times
-//! ```
+//! This file draws nothing. `Frame::axes` in `chart/mod.rs` draws the axis's tick marks (a grid
+//! line and a label for each value), spaced with this file's `step`.
+//!
+//! From top to bottom, a chart has its title, the plot area, the rows of event marks and the time
+//! labels. The plot area runs from `roof` (the value `top`) down to `floor` (the value 0). Larger
+//! values are clamped to `top`.
 
 use super::ChartOptions;
 use crate::lesson::chart::Chart;
@@ -16,12 +14,12 @@ use crate::view::diagram::x_axis::nice;
 
 /// Height of the top margin, which holds the title.
 const ROOF: f64 = 18.0;
-/// The height of a row of ticks.
+/// The height of a row of event marks.
 pub const ROW: f64 = 6.0;
 /// Height of the time labels at the bottom.
 pub const TIMES: f64 = 17.0;
-/// Maximum number of tick rows. A chart with more lines has a single row, which shows the
-/// highlighted line.
+/// Maximum number of rows of event marks. A chart with more lines has a single row, which shows
+/// the highlighted line.
 pub const ROWS_MAX: usize = 4;
 
 /// The y-axis of a chart.
@@ -78,7 +76,7 @@ impl Rise {
     }
 }
 
-/// Returns the number of tick rows.
+/// Returns the number of rows of event marks.
 pub fn rows(chart: &Chart) -> usize {
     if chart.lines.len() > ROWS_MAX { 1 } else { chart.lines.len() }
 }

@@ -10,7 +10,7 @@ use std::ops::RangeInclusive;
 const SIZE: f64 = 12.0;
 /// Candidate label positions, as fractions of the arrow's length, best first.
 const SHARES: [f64; 5] = [0.5, 0.7, 0.3, 0.85, 0.15];
-/// From this many lanes on, a diagram without room for chips is crowded.
+/// Minimum number of lanes at which a diagram without room for chips counts as crowded.
 const CROWDED_LANES: usize = 5;
 /// Maximum number of labels in a crowded diagram.
 const CROWDED_LABELS_MAX: usize = 3;

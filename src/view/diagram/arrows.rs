@@ -42,8 +42,8 @@ pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
         Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.past,
         Ending::Open(_) => false,
     };
-    // Decide by event order, not by time: seen from an earlier event at the same time, the arrow
-    // ends at the playhead.
+    // The x-coordinate at which the arrow turns faint. It depends on event order rather than time,
+    // because an event at the playhead's time can still be in the future.
     let now = match (sent, ended) {
         (false, _) => f64::NEG_INFINITY,
         (true, false) => plot.now,
@@ -210,7 +210,7 @@ impl<'p> Pen<'p> {
             "arrow wait" => "arrow wait future",
             _ => "arrow future",
         };
-        // A vertical line at the playhead would be drawn on both sides.
+        // A vertical line at the playhead is in both halves, so draw it only as past.
         let after = if before == after { Vec::new() } else { after };
         for (points, class) in [(after, later), (before, class)] {
             if points.len() > 1 {

@@ -1,6 +1,8 @@
 //! Intervals of a node's state, such as being in doubt or holding a lock or lease, drawn as bars
 //! under its lane. Concurrent versions are drawn as a fork of the lane.
 //!
+//! Below, N1 has a bar, and N2 has a fork with one strand for each of two versions:
+//!
 //! ```text
 //! N1  ──●───────●─────────────────●────        N2  ──●─╮─────────────────╭─●────
 //!          ▐ in doubt: t1 ▌                            ├── 130: A.2 ─────┤
@@ -23,7 +25,7 @@ const ROWS: usize = 2;
 pub const BAR_TOP: f64 = 6.0;
 const TEXT_SIZE: f64 = SMALL;
 const FACE: Face = Face::Sans;
-/// Step by which a label moves right to avoid other text and, below, the maximum number of steps.
+/// `STEP` is the distance by which a label moves right to avoid other text, at most `STEPS` times.
 const STEP: f64 = 12.0;
 const STEPS: u32 = 16;
 /// Minimum lane spacing at which the strands of a fork have labels.

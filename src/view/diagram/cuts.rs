@@ -51,7 +51,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let both = differs.map_or(foot, |x| foot.min(x - DIFFERS_WIDE)).max(plot.scale.left + width);
     let (x, anchor) = match left {
         true => (foot - 6.0, Anchor::End),
-        // At the right edge there is no room on that side either, so go left of both line and flag.
+        // If the text does not fit on the right either, put it left of both the line and the flag.
         false if beside + width > plot.scale.right => (both - 6.0, Anchor::End),
         false => (beside, Anchor::Start),
     };

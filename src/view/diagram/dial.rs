@@ -1,12 +1,8 @@
 //! The geometry of the dial that sets a node's clock: converts between angles, offsets and rates.
 //!
-//! ```text
-//!      100 %                 the ring: the clock's rate, from 10% to 1000%
-//!    ╭───●───╮               the hand: its reading, beside a thin hand for true time;
-//!   ╱  ╲ │    ╲              one revolution is slightly longer than the run
-//!  │    ╲┆     │
-//! 10 %       1000 %
-//! ```
+//! The dial's outer ring sets the clock's rate, from 10% to 1000% with 100% at the top. Its hand
+//! shows the clock's reading, beside a thin hand for true time. One revolution is slightly longer
+//! than the run.
 
 use super::Axis;
 use super::x_axis::{nice, whole};

@@ -17,7 +17,7 @@ use crate::view::shapes::{Anchor, Group, Point, Shape};
 
 /// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
-/// Number of lanes that a part of the story keeps, however low the diagram is.
+/// Minimum number of lanes shown for a story part, however little height the diagram has.
 const LANES_MIN: usize = 5;
 /// Minimum lane spacing at which a label fits between two lanes.
 const READABLE: f64 = 22.0;
@@ -141,7 +141,7 @@ pub fn in_play_within(
     let named = in_play(trace, (from, to), focus);
     let mut nodes = match &named {
         Some(nodes) if !fits(nodes.len(), room - BAND) => nodes.clone(),
-        // A band takes more room than one lane.
+        // Fold only if at least two lanes do not fit, because the band is taller than one lane.
         None if !fits(trace.cast.len() - 1, room) => {
             (0..).map(NodeId).take(trace.cast.len()).collect()
         }

@@ -1,13 +1,8 @@
 //! The layout of the space-time diagram: the positions of lanes, events and messages, and their
 //! relation to the cursor and the selected event.
 //!
-//! ```text
-//!            ticks
-//! axis   ────┼─────────┼────── rail: events that belong to no node
-//! A      ●──────●────▶────●─── lanes, `gap` apart
-//! B      ────●─────────●──────
-//! gutter left              right
-//! ```
+//! The axis line at the top is the rail, which also holds the events that belong to no node. The
+//! lanes follow below it, `gap` apart. Lane names are in a gutter to the left of the plot.
 
 use super::SpacetimeOptions;
 use super::focus::Focus;
@@ -30,10 +25,10 @@ pub const HANDLE: f64 = 9.0;
 const NARROW: f64 = 520.0;
 /// Maximum lane spacing.
 const GAP_MAX: f64 = 84.0;
-/// Minimum lane spacing for two rows of chips and, below, for one row.
+/// Minimum lane spacings for two rows of chips and for one row.
 const TWO_ROWS: f64 = 44.0;
 const ONE_ROW: f64 = 26.0;
-/// Margin under the last lane, as a fraction of the lane spacing and, below, its minimum.
+/// Margin under the last lane: `BELOW` times the lane spacing, but at least `BELOW_LEAST`.
 const BELOW: f64 = 0.45;
 const BELOW_LEAST: f64 = 12.0;
 /// Padding below the drawing.
@@ -166,7 +161,7 @@ impl<'t> Plot<'t> {
             Ending::Lost(_, Loss::Down) => to - apart.signum() * self.door(),
             Ending::Lost(..) if letter.held.is_some() => self.held_height(letter),
             Ending::Lost(..) => {
-                // The midpoint may be on a third node's lane, which would suggest that this node
+                // Keep the end off a third node's lane, where it would suggest that the third node
                 // lost the message.
                 let lanes = apart.abs() / 2.0;
                 let aside = if lanes.fract() == 0.0 { 0.4 } else { 0.0 };
@@ -264,7 +259,8 @@ pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
 
 fn lane_text<'t>(trace: &'t Trace, options: &SpacetimeOptions, node: NodeId) -> &'t str {
     let actor = &trace.cast[node.index()];
-    // "S2" still reads as "Service 2", but a lone letter does not name a role.
+    // In a narrow diagram, abbreviate only numbered names: "S2" still reads as "Service 2", but a
+    // lone letter does not identify a role.
     let is_numbered = actor.name.contains(' ');
     if lane_gap(options) < 14.0 || (options.width < NARROW && is_numbered) {
         &actor.code

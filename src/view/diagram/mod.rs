@@ -46,7 +46,7 @@ use x_axis::Scale;
 
 /// Maximum number of elements in a diagram; see [`Scene::elements`].
 pub const ELEMENTS_MAX: usize = 4_500;
-/// Number of elements per event, message and tag at full detail and, below, at plain detail.
+/// Number of elements per event, message and tag, at full detail and at plain detail.
 const COST_FULL: (usize, usize, usize) = (4, 9, 3);
 const COST_PLAIN: (usize, usize, usize) = (2, 2, 0);
 /// Number of elements per logical clock, at any level of detail.

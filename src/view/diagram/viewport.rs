@@ -1,9 +1,6 @@
 //! The diagram's visible window: zooming, panning, and mapping coordinates back to the run.
 //!
-//! ```text
-//! 0 ───────────[ from ══════ around ══════════ to ]──────── 1    fractions of the whole axis
-//!                  [ from ══ around ════ to ]                    zoomed: `around` stays in place
-//! ```
+//! A window is a pair `(from, to)` of fractions (0 to 1) of the whole axis.
 
 use super::x_axis::{NARROWEST, Scale, whole};
 use super::{Axis, SpacetimeOptions, scale_of};

@@ -1,9 +1,7 @@
 //! The diagram's x-axis: maps times or event numbers within the visible window to coordinates.
 //!
-//! ```text
-//! axis:    0 ──────────────[ from ════ window ════ to ]────────────── 1   fractions of the run
-//! drawing:      left ── pad ───────────────────────── pad ── right        drawing units
-//! ```
+//! The window `from..to` is given in fractions of the run, and maps to `left..right` in drawing
+//! units, with padding at both ends. This file also chooses the ticks, which `lanes::axis` draws.
 
 use super::Axis;
 use crate::run::trace::Trace;

@@ -59,7 +59,7 @@ pub struct Needs<'n> {
 /// The minimum and maximum width of a card.
 pub const CARD_WIDE: (f64, f64) = (132.0, 172.0);
 pub const CARD_HIGH: f64 = 54.0;
-/// Minimum gap between any two nodes and, below, between cards without cells.
+/// Minimum gap between any two nodes (`APART`), and between cards without cells (`CARDS_APART`).
 const APART: f64 = 8.0;
 const CARDS_APART: f64 = 14.0;
 /// The height of a row of cells on a card.
@@ -227,7 +227,7 @@ impl Ring {
         let length = a.distance(b).max(0.01);
         let (dx, dy) = ((b.x - a.x) / length, (b.y - a.y) / length);
         let reach = self.reach(dx, dy, pad);
-        // Neighbors may be so close that there is almost no gap between them.
+        // Limit the distance to under half the line, because neighboring nodes may almost touch.
         let reach = reach.min(length * 0.45);
         let aside = match self.form {
             Form::Disc => (self.width * 0.15).min(2.0),

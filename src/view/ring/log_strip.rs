@@ -1,6 +1,9 @@
 //! A replicated log on a card: a strip of entries labeled with their group (term), and marks for
 //! the log positions of this node and its peers.
 //!
+//! In this example, 184 older entries are folded into one cell, followed by entries of terms 2 and
+//! 3:
+//!
 //! ```text
 //!              BC  ›D          above, the peers: B's and C's last entry, and D's next one
 //! […184][2][2][3][3][3]        older entries are folded

@@ -144,7 +144,8 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     let outlines = outlines::outlines(&stage, &mut placer);
     let letters = messages::letters(&stage, usual, &mut placer);
     let cards = trace.stage().glances(cursor);
-    // Only cells are diffed against the previous event, and the start has none.
+    // The previous event's cards, for marking changed cells. Without cells or a previous event, the
+    // current cards are used.
     let before = cursor.checked_sub(1);
     let before = before.filter(|_| whole.is_some_and(|row| row != cards::Row::Picture));
     let before = before.map(|at| trace.stage().glances(at));

@@ -52,7 +52,7 @@ pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
     }
     let hulls: Vec<Vec<Point>> =
         all.iter().zip(PADS).map(|(group, pad)| around(stage, &group.nodes, pad)).collect();
-    // The intersection is the point of drawing the groups, so its caption is placed first.
+    // Place the intersection's caption first, because it is the most important one.
     if let [one, other] = all.as_slice() {
         let (text, both) = in_both(stage, one, other);
         drawn.told.push_str(&format!(" {text}."));

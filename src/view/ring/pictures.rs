@@ -1,13 +1,7 @@
 //! Cards and tags with an illustration of the node's state. The illustrations themselves are in
 //! `illustrations`.
 //!
-//! ```text
-//! ╭──────╶██╴───────╮    ╭─────────────────╮
-//! │ ☻ Clinic A  v2A │    │ Server 1 [1, 0] │    a stopped node shows its status instead
-//! │ ╭─────────────╮ │    │                 │
-//! │ │ ⚠ penicillin│ │    │     ♥  1        │
-//! ╰─┴─────────────┴─╯    ╰─────────────────╯
-//! ```
+//! A stopped node shows its status instead of the illustration.
 
 mod illustrations;
 
@@ -23,7 +17,7 @@ use illustrations::Room;
 
 pub use illustrations::gauge;
 
-/// The size of a card with a picture and, below, of a compact card and of a tag.
+/// The sizes of a card, a compact card and a tag with a picture.
 pub const CARD: Point = Point::new(158.0, 90.0);
 pub const LOW: Point = Point::new(150.0, 68.0);
 pub const TAG: Point = Point::new(86.0, 58.0);

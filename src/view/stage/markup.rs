@@ -5,7 +5,8 @@ use crate::view::number;
 use crate::view::svg::{Escaped, anchor_word};
 use std::fmt::Write;
 
-/// The fonts of a scene. `draw::text` measures by the first; `static/scene.css` has the same list.
+/// The font stack of a scene. `draw::text` uses the metrics of the first font, and
+/// `static/scene.css` has the same list.
 const FONTS: &str = "'Noto Sans', 'Segoe UI', Roboto, Helvetica, Arial, sans-serif";
 
 /// An SVG element.
@@ -93,7 +94,8 @@ fn hundredths(value: f64) -> String {
     format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }
 
-/// Returns `scene` as a standalone SVG file, in the colors that `css` first gives its variables.
+/// Returns `scene` as a standalone SVG file. Each color variable takes its first definition in
+/// `css`.
 pub fn to_svg(scene: &Scene, css: &str) -> String {
     let value = |variable: &str| {
         let declared = css.split_once(&format!("{variable}:")).map_or("", |(_, rest)| rest);

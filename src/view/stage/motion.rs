@@ -1,7 +1,7 @@
-//! Interpolation between the scenes of two events, by key.
+//! Animates the transition between two scenes by interpolating the items that have the same key.
 //!
-//! Cause comes before effect: a message arrives, then the state changes, then new messages leave.
-//! To go back, play the same transition from 1 to 0.
+//! A transition has three phases: a message arrives, the state changes, and new messages leave. To
+//! go back, play the same transition from 1 to 0.
 
 use crate::draw::{Capsule, Geometry, Item, Scene, Shape};
 

@@ -40,7 +40,7 @@ struct StyledElement {
     name: &'static str,
     class: String,
     parent: Option<usize>,
-    inner: Vec<usize>,
+    children: Vec<usize>,
     style: ComputedStyle,
 }
 
@@ -78,7 +78,7 @@ impl<'c> Cascade<'c> {
         name: &'static str,
         class: &str,
     ) -> usize {
-        let known = parent.map(|parent| self.all[parent].inner.as_slice()).unwrap_or_default();
+        let known = parent.map(|parent| self.all[parent].children.as_slice()).unwrap_or_default();
         let same = |at: &&usize| self.all[**at].name == name && self.all[**at].class == class;
         if let Some(at) = known.iter().find(same) {
             return *at;
@@ -88,7 +88,7 @@ impl<'c> Cascade<'c> {
         self.all.push(StyledElement { name, class, parent, ..StyledElement::default() });
         self.all[at].style = self.compute_style(at);
         if let Some(parent) = parent {
-            self.all[parent].inner.push(at);
+            self.all[parent].children.push(at);
         }
         at
     }
@@ -119,10 +119,10 @@ impl<'c> Cascade<'c> {
         let outlined = find("paint-order").is_some_and(|order| order.starts_with("stroke"))
             && find("stroke").is_some_and(|stroke| stroke != "none");
         let halo = (self.all[at].name == "text" && outlined).then(|| {
-            let ground = attributes.iter().find(|(name, _)| *name == "stroke").cloned();
+            let halo_color = attributes.iter().find(|(name, _)| *name == "stroke").cloned();
             let mut halo = attributes.clone();
             halo.retain(|(name, _)| *name != "fill");
-            halo.extend(ground.map(|(_, color)| ("fill", color)));
+            halo.extend(halo_color.map(|(_, color)| ("fill", color)));
             attributes.retain(|(name, _)| !name.starts_with("stroke"));
             halo
         });

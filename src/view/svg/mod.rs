@@ -44,10 +44,10 @@ pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
     let css = simplify_selectors(&resolved(css));
     let mut writer = SvgWriter { cascade: Cascade::new(&css), out: String::new() };
     let root = writer.cascade.intern(None, "svg", "drawing");
-    let ground = writer.cascade.intern(Some(root), "g", sheet.word());
-    let paper = writer.cascade.intern(Some(ground), "rect", "paper");
+    let sheet_group = writer.cascade.intern(Some(root), "g", sheet.word());
+    let paper = writer.cascade.intern(Some(sheet_group), "rect", "paper");
     let [root, style, paper] =
-        [root, ground, paper].map(|at| Style(&writer.cascade.style(at).attributes));
+        [root, sheet_group, paper].map(|at| Style(&writer.cascade.style(at).attributes));
     // Writing to a String cannot fail.
     let _ = write!(
         writer.out,
@@ -58,7 +58,7 @@ pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
         Escaped(&scene.label),
         sheet.word(),
     );
-    scene.shapes.iter().for_each(|shape| writer.draw(shape, ground));
+    scene.shapes.iter().for_each(|shape| writer.draw(shape, sheet_group));
     writer.out.push_str("</g>\n</svg>\n");
     writer.out
 }

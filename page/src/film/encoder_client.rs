@@ -14,7 +14,7 @@ use wasm_bindgen_futures::JsFuture;
 /// An [`Encoder`] in a worker or on the main thread.
 pub enum Encoding {
     /// The encoder runs in a web worker.
-    Beside(Worker),
+    InWorker(Worker),
     OnMainThread(Box<Encoder>),
 }
 
@@ -22,7 +22,9 @@ impl Encoding {
     /// Starts a worker, and falls back to the main thread if it does not reply.
     pub async fn begin() -> Encoding {
         match Worker::hire() {
-            Ok(worker) if worker.ask(Step::Count(&[])).await.is_some() => Encoding::Beside(worker),
+            Ok(worker) if worker.ask(Step::Count(&[])).await.is_some() => {
+                Encoding::InWorker(worker)
+            }
             _ => Encoding::OnMainThread(Box::default()),
         }
     }
@@ -30,7 +32,7 @@ impl Encoding {
     /// Executes an encoder command and returns its reply, or an error if the encoder fails.
     pub async fn take(&mut self, step: Step<'_>) -> Result<Vec<u8>, JsValue> {
         let answer = match self {
-            Encoding::Beside(worker) => worker.ask(step).await,
+            Encoding::InWorker(worker) => worker.ask(step).await,
             Encoding::OnMainThread(encoder) => {
                 pause(0.0).await;
                 encoder.take(&step.bytes())

@@ -56,7 +56,7 @@ struct Layout {
     /// The caption's left, top, width and bottom.
     words: [f64; 4],
     /// Font sizes of the title and the text.
-    letters: [f64; 2],
+    font_sizes: [f64; 2],
     /// Left, top, width and height.
     stage: [f64; 4],
     diagram: [f64; 4],
@@ -75,13 +75,13 @@ impl Size {
         match self {
             Size::Chat => Layout {
                 words: [16.0, 10.0, 608.0, 154.0],
-                letters: [21.0, 17.0],
+                font_sizes: [21.0, 17.0],
                 stage: [0.0, 158.0, 640.0, 306.0],
                 diagram: [0.0, 464.0, 640.0, 176.0],
             },
             Size::Slide => Layout {
                 words: [32.0, 36.0, 338.0, 690.0],
-                letters: [30.0, 22.0],
+                font_sizes: [30.0, 22.0],
                 stage: [400.0, 0.0, 880.0, 450.0],
                 diagram: [400.0, 450.0, 880.0, 270.0],
             },
@@ -120,7 +120,7 @@ impl Renderer {
         let context = canvas.get_context_with_context_options("2d", &options)?;
         let context = context.ok_or(JsValue::NULL)?.unchecked_into::<CanvasRenderingContext2d>();
         let layout = size.layout();
-        let [title, text] = layout.letters;
+        let [title, text] = layout.font_sizes;
         let css = drawing_css();
         let fonts = css.split_once("--sans:").and_then(|(_, rest)| rest.split(';').next());
         let fonts = fonts.unwrap_or("sans-serif").trim().to_string();
@@ -255,7 +255,7 @@ impl Renderer {
     /// Returns the background with the caption on it.
     fn words(&self, caption: &Caption) -> Scene {
         let layout = self.size.layout();
-        let ([left, top, wide, foot], [title, text]) = (layout.words, layout.letters);
+        let ([left, top, wide, foot], [title, text]) = (layout.words, layout.font_sizes);
         let (width, height) = self.size.pixels();
         let mut scene = Scene { width: width.into(), height: height.into(), ..Scene::default() };
         let mut y = top;

@@ -1,5 +1,6 @@
 //! Exercises: listing, solving, authoring and grading them.
 
+mod copy;
 pub mod editor;
 mod fewer;
 pub mod goals;
@@ -7,6 +8,7 @@ pub mod grading;
 pub mod list;
 pub mod solve;
 mod solver;
+pub mod student;
 mod variant;
 
 use crate::browser::read_file;

@@ -153,8 +153,8 @@ impl Page {
                  possible. The engine checks your solution, and a link hands it in."
             }
             Page::Mark => {
-                "Paste the links that your students sent you. Each run is replayed, and you get one \
-                 row per student for your gradebook. The list never leaves your browser."
+                "Paste the links that your students sent you. Each run is replayed, and you get \
+                 one row per student for your gradebook. The list never leaves your browser."
             }
             Page::Worksheet => {
                 "Put chapters, runs, exercises and your own questions into one link. Students work \

@@ -1,69 +1,62 @@
-//! Which column of a table, field of an object or group of an expression says what: by its name,
-//! where that leaves a doubt by what stands in it, and in the end as the reader chooses.
+//! Assigns a meaning to each column, JSON field or capture group: by its name, then by its
+//! contents. The user can override the result.
 
-use super::messages::says_direction;
-use super::table::Row;
-use super::times::times;
+use super::entry::{is_blank, parse_clock, short};
+use super::notes::Notes;
+use super::slices::yield_now;
+use super::table::{Row, Table};
+use super::times::{Shape, shape};
+use super::words::{Role, is_in, prefix, role_of_field, role_of_text, words};
 use crate::sim::sorted::SortedSet;
 
-/// What a column says.
+/// The meaning of a column.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Meaning {
-    /// What happened.
+    /// The event's text.
     Event,
-    /// Where.
+    /// The host at which the event happened.
     Host,
-    /// When.
+    /// The timestamp.
     Time,
     /// A vector clock.
     Clock,
-    /// What pairs a sending with its receipts.
+    /// A message ID, which pairs a send with its receipts.
     Message,
-    /// The request that an event is a part of: it goes from host to host.
+    /// A request ID, which is followed from host to host.
     Request,
-    /// To whom the host sends: the row is a message, and so two events.
+    /// The receiver. The row is then a message, and becomes two events.
     Receiver,
-    /// Something that is shown, and nothing more.
+    /// A field that is only displayed.
     Other,
 }
 
-/// What is known by which name, in lower case and without signs; the most usual first.
-const NAMES: &[(&[&str], Meaning)] = &[
-    (&["event", "text", "description", "log", "what", "action", "activity"], Meaning::Event),
-    (&["host", "node", "process", "service", "server", "hostname"], Meaning::Host),
-    (&["pod", "instance", "thread", "source", "container", "machine"], Meaning::Host),
-    (&["servicename", "app", "application", "component", "logger"], Meaning::Host),
-    (&["from", "sender", "src", "producer", "name"], Meaning::Host),
-    (&["clock", "vectorclock", "vclock", "vc"], Meaning::Clock),
-    (&["time", "timestamp", "date", "datetime", "when", "ts", "t"], Meaning::Time),
-    (&["timems", "timeus", "times", "timens", "sentat", "createdat"], Meaning::Time),
-    (&["messageid", "msgid", "correlationid", "mid"], Meaning::Message),
-    (&["requestid", "reqid", "traceid", "xrequestid"], Meaning::Request),
-    (
-        &["to", "receiver", "recipient", "dst", "destination", "target", "consumer"],
-        Meaning::Receiver,
-    ),
+/// Known column names in [`normalize`]d form, the most reliable first.
+const NAMES: &[(&str, Meaning)] = &[
+    ("event text description log what action activity eventname", Meaning::Event),
+    ("host node process service server hostname nodeid nid nodename hostid", Meaning::Host),
+    ("pod podname instance instanceid replica replicaid serverid processid", Meaning::Host),
+    ("thread source container containername machine actor", Meaning::Host),
+    ("servicename app appname application component logger", Meaning::Host),
+    ("from sender src producer name", Meaning::Host),
+    ("clock vectorclock vclock vc vectortime", Meaning::Clock),
+    ("time timestamp datetime ts when date t asctime eventtime logtime", Meaning::Time),
+    ("timegenerated realtimetimestamp timeunixnano sentat createdat", Meaning::Time),
+    ("messageid msgid correlationid mid", Meaning::Message),
+    ("requestid reqid traceid xrequestid", Meaning::Request),
+    ("to receiver recipient dst dest destination target consumer", Meaning::Receiver),
 ];
 
-/// Names for what happened, unless another column says that: then they may pair events.
-const MESSAGE: [&str; 2] = ["message", "msg"];
-/// Hosts that send to whom another column names.
-const SENDERS: [&str; 5] = ["from", "sender", "src", "source", "producer"];
-/// So many rows are looked at to tell what a column of an unknown name holds.
+/// Names of the event's text or, if another column has the text, possibly of a message ID.
+pub(super) const MESSAGE: [&str; 2] = ["message", "msg"];
+/// Names of the event's text that count only if no other name does.
+const WEAK_EVENTS: &str = "body content line payload type eventtype operation op method command";
+pub(super) const SENDERS: [&str; 5] = ["from", "sender", "src", "source", "producer"];
+pub(super) const RECEIVERS: [&str; 6] =
+    ["to", "receiver", "recipient", "dst", "dest", "destination"];
+/// Number of rows that are sampled to classify a column.
 const SAMPLE: usize = 200;
 
-/// How the columns of a log come by their meanings.
-#[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Reading<'c> {
-    /// Host and event have names that are known, or it is no such log.
-    Named,
-    /// Whatever they are called.
-    Guessed,
-    /// As the reader says.
-    Chosen(&'c Columns),
-}
-
-/// The columns of a log, and what is taken from each.
+/// The columns of a log, with their meanings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Columns {
     names: Vec<String>,
@@ -71,40 +64,17 @@ pub struct Columns {
 }
 
 impl Columns {
-    /// What columns of these names most likely say in these rows.
-    pub(super) fn guess(names: &[String], rows: &[Row]) -> Columns {
-        let names: Vec<String> = names.iter().map(|name| name.trim().to_string()).collect();
-        let mut columns = Columns { meanings: meanings(&names), names };
-        columns.fill(&rows[..rows.len().min(SAMPLE)]);
-        if let Some(host) = columns.telling_host(rows) {
-            columns.choose(Meaning::Host, Some(host));
-        }
-        if columns.is_called(Meaning::Message, &MESSAGE) && columns.is_prose(rows) {
-            columns.choose(Meaning::Message, None);
-        }
-        // Of all that could give arrows, the most exact is taken.
-        if columns.has_any(&[Meaning::Clock, Meaning::Message])
-            || !columns.is_called(Meaning::Host, &SENDERS)
-        {
-            columns.choose(Meaning::Receiver, None);
-        }
-        if columns.has_any(&[Meaning::Clock, Meaning::Message, Meaning::Receiver]) {
-            columns.choose(Meaning::Request, None);
-        }
-        columns
-    }
-
-    /// Every column: its name, and what is taken from it.
+    /// Returns the name and meaning of each column.
     pub fn all(&self) -> impl Iterator<Item = (&str, Meaning)> {
         self.names.iter().map(String::as_str).zip(self.meanings.iter().copied())
     }
 
-    /// The place of the first column that says this.
+    /// Returns the index of the first column with this meaning.
     pub fn place(&self, meaning: Meaning) -> Option<usize> {
         self.meanings.iter().position(|it| *it == meaning)
     }
 
-    /// Takes this from the column at `place` alone, or from none.
+    /// Gives `meaning` to the column at `place` only, or to no column.
     pub fn choose(&mut self, meaning: Meaning, place: Option<usize>) {
         for (at, it) in self.meanings.iter_mut().enumerate() {
             if Some(at) == place {
@@ -115,108 +85,281 @@ impl Columns {
         }
     }
 
+    pub(super) fn get(&self, at: usize) -> Option<(&str, Meaning)> {
+        Some((self.names.get(at)?, self.meanings[at]))
+    }
+
+    /// Infers the meanings of a table's columns, and reports those that no name supports.
+    pub(super) async fn infer(table: &Table, notes: &mut Notes) -> Columns {
+        let mut columns = Columns { meanings: meanings(&table.names), names: table.names.clone() };
+        let step = table.rows.len().div_ceil(SAMPLE).max(1) | 1;
+        let sample = Sample(table.rows.iter().step_by(step).collect());
+        columns.check_clock(&sample, notes);
+        columns.find_time(&sample, notes).await;
+        match table.host {
+            Some(host) => columns.choose(Meaning::Host, Some(host)),
+            None => columns.improve_host(&table.rows, &sample),
+        }
+        yield_now().await;
+        columns.guess_missing(&sample, notes);
+        if columns.is_called(Meaning::Message, &MESSAGE) && !columns.has_ids(&sample) {
+            columns.choose(Meaning::Message, None);
+        }
+        // Of all sources of arrows, only the most exact one is used.
+        if columns.has_any(&[Meaning::Clock]) || !columns.is_called(Meaning::Host, &SENDERS) {
+            columns.choose(Meaning::Receiver, None);
+        }
+        if columns.has_any(&[Meaning::Clock, Meaning::Message, Meaning::Receiver]) {
+            columns.choose(Meaning::Request, None);
+        }
+        columns
+    }
+
     fn has_any(&self, meanings: &[Meaning]) -> bool {
         meanings.iter().any(|meaning| self.meanings.contains(meaning))
     }
 
     fn is_called(&self, meaning: Meaning, names: &[&str]) -> bool {
-        self.place(meaning).is_some_and(|at| names.contains(&plain(&self.names[at]).as_str()))
+        self.place(meaning).is_some_and(|at| names.contains(&leaf(&self.names[at]).as_str()))
     }
 
-    /// Finds what no name has told: the time is what reads as one, the event what has most letters,
-    /// and the host the first column whose few values come again and again.
-    fn fill(&mut self, rows: &[Row]) {
-        if self.place(Meaning::Host).and(self.place(Meaning::Event)).is_some() {
+    fn with(&self, meaning: Meaning) -> Vec<usize> {
+        (0..self.names.len()).filter(|at| self.meanings[*at] == meaning).collect()
+    }
+
+    /// Ignores a "clock" column that holds Lamport clocks or times.
+    fn check_clock(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
+        let Some(at) = self.place(Meaning::Clock) else { return };
+        if sample.values(at).next().is_some()
+            && !sample.values(at).any(|it| parse_clock(it).is_some())
+        {
+            self.choose(Meaning::Clock, None);
+            notes.general(format!(
+                "The column “{}” does not hold vector clocks such as {{\"a\":1}}, so it gives no \
+                 arrows.",
+                short(&self.names[at])
+            ));
+        }
+    }
+
+    /// Finds the time by its contents, if the names give none or only one half of it.
+    async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
+        let named = self.with(Meaning::Time);
+        let shapes: Vec<Shape> = named.iter().map(|at| sample.shape(*at)).collect();
+        if let Some(whole) =
+            shapes.iter().position(|it| [Shape::DateAndTime, Shape::Epoch].contains(it))
+        {
+            return self.choose(Meaning::Time, Some(named[whole]));
+        }
+        let mut wanted = match shapes[..] {
+            [] => vec![Shape::DateAndTime, Shape::Epoch, Shape::TimeOfDay],
+            [Shape::Date] => vec![Shape::DateAndTime, Shape::Epoch, Shape::TimeOfDay],
+            [Shape::TimeOfDay] => vec![Shape::Date],
+            // A "time" column may be a duration, next to a real timestamp.
+            [Shape::Other] => vec![Shape::DateAndTime],
+            _ => return,
+        };
+        let mut candidates = Vec::new();
+        for at in self.with(Meaning::Other) {
+            yield_now().await;
+            let has = |list: &str| words(&self.names[at]).any(|word| is_in(word, list));
+            let is_timely = has("time timestamp ts at date epoch created millis nanos micros unix");
+            match sample.shape(at) {
+                _ if has("expires expiry deadline due until birth duration elapsed latency") => {}
+                Shape::Epoch if !is_timely => {}
+                shape => candidates.push((shape, at)),
+            }
+        }
+        let find = |shape: &Shape| candidates.iter().find(|it| it.0 == *shape).copied();
+        while let Some((shape, at)) = wanted.iter().find_map(find) {
+            if matches!(shape, Shape::DateAndTime | Shape::Epoch) {
+                self.choose(Meaning::Time, None);
+            }
+            self.meanings[at] = Meaning::Time;
+            let name = short(&self.names[at]);
+            notes.general(format!("The column “{name}” holds times, so events are ordered by it."));
+            let lacks_date = shape == Shape::TimeOfDay && shapes.is_empty();
+            wanted = if lacks_date { vec![Shape::Date] } else { Vec::new() };
+        }
+    }
+
+    /// Prefers another host column if the best-named one is mostly empty or has a single value.
+    fn improve_host(&mut self, rows: &[Row], sample: &Sample<'_>) {
+        let Some(host) = self.place(Meaning::Host) else { return };
+        let varies = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));
+        let is_sparse = 2 * sample.values(host).count() < sample.0.len();
+        if !is_sparse && (varies(host) || self.is_called(Meaning::Host, &SENDERS)) {
             return;
         }
-        let cells = |at: usize| rows.iter().map(|row| row.cell(at)).collect::<Vec<&str>>();
-        let is_time = |at: &usize| {
-            let cells = cells(*at);
-            cells.iter().all(|it| it.contains(':')) && times(&cells).all.iter().all(Option::is_some)
-        };
-        let length = |at: &usize| cells(*at).concat().chars().filter(|c| c.is_alphabetic()).count();
-        let is_few = |at: &usize| {
-            let values: SortedSet<&str> = cells(*at).into_iter().collect();
-            !values.contains("") && (2..rows.len()).contains(&values.len())
-        };
-        for meaning in [Meaning::Time, Meaning::Event, Meaning::Host] {
-            let is_free = |at: &usize| self.meanings[*at] == Meaning::Other;
-            let mut free = (0..self.names.len()).filter(is_free);
-            let found = match meaning {
-                _ if self.meanings.contains(&meaning) => continue,
-                Meaning::Time => free.find(is_time),
-                Meaning::Event => free.max_by_key(length),
-                _ => free.clone().find(is_few).or_else(|| free.next()),
-            };
-            self.choose(meaning, found);
+        let ranked = self.with(Meaning::Other).into_iter().filter_map(|at| {
+            let (meaning, rank) = rank(&self.names[at])?;
+            let is_full = sample.values(at).count() == sample.0.len();
+            let is_peer = SENDERS[..3].contains(&leaf(&self.names[at]).as_str());
+            (meaning == Meaning::Host && is_full && !is_peer).then_some((rank, at))
+        });
+        if let Some((_, at)) = ranked.filter(|(_, at)| is_sparse || varies(*at)).min() {
+            self.choose(Meaning::Host, Some(at));
         }
     }
 
-    /// Where all services run on one machine, the column that tells them apart.
-    fn telling_host(&self, rows: &[Row]) -> Option<usize> {
-        let differs = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));
-        self.place(Meaning::Host).filter(|at| !differs(*at))?;
-        let hosts = self.names.iter().enumerate().filter_map(|(at, name)| match ranked(name)? {
-            (Meaning::Host, rank) => Some((rank, at)),
-            _ => None,
-        });
-        let is_full = |at: usize| rows.iter().all(|row| !row.cell(at).is_empty());
-        hosts.filter(|(_, at)| is_full(*at) && differs(*at)).min().map(|(_, at)| at)
+    /// Guesses what no name identifies. The event is the column with the most letters, and the host
+    /// is the first column with a few recurring values.
+    fn guess_missing(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
+        let letters = |at: &usize| {
+            let text = sample.values(*at).flat_map(|it| prefix(it).chars());
+            text.filter(|c| c.is_alphabetic()).count()
+        };
+        let is_level = |at: &usize| {
+            is_in(&leaf(&self.names[*at]), "level lvl severity levelname stream")
+                || sample.values(*at).any(|it| is_in(it, "info debug warn warning error"))
+        };
+        let recurs = |at: &usize| {
+            let is_full = sample.values(*at).count() == sample.0.len();
+            is_full && !is_level(at) && (2..sample.0.len()).contains(&sample.distinct(*at))
+        };
+        let mut free = self.with(Meaning::Other);
+        let event = free.iter().copied().max_by_key(letters);
+        let event = event.filter(|_| self.place(Meaning::Event).is_none());
+        free.retain(|at| Some(*at) != event);
+        let host = free
+            .iter()
+            .copied()
+            .find(recurs)
+            .or_else(|| free.iter().copied().find(|at| !is_level(at)));
+        let host = host.filter(|_| self.place(Meaning::Host).is_none());
+        for (meaning, word, at) in [(Meaning::Host, "host", host), (Meaning::Event, "event", event)]
+        {
+            let Some(at) = at else { continue };
+            self.choose(meaning, Some(at));
+            notes.general(format!(
+                "No column is named for the {word}, so “{}” is used. That is a guess.",
+                short(&self.names[at])
+            ));
+        }
     }
 
-    /// Whether messages are sentences, as “connection refused” is, and not names: two hosts that
-    /// log the same one have not talked to each other.
-    fn is_prose(&self, rows: &[Row]) -> bool {
-        let Some(at) = self.place(Meaning::Message) else { return false };
-        let said = || rows.iter().filter(|row| !row.cell(at).is_empty());
-        let is_sent = |row: &&Row| {
-            (0..row.cells.len()).any(|other| other != at && says_direction(row.cell(other)))
+    /// Whether a "message" column holds IDs. Two hosts that log the same sentence, such as
+    /// "connection refused", have not exchanged a message.
+    fn has_ids(&self, sample: &Sample<'_>) -> bool {
+        let (Some(at), Some(event)) = (self.place(Meaning::Message), self.place(Meaning::Event))
+        else {
+            return false;
         };
-        said().any(|row| row.cell(at).contains(' '))
-            && 2 * said().filter(is_sent).count() < said().count()
+        let filled = sample.values(at).count();
+        let hosts = self.place(Meaning::Host).map_or(1, |host| sample.distinct(host));
+        if filled == sample.0.len() && filled > hosts.max(2) && sample.distinct(at) == 1 {
+            return false;
+        }
+        let has_direction = |row: &&&Row| {
+            let mut fields = row.cells.iter().map(|(at, it)| role_of_field(&self.names[*at], it));
+            role_of_text(row.cell(event)) != Role::Unknown || fields.any(|it| it != Role::Unknown)
+        };
+        let rows = sample.0.iter().filter(|row| !is_blank(row.cell(at)));
+        let is_id = |it: &str| !it.contains(' ') && it.contains(|c: char| c.is_ascii_digit());
+        2 * rows.filter(has_direction).count() >= filled || sample.values(at).all(is_id)
     }
 }
 
-/// What a column of this name says, and how usual the name is for that: the lower, the more.
-fn ranked(name: &str) -> Option<(Meaning, (usize, usize))> {
+/// Rows from all parts of a table.
+struct Sample<'t>(Vec<&'t Row>);
+
+impl Sample<'_> {
+    fn values(&self, at: usize) -> impl Iterator<Item = &str> {
+        self.0.iter().map(move |row| row.cell(at)).filter(|cell| !is_blank(cell))
+    }
+
+    fn distinct(&self, at: usize) -> usize {
+        self.values(at).collect::<SortedSet<&str>>().len()
+    }
+
+    /// Returns the shape that at least two thirds of a column's cells have.
+    fn shape(&self, at: usize) -> Shape {
+        let shapes: Vec<Shape> = self.values(at).map(|it| shape(prefix(it))).collect();
+        let count = |shape: &Shape| shapes.iter().filter(|it| *it == shape).count();
+        let all = [Shape::DateAndTime, Shape::Epoch, Shape::TimeOfDay, Shape::Date];
+        all.into_iter().find(|it| 3 * count(it) >= 2 * self.0.len()).unwrap_or(Shape::Other)
+    }
+}
+
+/// Returns the meaning of a column name, and its rank. A lower rank is more reliable.
+pub(super) fn rank(name: &str) -> Option<(Meaning, (usize, usize))> {
     let find = |name: &str, first: usize| {
-        let name = plain(name);
         (first..).zip(NAMES).find_map(|(row, (names, meaning))| {
-            Some((*meaning, (row, names.iter().position(|other| *other == name)?)))
+            Some((*meaning, (row, names.split(' ').position(|other| other == name)?)))
         })
     };
-    // Of a path such as `kubernetes.container.name` the end counts, after all plain names.
-    let end = || name.trim_end_matches(".name").rsplit('.').next();
-    find(name, 0).or_else(|| find(end()?, NAMES.len()))
+    let with_unit = || unit_of(name).map(|_| (Meaning::Time, (NAMES.len(), 0)));
+    // In a path such as `kubernetes.container.name`, the end counts. Shallow paths rank first.
+    let path = name.trim_end_matches(".name");
+    let depth = name.matches('.').count();
+    let by_path = || find(&leaf(path), depth * NAMES.len()).filter(|_| !is_foreign(path));
+    find(&normalize(name), 0).or_else(with_unit).or_else(by_path)
 }
 
-/// What columns of these names say. Of several that say the same, the one with the most usual name
-/// is taken, and the others are shown as they are.
+/// Whether a path describes a request or its user, as `req.headers.host` does.
+fn is_foreign(path: &str) -> bool {
+    let is_id = leaf(path).ends_with("id");
+    let mut parents = path.rsplit('.').skip(1);
+    !is_id && parents.any(|it| is_in(it, "headers req request http url user error err"))
+}
+
+/// Returns the unit in the name of a time column, such as `time_ms` or `Timestamp (ns)`.
+pub(super) fn unit_of(name: &str) -> Option<&'static str> {
+    let name = leaf(name);
+    let unit = ["timestamp", "time", "ts", "t"].iter().find_map(|it| name.strip_prefix(it))?;
+    let units = [
+        ("ns", "ns nanos nano"),
+        ("us", "us µs micros"),
+        ("ms", "ms millis"),
+        ("s", "s sec secs seconds"),
+    ];
+    units.into_iter().find(|(_, names)| is_in(unit, names) && name != "timestamps").map(|it| it.0)
+}
+
+/// Returns the meanings of these column names. If several have the same meaning, the most reliable
+/// name gets it.
 pub(super) fn meanings<S: AsRef<str>>(names: &[S]) -> Vec<Meaning> {
-    let plain: Vec<String> = names.iter().map(|name| plain(name.as_ref())).collect();
-    let ranks: Vec<_> = names.iter().map(|name| ranked(name.as_ref())).collect();
+    let leaves: Vec<String> = names.iter().map(|name| leaf(name.as_ref())).collect();
+    let ranks: Vec<_> = names.iter().map(|name| rank(name.as_ref())).collect();
     let chosen = |at: usize| {
         let Some((meaning, rank)) = ranks[at] else { return Meaning::Other };
         let is_better = |other: usize| {
             ranks[other].is_some_and(|(same, it)| same == meaning && (it, other) < (rank, at))
         };
-        // A day and a time of day are one moment.
-        let is_half = matches!(plain[at].as_str(), "date" | "time");
-        match (0..ranks.len()).any(is_better) && !is_half {
-            true => Meaning::Other,
-            false => meaning,
-        }
+        // A date and a time of day form one timestamp.
+        let is_half = normalize(names[at].as_ref()) == "date";
+        if !is_half && (0..ranks.len()).any(is_better) { Meaning::Other } else { meaning }
     };
     let mut all: Vec<Meaning> = (0..ranks.len()).map(chosen).collect();
-    let message = MESSAGE.iter().find_map(|name| plain.iter().position(|it| it == name));
+    let shallowest = |wanted: &str| {
+        let found = (0..names.len()).filter(|at| leaves[*at] == wanted);
+        found.min_by_key(|at| names[*at].as_ref().matches('.').count())
+    };
+    let message = MESSAGE.into_iter().filter_map(shallowest);
+    let message = message.min_by_key(|at| names[*at].as_ref().contains('.'));
     let free = [Meaning::Event, Meaning::Message].into_iter().find(|it| !all.contains(it));
     if let (Some(at), Some(free)) = (message, free) {
         all[at] = free;
+    } else if free == Some(Meaning::Event)
+        && let Some(at) = WEAK_EVENTS.split(' ').find_map(shallowest)
+    {
+        all[at] = Meaning::Event;
     }
     all
 }
 
-/// `@Time (ms)` as `timems`.
-pub(super) fn plain(name: &str) -> String {
-    name.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+/// Whether these names identify both the host and the event.
+pub(super) fn are_known<S: AsRef<str>>(names: &[S]) -> bool {
+    let all = meanings(names);
+    all.contains(&Meaning::Host) && all.contains(&Meaning::Event)
+}
+
+/// Removes case and punctuation: `@Time (ms)` becomes `timems`.
+fn normalize(name: &str) -> String {
+    prefix(name).chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}
+
+/// Returns the normalized last segment of a path: `body.msg_id` becomes `msgid`.
+pub(super) fn leaf(name: &str) -> String {
+    normalize(name.rsplit('.').next().unwrap_or(name))
 }

@@ -1,4 +1,4 @@
-//! Two executions side by side: what one has and the other has not.
+//! Compares two executions event by event.
 
 use super::Execution;
 use crate::lesson::inspect::Tone;
@@ -9,22 +9,21 @@ use crate::sim::sorted::sort_by;
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// The flag of an event that the other execution has not.
+/// The flag on an event that the other execution lacks.
 const FLAG: &str = "only here";
 
-/// What two executions do not have in common, as events of each, in order.
+/// The difference between two executions, as sorted event numbers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Difference {
-    /// The events that only the first has.
+    /// Events that only the first execution has.
     pub first: Vec<u32>,
-    /// The events that only the second has.
+    /// Events that only the second execution has.
     pub second: Vec<u32>,
-    /// How many they share.
+    /// Number of events in both.
     pub shared: usize,
 }
 
-/// Compares two executions: an event is the same when its host and its text are. What one has three
-/// times and the other twice, the one has once more.
+/// Returns the multiset difference of two executions. Events are equal if their host and text are.
 pub fn compare(first: &Execution, second: &Execution) -> Difference {
     let (one, other) = (Texts::of(first), Texts::of(second));
     let mut difference = Difference::default();
@@ -53,7 +52,7 @@ pub fn compare(first: &Execution, second: &Execution) -> Difference {
     difference
 }
 
-/// The events of an execution in order of hosts and texts.
+/// An execution's events, sorted by host and text.
 struct Texts<'e> {
     trace: &'e Trace,
     order: Vec<u32>,
@@ -75,7 +74,7 @@ impl<'e> Texts<'e> {
     }
 }
 
-/// The run of an execution with a flag at each of these events.
+/// Returns the execution's trace with a flag on each event in `only`.
 pub fn flagged(execution: &Execution, only: &[u32]) -> Rc<Trace> {
     let mut recorded = Recorded::of(&execution.trace);
     for at in only {

@@ -1,105 +1,130 @@
-//! An event as a log tells it, before anything is known of its place among the others.
+//! One event as it is written in a log, before it is ordered or connected to others.
 
-use super::columns::{Meaning, plain};
+use super::columns::{Meaning, unit_of};
 use super::notes::Notes;
 use serde_json::Value;
+
+/// Maximum length of an event's text or field, in bytes. Longer ones would slow the page down.
+const TEXT_MAX: usize = 10_000;
 
 /// An event of a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
-    /// Its line in the log, from 1.
+    /// The line in the log, from 1.
     pub line: u32,
-    /// Where it happened.
+    /// The host at which the event happened.
     pub host: String,
-    /// What happened.
+    /// The event's text.
     pub text: String,
-    /// When, as it is written; empty where nothing is said.
+    /// The timestamp as written, or an empty string.
     pub when: String,
-    /// Its vector clock: how many events of whom are known.
+    /// The vector clock, as (host, count) pairs. In a clock written as a list, hosts are empty.
     pub clock: Option<Vec<(String, u64)>>,
-    /// What pairs a sending with its receipt; empty where nothing is said.
+    /// The message ID, which pairs a send with its receipts, or an empty string.
     pub message: String,
-    /// The request that it is a part of; empty where nothing is said.
+    /// The request ID, or an empty string.
     pub request: String,
-    /// Whatever else the log says of it, by name.
+    /// All other fields, as (name, value) pairs.
     pub fields: Vec<(String, String)>,
 }
 
-/// The unit that the name of a column tells.
-const UNITS: &[(&str, &str)] =
-    &[("timens", "ns"), ("timeus", "us"), ("timems", "ms"), ("times", "s")];
-
 impl Entry {
-    /// What a column or a group of this meaning says.
-    pub(super) fn take(&mut self, meaning: Meaning, name: &str, value: &str, notes: &mut Notes) {
+    /// Stores the value of a column or capture group.
+    pub(super) fn set(&mut self, meaning: Meaning, name: &str, value: &str, notes: &mut Notes) {
+        let whole = value.trim();
+        if whole.is_empty() {
+            return;
+        }
+        if meaning == Meaning::Clock {
+            self.clock = parse_clock(whole);
+            if self.clock.is_none() && !is_blank(whole) {
+                notes.contradiction(self.line, || {
+                    format!("the clock “{}” cannot be read, so it is left out.", short(whole))
+                });
+            }
+            return;
+        }
+        let mut value = whole[..whole.floor_char_boundary(TEXT_MAX)].to_string();
+        if value.len() < whole.len() {
+            notes.remark("long text", self.line, || {
+                format!("a text of {} bytes is cut to its first {TEXT_MAX}.", whole.len())
+            });
+            value.push('…');
+        }
         match meaning {
-            Meaning::Event => self.text = value.trim().to_string(),
-            Meaning::Host => self.host = value.trim().to_string(),
+            Meaning::Event => self.text = value,
+            Meaning::Host => self.host = value,
             Meaning::Time => {
-                let is_number = value.trim().parse::<f64>().is_ok();
-                let unit = UNITS.iter().find(|(named, _)| is_number && plain(name) == *named);
-                let unit = unit.map_or("", |(_, unit)| *unit);
-                let before = if self.when.is_empty() { "" } else { " " };
-                self.when = format!("{}{before}{}{unit}", self.when, value.trim());
+                let is_number = value.bytes().all(|it| it.is_ascii_digit() || b".,-".contains(&it));
+                let unit = is_number.then(|| unit_of(name)).flatten().unwrap_or_default();
+                let space = if self.when.is_empty() { "" } else { " " };
+                self.when.extend([space, &value, unit]);
             }
-            Meaning::Clock if value.trim().is_empty() => {}
-            Meaning::Clock => {
-                self.clock = clock(value);
-                if self.clock.is_none() {
-                    notes.wrong(self.line, || {
-                        format!("the clock “{}” cannot be read, so it is left out.", short(value))
-                    });
-                }
-            }
-            _ if value.trim().is_empty() => {}
-            Meaning::Message | Meaning::Request | Meaning::Receiver | Meaning::Other => {
-                let value = value.trim();
+            _ => {
+                // Tracing libraries write zeros for "no trace".
+                let is_zeros = whole.len() >= 16 && whole.bytes().all(|it| b"0-".contains(&it));
                 match meaning {
-                    _ if is_nothing(value) => {}
-                    Meaning::Message => self.message = value.to_string(),
-                    Meaning::Request => self.request = value.to_string(),
+                    _ if is_blank(whole) || is_zeros => {}
+                    Meaning::Message => self.message = whole.to_string(),
+                    Meaning::Request => self.request = whole.to_string(),
                     _ => {}
                 }
-                self.fields.push((name.to_string(), value.to_string()));
+                self.fields.push((name.to_string(), value));
             }
         }
     }
 
-    /// How many of its own host's events it counts, itself included.
+    /// Returns the clock's count for the entry's own host.
     pub(super) fn own(&self) -> Option<u64> {
         let clock = self.clock.as_ref()?;
         clock.iter().find(|(host, _)| *host == self.host).map(|(_, count)| *count)
     }
 }
 
-/// Whether a cell is empty, or holds what exports write for that: it pairs no events.
-pub(super) fn is_nothing(cell: &str) -> bool {
-    ["", "-", "null", "nil", "none", "n/a"].iter().any(|word| cell.eq_ignore_ascii_case(word))
+/// Whether a cell is empty or holds a placeholder for a missing value.
+pub(super) fn is_blank(cell: &str) -> bool {
+    const WORDS: [&str; 11] =
+        ["", "-", "–", "null", "nil", "<nil>", "none", "n/a", "#n/a", "nan", "undefined"];
+    WORDS.iter().any(|word| cell.eq_ignore_ascii_case(word))
 }
 
-/// Not more of a text than somebody wants to read in a sentence.
+/// Truncates a text for quoting in a message.
 pub(super) fn short(text: &str) -> String {
-    const MOST: usize = 60;
-    let mut short: String = text.trim().chars().take(MOST).collect();
+    const CHARS_MAX: usize = 60;
+    let mut short: String = text.trim().chars().take(CHARS_MAX).collect();
     if short.len() < text.trim().len() {
         short.push('…');
     }
     short
 }
 
-/// `{"a": 1, "b": 2}`, `{'a': 1}`, `a:1 b:2` or `a=1; b=2`.
-pub(super) fn clock(text: &str) -> Option<Vec<(String, u64)>> {
-    if let Ok(Value::Object(entries)) = serde_json::from_str(text) {
+/// Parses `{"a": 1, "b": 2}`, `{'a': 1}`, `a:1 b:2`, `a=1; b=2`, `map[a:1]` or `[1, 2]`.
+pub(super) fn parse_clock(text: &str) -> Option<Vec<(String, u64)>> {
+    // Like ShiViz, retry with `\"` unescaped, because TLC prints a clock as a quoted string.
+    let json = serde_json::from_str(text).ok().filter(Value::is_object).or_else(|| {
+        let unescaped = text.contains("\\\"").then(|| text.replace("\\\"", "\""))?;
+        serde_json::from_str(unescaped.trim_matches('"')).ok()
+    });
+    if let Some(Value::Object(entries)) = json {
         let count = |(host, count): (String, Value)| Some((host, count.as_u64()?));
         return entries.into_iter().map(count).collect();
     }
-    let inside = text.trim().trim_matches(['{', '}', '[', ']', '(', ')']);
+    let text = text.trim();
+    let inside = text.strip_prefix("map[").unwrap_or(text);
+    let inside = inside.trim_matches(['{', '}', '[', ']', '(', ')', '<', '>']);
+    let is_list = !inside.contains([':', '=']) && text.starts_with(['[', '(', '<']);
     let is_quote = |c: char| matches!(c, '"' | '\'') || c.is_whitespace();
     let entry = |part: &str| {
+        if is_list {
+            return Some((String::new(), part.parse().ok()?));
+        }
         let (host, count) = part.rsplit_once([':', '='])?;
         let host = host.trim_matches(is_quote);
         let count = count.trim_matches(is_quote).parse().ok()?;
-        (!host.is_empty()).then(|| (host.to_string(), count))
+        // A time of day such as 10:15 is not a clock.
+        let is_time = inside == text && host.bytes().all(|it| it.is_ascii_digit() || it == b':');
+        (!host.is_empty() && !(is_time && part == text && host.len() > 1))
+            .then(|| (host.to_string(), count))
     };
     let parts = |separators: &[char]| -> Option<Vec<(String, u64)>> {
         let parts = inside.split(separators).map(str::trim).filter(|part| !part.is_empty());
@@ -107,8 +132,8 @@ pub(super) fn clock(text: &str) -> Option<Vec<(String, u64)>> {
         all.filter(|all| !all.is_empty())
     };
     let listed: &[char] = &[',', ';', '|'];
-    match inside.contains(listed) {
-        true => parts(listed),
-        false => parts(&[' ', '\t']).or_else(|| parts(listed)),
+    if inside.contains(listed) {
+        return parts(listed);
     }
+    parts(&[' ', '\t']).or_else(|| parts(listed))
 }

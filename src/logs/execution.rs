@@ -1,45 +1,47 @@
-//! An execution of a system, as a run that the lab can draw.
+//! Builds an execution from a draft: reads its times, finds its arrows and orders its events.
 
-use super::clocks::{self, Edge, Hosts};
-use super::entry::{Entry, short};
+use super::clocks::{self, Edge};
+use super::draft::Draft;
+use super::drawing::Drawing;
+use super::entry::{Entry, is_blank, short};
+use super::hosts::Hosts;
+use super::messages::{self, Key};
 use super::notes::{Note, Notes};
-use super::times::times;
-use super::{CLOCKS_MAX, messages, order};
+use super::slices::yield_now;
+use super::{order, positions, times};
+use crate::lesson::many;
 use crate::run::Trace;
 use crate::run::imported::Recorded;
-use crate::run::trace::{Actor, Ending, Look, Message, Record, RecordKind};
-use crate::sim::fault::MessageName;
-use crate::sim::lines::Lines;
-use crate::sim::sorted::{SortedMap, sort_by_key};
-use crate::sim::time::{NodeId, Span, Time, parse_us};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::time::{Span, parse_us};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::rc::Rc;
 
-const HOPS: &str = "Arrows follow each request from host to host, in the order of its events. That \
-    is a guess: calls that ran side by side are drawn one after the other.";
+/// Most executions in one log.
+const EXECUTIONS_MAX: usize = 1_000;
 
-/// What a log says of an event, besides what is drawn.
+/// The details of an event that the diagram does not draw.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Told {
-    /// Its line in the log, from 1; 0 for what has none.
+    /// The line in the log, from 1, or 0 if there is none.
     pub line: u32,
-    /// When it was, as it is written.
+    /// The timestamp as written.
     pub when: String,
-    /// Whatever else, by name.
+    /// All other fields, as (name, value) pairs.
     pub fields: Vec<(String, String)>,
 }
 
-/// An execution.
+/// One run of the logged system.
 #[derive(Clone)]
 pub struct Execution {
-    /// What the log calls it; may be empty.
+    /// The name that the log gives it. May be empty.
     pub name: String,
-    /// The run. Its first event is the start, which no log has.
+    /// The trace. Its first event is a synthetic start.
     pub trace: Rc<Trace>,
-    /// What is said of every event.
+    /// The details of each event of the trace.
     pub told: Vec<Told>,
-    /// Where the log contradicts itself, and what could not be used.
+    /// The log's contradictions, and everything that was guessed, dropped or cut.
     pub notes: Vec<Note>,
 }
 
@@ -58,56 +60,88 @@ impl Execution {
     ) -> Execution {
         Execution { name, trace: Rc::new(recorded.trace()), told, notes }
     }
-
-    /// The run of these entries.
-    pub(super) fn of(
-        name: String,
-        mut entries: Vec<Entry>,
-        mut notes: Notes,
-    ) -> Result<Execution, String> {
-        let of_lab = of_lab(&mut entries);
-        let mut us = moments(&entries, &mut notes);
-        if us.as_ref().is_some_and(|us| newest_first(us)) {
-            entries.reverse();
-            us.iter_mut().for_each(|us| us.reverse());
-        }
-        let hosts = Hosts::of(&entries)?;
-        clocks::count_from_one(&mut entries, &hosts, &mut notes);
-        let mut told = clocks::read(&entries, &hosts, &mut notes);
-        let has_clocks = entries.iter().any(|entry| entry.clock.is_some());
-        if let (false, Some(us)) = (has_clocks, &us) {
-            told.lanes.iter_mut().for_each(|lane| sort_by_key(lane, |at| us[*at as usize]));
-        }
-        let by_file: Vec<i64> = (0..entries.len() as i64).collect();
-        let usual = us.as_ref().unwrap_or(&by_file);
-        told.edges.extend(messages::pairs(&entries, &hosts, |at| usual[at as usize]));
-        if !has_clocks {
-            let hops = messages::hops(&entries, &hosts, |at| usual[at as usize]);
-            if !hops.is_empty() {
-                notes.remark(0, || HOPS.to_string());
-            }
-            told.edges.extend(hops);
-        }
-        let numbers = of_lab.as_ref().map(|numbers| numbers.iter().copied().map(i64::from));
-        let numbers: Option<Vec<i64>> = numbers.map(Iterator::collect);
-        let forward = |edge: &Edge| edge.from < edge.to;
-        let in_order = told.lanes.iter().all(|lane| lane.is_sorted());
-        let as_written = in_order && told.edges.iter().all(forward);
-        let keys = numbers.as_ref().or(us.as_ref()).or(as_written.then_some(&by_file));
-        let keys = keys.map(Vec::as_slice);
-        let places = order::order(&entries, &told.lanes, &mut told.edges, keys, &mut notes);
-        if let (Some(us), None) = (&us, &of_lab) {
-            skewed(&entries, &hosts, &told.edges, us, &mut notes);
-        }
-        let drawing = Drawing { entries: &entries, hosts: &hosts, us: us.as_deref(), told: &told };
-        let (recorded, said) = drawing.draw(&places, of_lab.as_deref());
-        Ok(Execution::new(name, recorded, said, notes.all()))
-    }
 }
 
-/// The log of a run of this lab says before every event which one it was, and when: the numbers,
-/// if all entries have one.
-fn of_lab(entries: &mut [Entry]) -> Option<Vec<u32>> {
+/// Builds an execution from each draft. All of them get the `shared` notes.
+pub(super) async fn build_all(
+    mut drafts: Vec<Draft>,
+    mut shared: Notes,
+) -> Result<Vec<Execution>, String> {
+    if let Some(extra @ 1..) = drafts.len().checked_sub(EXECUTIONS_MAX) {
+        drafts.truncate(EXECUTIONS_MAX);
+        let extra = many(extra as u64, "execution");
+        shared.general(format!("Only the first 1,000 executions are shown. Left out: {extra}."));
+    }
+    let mut executions = Vec::new();
+    for mut draft in drafts {
+        draft.truncate();
+        let mut notes = shared.clone();
+        notes.append(std::mem::take(&mut draft.notes), 0);
+        if draft.entries.is_empty() {
+            return Err("No row names a host, so the log has no events.".to_string());
+        }
+        executions.push(build(draft, notes).await?);
+    }
+    Ok(executions)
+}
+
+async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> {
+    yield_now().await;
+    let numbers = strip_event_numbers(&mut draft.entries);
+    let mut known = read_times(&draft.entries, &mut notes).await;
+    if let Some(known) = known.as_mut().filter(|it| numbers.is_none() && is_newest_first(it)) {
+        draft.reverse();
+        known.reverse();
+    }
+    let Draft { name, mut entries, edges, has_all_edges, .. } = draft;
+    yield_now().await;
+    let hosts = Hosts::of(&entries)?;
+    yield_now().await;
+    positions::name_components(&mut entries, &hosts, &mut notes);
+    clocks::count_from_one(&mut entries, &hosts, &mut notes);
+    let mut partial = clocks::read(&entries, &hosts, &mut notes).await;
+    let times = known.map(|known| fill_gaps(&known, &partial.lanes));
+    let has_clocks = entries.iter().any(|entry| entry.clock.is_some());
+    if let Some(times) = times.as_ref().filter(|_| !has_clocks) {
+        sort_lanes(&mut partial.lanes, times, &entries, &mut notes);
+    }
+    let by_file: Vec<i64> = (0..entries.len() as i64).collect();
+    let chronology = times.as_ref().unwrap_or(&by_file);
+    let has_ids = entries.iter().any(|it| !it.message.is_empty() || !it.request.is_empty());
+    let is_connected = has_clocks || has_ids || has_all_edges || !edges.is_empty();
+    let key = if is_connected { Key::Id } else { Key::Content };
+    let pairs = messages::pair(&entries, &hosts, chronology, key, &mut notes).await;
+    partial.edges.extend(edges.into_iter().chain(pairs.edges));
+    yield_now().await;
+    if !has_clocks {
+        partial.edges.extend(messages::hops(&entries, &hosts, chronology, &mut notes));
+    }
+    yield_now().await;
+    let by_number: Option<Vec<i64>> =
+        numbers.as_ref().map(|numbers| numbers.iter().copied().map(i64::from).collect());
+    let is_in_order = partial.lanes.iter().all(|lane| lane.is_sorted())
+        && partial.edges.iter().all(|edge| edge.from < edge.to);
+    let keys = by_number.as_deref().or(times.as_deref()).or(is_in_order.then_some(&by_file));
+    let places = order::order(&entries, &partial.lanes, &mut partial.edges, keys, &mut notes).await;
+    if let (Some(times), None) = (&times, &numbers) {
+        report_skew(&entries, &hosts, &partial.edges, times, &mut notes);
+    }
+    let drawing = Drawing {
+        entries: &entries,
+        hosts: &hosts,
+        times: times.as_deref(),
+        order: &partial,
+        unreceived: &pairs.unreceived,
+        files: &notes.files,
+    };
+    let (recorded, details) = drawing.draw(&places, numbers.as_deref()).await;
+    yield_now().await;
+    Ok(Execution::new(name, recorded, details, notes.finish()))
+}
+
+/// Removes the prefix "event 5 at 12ms: " that this lab's ShiViz export writes, and returns the
+/// event numbers. Does nothing unless every entry has the prefix.
+fn strip_event_numbers(entries: &mut [Entry]) -> Option<Vec<u32>> {
     let parts = |entry: &Entry| {
         let (number, rest) = entry.text.strip_prefix("event ")?.split_once(" at ")?;
         let (when, text) = rest.split_once(": ")?;
@@ -123,205 +157,102 @@ fn of_lab(entries: &mut [Entry]) -> Option<Vec<u32>> {
     Some(numbers)
 }
 
-/// When every entry was, if all say so.
-fn moments(entries: &[Entry], notes: &mut Notes) -> Option<Vec<i64>> {
-    let texts: Vec<&str> = entries.iter().map(|entry| entry.when.as_str()).collect();
-    if texts.iter().all(|text| text.is_empty()) {
+/// Returns the time of each entry, or `None` if too few can be read.
+async fn read_times(entries: &[Entry], notes: &mut Notes) -> Option<Vec<Option<i64>>> {
+    let written = entries.iter().filter(|entry| !is_blank(&entry.when)).count();
+    if written == 0 {
         return None;
     }
-    let times = times(&texts);
-    if let Some(entry) = entries.iter().zip(&times.all).find(|(_, us)| us.is_none()) {
-        notes.remark(entry.0.line, || {
-            format!(
-                "the time “{}” cannot be read, so events are drawn in order, not by their times.",
-                short(&entry.0.when)
-            )
-        });
-        return None;
+    let texts: Vec<(u32, &str)> = entries.iter().map(|it| (it.line, it.when.as_str())).collect();
+    let mut guesses = Notes::default();
+    let times = times::read(&texts, &mut guesses).await;
+    let known = times.iter().flatten().count();
+    let is_usable = 2 * known > written && 3 * known >= entries.len();
+    let missing = entries.iter().zip(&times).filter(|(_, time)| time.is_none());
+    for (entry, _) in missing {
+        let problem = || match entry.when.as_str() {
+            when if is_blank(when) => "this event has no time".to_string(),
+            when => format!("the time “{}” cannot be read", short(when)),
+        };
+        let (kind, result) = match (is_blank(&entry.when), is_usable) {
+            (true, true) => ("no time", "it stays after the event before it"),
+            (false, true) => ("bad time", "the event stays after the one before it"),
+            (_, false) => ("no times", "all events are drawn in the order of the file"),
+        };
+        notes.remark(kind, entry.line, || format!("{}, so {result}.", problem()));
     }
-    if let Some(guess) = times.guess {
-        notes.remark(0, || guess.to_string());
-    }
-    times.all.into_iter().collect()
+    is_usable.then(|| {
+        notes.append(guesses, 0);
+        times
+    })
 }
 
-/// Whether a table has its newest event at the top, as searches in logs do.
-fn newest_first(us: &[i64]) -> bool {
-    us.first() > us.last() && us.is_sorted_by(|earlier, later| earlier >= later)
+/// Whether the times descend, as they do in the results of a log search.
+fn is_newest_first(times: &[Option<i64>]) -> bool {
+    let known = || times.iter().flatten();
+    known().next() > known().last() && known().is_sorted_by(|earlier, later| earlier >= later)
 }
 
-/// Says where a message arrived before it was sent, by the clocks on the wall.
-fn skewed(entries: &[Entry], hosts: &Hosts, edges: &[Edge], us: &[i64], notes: &mut Notes) {
-    let mut worst: SortedMap<(u32, u32), (i64, Edge)> = SortedMap::new();
-    for edge in edges.iter().filter(|edge| edge.is_arrow) {
-        let early = us[edge.from as usize] - us[edge.to as usize];
-        let pair = (hosts.of[edge.from as usize], hosts.of[edge.to as usize]);
-        if early > 0 && worst.get(&pair).is_none_or(|(most, _)| early > *most) {
-            worst.insert(pair, (early, *edge));
+/// Gives each entry without a time that of the entry above it, within the times of its neighbors
+/// at the same host.
+fn fill_gaps(known: &[Option<i64>], lanes: &[Vec<u32>]) -> Vec<i64> {
+    let mut last = known.iter().flatten().next().copied().unwrap_or(0);
+    let carry = |time: &Option<i64>| {
+        last = time.unwrap_or(last);
+        last
+    };
+    let mut times: Vec<i64> = known.iter().map(carry).collect();
+    for lane in lanes {
+        let mut next = i64::MAX;
+        for at in lane.iter().rev().map(|at| *at as usize) {
+            next = known[at].unwrap_or(next);
+            times[at] = times[at].min(next);
+        }
+        let mut previous = i64::MIN;
+        for at in lane.iter().map(|at| *at as usize) {
+            previous = known[at].unwrap_or(times[at].max(previous));
+            times[at] = previous;
         }
     }
-    for (early, edge) in worst.values() {
+    times
+}
+
+/// Sorts each host's events by time, and reports where that changes the order of a file.
+fn sort_lanes(lanes: &mut [Vec<u32>], times: &[i64], entries: &[Entry], notes: &mut Notes) {
+    const BACKWARD: &str = "this event's time is earlier than that of its host's previous line. \
+        Events are drawn in the order of their times.";
+    let files = notes.files.clone();
+    for lane in lanes {
+        for pair in lane.windows(2) {
+            let [before, at] = [pair[0] as usize, pair[1] as usize];
+            let is_same_file = files.index(entries[before].line) == files.index(entries[at].line);
+            if times[at] < times[before] && is_same_file {
+                notes.line(entries[at].line, BACKWARD);
+            }
+        }
+        sort_by_key(lane, |at| times[*at as usize]);
+    }
+}
+
+/// Reports, for each pair of hosts, the message that arrived longest before it was sent.
+fn report_skew(entries: &[Entry], hosts: &Hosts, edges: &[Edge], times: &[i64], notes: &mut Notes) {
+    let early = |edge: &Edge| times[edge.from as usize].saturating_sub(times[edge.to as usize]);
+    let channel = |edge: &Edge| (hosts.of[edge.from as usize], hosts.of[edge.to as usize]);
+    let mut skewed: Vec<&Edge> = edges.iter().filter(|it| it.is_arrow() && early(it) > 0).collect();
+    sort_by_key(&mut skewed, |edge| (channel(edge), -early(edge)));
+    skewed.dedup_by_key(|edge| channel(edge));
+    let files = notes.files.clone();
+    for edge in skewed {
         let (from, to) = (&entries[edge.from as usize], &entries[edge.to as usize]);
-        notes.remark(to.line, || {
+        notes.remark("skew", to.line, || {
             format!(
-                "{} received this {} before {} had sent it (line {}), by the clocks on the wall: \
-                 they differ by at least that.",
+                "{} received this {} before {} sent it ({}), so their clocks differ by at least \
+                 that much.",
                 short(&to.host),
-                Span(early.unsigned_abs()),
+                Span(early(edge).unsigned_abs().div_ceil(1_000)),
                 short(&from.host),
-                from.line,
+                files.line(from.line),
             )
         });
-    }
-}
-
-struct Drawing<'e> {
-    entries: &'e [Entry],
-    hosts: &'e Hosts,
-    us: Option<&'e [i64]>,
-    told: &'e clocks::Told,
-}
-
-impl Drawing<'_> {
-    /// The entries as a run, in the order of `places`. What the lab says of every host at once is
-    /// one event, as it was.
-    fn draw(&self, places: &[u32], numbers: Option<&[u32]>) -> (Recorded, Vec<Told>) {
-        let cast = self.hosts.names(self.entries).into_iter().map(|name| {
-            let name = if name.is_empty() { "?" } else { name }.to_string();
-            Actor { code: name.clone(), name, kind: "node" }
-        });
-        let start = self.us.and_then(|us| us.iter().min().copied()).unwrap_or(0);
-        let mut records = vec![blank("The log begins.", RecordKind::Start)];
-        let mut said = vec![Told::default()];
-        // The record of every entry, and the last ones at every host and nowhere.
-        let mut of: Vec<u32> = vec![0; self.entries.len()];
-        let mut last: Vec<u32> = vec![0; self.hosts.count];
-        let mut nowhere = 0;
-        let same = |a: &u32, b: &u32| {
-            numbers.is_some_and(|numbers| numbers[*a as usize] == numbers[*b as usize])
-        };
-        for group in places.chunk_by(same) {
-            let everywhere = group.len() > 1 && group.len() == self.hosts.count;
-            let is_start = numbers.is_some_and(|numbers| numbers[group[0] as usize] == 0);
-            if everywhere && is_start {
-                records[0].text.clone_from(&self.entries[group[0] as usize].text);
-                continue;
-            }
-            for at in if everywhere { &group[..1] } else { group } {
-                let (entry, host) = (&self.entries[*at as usize], self.hosts.of[*at as usize]);
-                let number = records.len() as u32;
-                let us = self.us.map_or(0, |us| us[*at as usize].abs_diff(start));
-                let time = Time(us).max(records[records.len() - 1].time);
-                let place = if everywhere { &mut nowhere } else { &mut last[host as usize] };
-                let before = Some(std::mem::replace(place, number));
-                records.push(match everywhere {
-                    true => Record { time, before, ..blank(&entry.text, RecordKind::Fault) },
-                    false => Record {
-                        time,
-                        before,
-                        node: Some(NodeId(host as u16)),
-                        clock: self.clock(*at),
-                        ..blank(&entry.text, RecordKind::Timer)
-                    },
-                });
-                let (when, fields) = (entry.when.clone(), entry.fields.clone());
-                said.push(Told { line: entry.line, when, fields });
-            }
-            let number = records.len() as u32 - 1;
-            let alone = (0..).zip(group.iter().rev());
-            alone.for_each(|(back, at)| {
-                of[*at as usize] = if everywhere { number } else { number - back };
-            });
-        }
-        let (letters, merges) = self.connect(&mut records, &of);
-        let has_clocks = records.iter().any(|record| record.clock.is_some());
-        let nodes = (0..self.hosts.count as u16).map(NodeId).filter(|_| has_clocks);
-        let recorded = Recorded {
-            cast: cast.collect(),
-            records,
-            letters,
-            stretches: Vec::new(),
-            merges,
-            keepers: nodes.collect(),
-            is_timed: self.us.is_some(),
-        };
-        (recorded, said)
-    }
-
-    fn clock(&self, at: u32) -> Option<crate::sim::VectorClock> {
-        let is_small = self.hosts.count <= CLOCKS_MAX;
-        self.entries[at as usize].clock.as_ref().filter(|_| is_small)?;
-        let clock = &self.told.clocks[at as usize];
-        Some(clock.iter().map(|(host, count)| (NodeId(*host as u16), *count)).collect())
-    }
-
-    /// The messages, and what events follow from besides one cause each.
-    fn connect(&self, records: &mut [Record], of: &[u32]) -> (Vec<Message>, Vec<(u32, u32)>) {
-        let mut edges = self.told.edges.clone();
-        edges.retain(|edge| of[edge.from as usize] < of[edge.to as usize]);
-        sort_by_key(&mut edges, |edge| (of[edge.from as usize], of[edge.to as usize]));
-        let mut letters: Vec<Message> = Vec::new();
-        let mut merges = Vec::new();
-        let mut sent: SortedMap<(u32, u32), u32> = SortedMap::new();
-        for edge in &edges {
-            let (from, to) = (of[edge.from as usize], of[edge.to as usize]);
-            let record = &mut records[to as usize];
-            match record.cause {
-                None => record.cause = Some(from),
-                Some(_) => merges.push((to, from)),
-            }
-            if !edge.is_arrow {
-                continue;
-            }
-            record.kind = RecordKind::Deliver;
-            let id = letters.len() as u32;
-            record.message = record.message.or(Some(id));
-            records[from as usize].sent.push(id);
-            let pair = (self.hosts.of[edge.from as usize], self.hosts.of[edge.to as usize]);
-            let ordinal = sent.entry(pair).or_insert(0);
-            *ordinal += 1;
-            let name = &self.entries[edge.to as usize].message;
-            letters.push(Message {
-                name: MessageName {
-                    from: NodeId(pair.0 as u16),
-                    to: NodeId(pair.1 as u16),
-                    ordinal: *ordinal,
-                },
-                label: match name.is_empty() {
-                    true => "a message".to_string(),
-                    false => format!("message {name}"),
-                },
-                look: Look::Request,
-                is_routine: false,
-                sent_by: from,
-                sent: records[from as usize].time,
-                held: None,
-                copy_of: None,
-                ending: Ending::Arrived(to),
-            });
-        }
-        sort_by_key(&mut merges, |merge| *merge);
-        (letters, merges)
-    }
-}
-
-/// A record of which only this is known.
-fn blank(text: &str, kind: RecordKind) -> Record {
-    Record {
-        time: Time(0),
-        kind,
-        node: None,
-        text: text.to_string(),
-        cause: None,
-        before: None,
-        message: None,
-        sent: Vec::new(),
-        notes: Vec::new(),
-        chip: None,
-        clock: None,
-        act: None,
-        lines: Lines::NONE,
-        breaks: Vec::new(),
-        chain: 0,
     }
 }

@@ -1,72 +1,339 @@
-//! Messages that a log names: the events that have one name in common are its sending and its
-//! receipts; and those of one request follow each other.
+//! Pairs sends with receipts by message ID or by content, and follows requests across hosts.
+//!
+//! A wrong arrow is worse than none. A receipt that fits several sends gets an arrow only if the
+//! order of the events leaves a single choice.
 
-use super::clocks::{Edge, Hosts};
-use super::entry::Entry;
+use super::clocks::{Edge, EdgeKind};
+use super::columns::{RECEIVERS, SENDERS, leaf};
+use super::entry::{Entry, short};
+use super::hosts::Hosts;
+use super::notes::Notes;
+use super::slices::{checkpoint, yield_now};
+use super::words::{Role, is_in, prefix, role, role_of_word, words};
+use crate::lesson::many;
 use crate::sim::sorted::{sort_by, sort_by_key};
+use std::borrow::Cow;
 
-/// What an event says that it does with its message.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Does {
-    Sends,
-    Unsaid,
-    Receives,
+/// Most sends with one ID that are compared with each receipt.
+const SENDS_MAX: usize = 64;
+
+/// An event that mentions a message.
+struct Mention<'e> {
+    entry: u32,
+    host: u32,
+    /// The message's ID, or its content.
+    key: Cow<'e, str>,
+    role: Role,
+    /// The receiver of a send or the sender of a receipt, if the event names it.
+    peer: Option<u32>,
 }
 
-fn does(entry: &Entry) -> Does {
-    let fields = entry.fields.iter().map(|(_, value)| value.as_str());
-    // Both ends have the name of the message, whatever it says.
-    let fields = fields.filter(|value| *value != entry.message);
-    fields.chain([entry.text.as_str()]).find_map(direction).unwrap_or(Does::Unsaid)
+impl Mention<'_> {
+    fn can_reach(&self, receipt: &Mention<'_>) -> bool {
+        self.host != receipt.host
+            && self.peer.is_none_or(|to| to == receipt.host)
+            && receipt.peer.is_none_or(|from| from == self.host)
+    }
 }
 
-/// Whether a text tells of a sending or of a receipt.
-pub(super) fn says_direction(text: &str) -> bool {
-    direction(text).is_some()
+/// The result of pairing.
+#[derive(Default)]
+pub(super) struct Pairs {
+    pub(super) edges: Vec<Edge>,
+    /// Sends without a receipt.
+    pub(super) unreceived: Vec<u32>,
+    /// Receipts without a send.
+    unsent: Vec<u32>,
+    /// Events without an arrow, because several pairings are possible.
+    ambiguous: Vec<u32>,
+    /// Number of arrows whose direction no word states.
+    undirected: usize,
+    /// Number of arrows that depend on the order of messages with the same key.
+    by_order: usize,
 }
 
-fn direction(text: &str) -> Option<Does> {
-    text.split(|c: char| !c.is_alphabetic()).find_map(|word| {
-        let word = word.to_lowercase();
-        let begins = |all: &[&str]| all.iter().any(|start| word.starts_with(start));
-        match () {
-            () if begins(&["recei", "recv", "deliver", "consum", "got"]) => Some(Does::Receives),
-            () if begins(&["send", "sent", "publish", "produc", "emit"]) => Some(Does::Sends),
-            () => None,
+/// The basis for pairing.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(super) enum Key {
+    Id,
+    /// The sender, the receiver and the message's other fields or words.
+    Content,
+}
+
+/// Pairs the sends and receipts in `entries`, whose chronological order is given by `times`.
+pub(super) async fn pair(
+    entries: &[Entry],
+    hosts: &Hosts,
+    times: &[i64],
+    key: Key,
+    notes: &mut Notes,
+) -> Pairs {
+    let mut mentions = Vec::new();
+    for at in 0..entries.len() {
+        checkpoint(at).await;
+        mentions.extend(mention(entries, hosts, at, key));
+    }
+    sort_by_key(&mut mentions, |it| times[it.entry as usize]);
+    yield_now().await;
+    sort_by(&mut mentions, |a, b| a.key.cmp(&b.key));
+    let mut pairs = Pairs::default();
+    for (at, group) in mentions.chunk_by(|a, b| a.key == b.key).enumerate() {
+        checkpoint(at).await;
+        pairs.add_group(group);
+    }
+    if key == Key::Content {
+        if pairs.edges.is_empty() {
+            return Pairs::default();
         }
+        notes.general(format!(
+            "The log has no message IDs, so sends and receipts are paired by their sender, \
+             receiver and content ({}).",
+            many(pairs.edges.len() as u64, "arrow")
+        ));
+    }
+    pairs.report(entries, notes);
+    pairs
+}
+
+fn mention<'e>(entries: &'e [Entry], hosts: &Hosts, at: usize, key: Key) -> Option<Mention<'e>> {
+    let (entry, host) = (&entries[at], hosts.of[at]);
+    if key == Key::Id && entry.message.is_empty() {
+        return None;
+    }
+    let role = role(entry);
+    let address = match role {
+        Role::Send => address(entry, &RECEIVERS, "to"),
+        Role::Receive => address(entry, &SENDERS, "from"),
+        Role::Neither => return None,
+        Role::Unknown => None,
+    };
+    let peer = address.and_then(|(_, name)| hosts.find(entries, name));
+    let key = match key {
+        Key::Id => Cow::Borrowed(entry.message.as_str()),
+        Key::Content => Cow::Owned(content(entry, peer.and(address)?)),
+    };
+    // A message from a host to itself has no arrow.
+    (peer != Some(host)).then_some(Mention { entry: at as u32, host, key, role, peer })
+}
+
+/// Returns the field that names the other end of a message, and its value. Falls back to the word
+/// after `preposition` in the text.
+fn address<'e>(entry: &'e Entry, names: &[&str], preposition: &str) -> Option<(&'e str, &'e str)> {
+    let field = entry.fields.iter().find(|(name, _)| names.contains(&leaf(name).as_str()));
+    field.map(|(name, value)| (name.as_str(), value.as_str())).or_else(|| {
+        let mut rest = prefix(&entry.text).split(' ').skip_while(|word| *word != preposition);
+        Some(("", rest.nth(1)?.trim_matches(|c: char| !c.is_alphanumeric())))
     })
 }
 
-/// An arrow from the sending of every message to each of its receipts at other hosts. Who does not
-/// say which is which has sent it first, by `order`.
-pub(super) fn pairs(entries: &[Entry], hosts: &Hosts, order: impl Fn(u32) -> i64) -> Vec<Edge> {
-    let message = |at: u32| entries[at as usize].message.as_str();
-    let mut named: Vec<u32> =
-        (0..entries.len() as u32).filter(|at| !message(*at).is_empty()).collect();
-    sort_by(&mut named, |a, b| message(*a).cmp(message(*b)));
-    let mut edges = Vec::new();
-    for same in named.chunk_by(|a, b| message(*a) == message(*b)) {
-        let mut same = same.to_vec();
-        sort_by_key(&mut same, |at| (does(&entries[*at as usize]), order(*at)));
-        let Some((from, receipts)) = same.split_first() else { continue };
-        let elsewhere = |to: &&u32| hosts.of[**to as usize] != hosts.of[*from as usize];
-        let sends = |to: &&u32| does(&entries[**to as usize]) != Does::Sends;
-        let receipts = receipts.iter().filter(elsewhere).filter(sends);
-        edges.extend(receipts.map(|to| Edge { from: *from, to: *to, is_arrow: true }));
+/// Returns the part of an event that both ends of a message log alike.
+fn content(entry: &Entry, (field, peer): (&str, &str)) -> String {
+    let parent = field.rfind('.').map(|at| &field[..=at]);
+    let is_content = |name: &str| match parent {
+        Some(parent) => name.starts_with(parent),
+        None => is_in(&leaf(name), "type msgtype messagetype message msg payload body seq term"),
+    };
+    let is_address = |name: &str| SENDERS.contains(&name) || RECEIVERS.contains(&name);
+    let mut parts: Vec<String> = (entry.fields.iter())
+        .filter(|(name, _)| is_content(name) && !is_address(&leaf(name)))
+        .filter(|(_, value)| parent.is_some() || role_of_word(value) == Role::Unknown)
+        .map(|(name, value)| format!("{name}={value}"))
+        .collect();
+    sort_by(&mut parts, Ord::cmp);
+    if parent.is_none() || parts.is_empty() {
+        let text = prefix(&entry.text).replace(&format!("to {peer}"), "");
+        let text = text.replace(&format!("from {peer}"), "");
+        let rest = words(&text).filter(|word| role_of_word(word) == Role::Unknown);
+        parts.extend(rest.map(str::to_lowercase));
     }
-    edges
+    parts.join("\n")
 }
 
-/// An arrow wherever the next event of a request, by `order`, is at another host.
-pub(super) fn hops(entries: &[Entry], hosts: &Hosts, order: impl Fn(u32) -> i64) -> Vec<Edge> {
-    let request = |at: u32| entries[at as usize].request.as_str();
+impl Pairs {
+    fn arrow(&mut self, send: &Mention<'_>, receipt: &Mention<'_>) {
+        self.edges.push(Edge { from: send.entry, to: receipt.entry, kind: EdgeKind::Message });
+        self.undirected += usize::from(send.role == Role::Unknown || receipt.role == Role::Unknown);
+    }
+
+    /// Pairs the events with one key, which are in chronological order.
+    fn add_group(&mut self, group: &[Mention<'_>]) {
+        let with = |role: Role| group.iter().filter(move |it| it.role == role);
+        let (sends, receipts) = (with(Role::Send).count(), with(Role::Receive).count());
+        if sends == 0 || receipts == 0 && with(Role::Unknown).any(|it| it.host != group[0].host) {
+            return self.add_undirected(group);
+        }
+        // If all sends or all receipts name their peer, each channel is paired by itself.
+        let by_receiver = with(Role::Send).all(|it| it.peer.is_some());
+        let by_sender = with(Role::Receive).all(|it| it.peer.is_some());
+        let channel = |it: &&Mention<'_>| {
+            let ends = (Some(it.host), it.peer);
+            let (from, to) = if it.role == Role::Send { ends } else { (ends.1, ends.0) };
+            (from.filter(|_| by_sender), to.filter(|_| by_receiver && sends > 1))
+        };
+        let mut directed: Vec<_> = group.iter().filter(|it| it.role != Role::Unknown).collect();
+        sort_by_key(&mut directed, channel);
+        directed.chunk_by(|a, b| channel(a) == channel(b)).for_each(|it| self.add_channel(it));
+    }
+
+    /// Pairs a group in which no word identifies the send, or no word identifies a receipt.
+    fn add_undirected(&mut self, group: &[Mention<'_>]) {
+        let sends: Vec<_> = group.iter().filter(|it| it.role == Role::Send).collect();
+        let others = || group.iter().filter(|it| it.role == Role::Unknown);
+        let Some(first) = sends.first().copied().or_else(|| others().next()) else {
+            return self.unsent.extend(group.iter().map(|it| it.entry));
+        };
+        let has_receipts = group.iter().any(|it| it.role == Role::Receive);
+        let wanted = if has_receipts { Role::Receive } else { Role::Unknown };
+        let is_receipt = |it: &&Mention<'_>| it.role == wanted && first.can_reach(it);
+        let mut receipts: Vec<_> = group.iter().filter(is_receipt).collect();
+        // The sender's last mention before the message turns up elsewhere.
+        let before = group.iter().take_while(|it| it.host == first.host);
+        let guess = before.filter(|it| it.role == Role::Unknown).last();
+        let turns = group.chunk_by(|a, b| a.host == b.host).filter(|it| it[0].host == first.host);
+        let send = match sends[..] {
+            [only] => Some(only),
+            [] if turns.count() == 1 => guess.or(Some(first)),
+            _ => None,
+        };
+        let Some(send) = send else {
+            return self.ambiguous.extend(receipts.iter().map(|it| it.entry));
+        };
+        sort_by_key(&mut receipts, |it| it.host);
+        receipts.dedup_by_key(|it| it.host);
+        receipts.into_iter().for_each(|receipt| self.arrow(send, receipt));
+    }
+
+    /// Pairs explicit sends and receipts that have the same key and may share a channel.
+    fn add_channel(&mut self, events: &[&Mention<'_>]) {
+        let (sends, receipts): (Vec<&Mention<'_>>, Vec<&Mention<'_>>) =
+            events.iter().partition(|it| it.role == Role::Send);
+        if sends.is_empty() {
+            return self.unsent.extend(receipts.iter().map(|it| it.entry));
+        }
+        let is_forced = |receipt: &&Mention<'_>| {
+            sends.len() <= SENDS_MAX && sends.iter().filter(|it| it.can_reach(receipt)).count() <= 1
+        };
+        if !receipts.iter().all(is_forced) {
+            return self.add_in_order(events);
+        }
+        // The order is irrelevant here, so clock skew does no harm.
+        let mut is_received = vec![false; sends.len()];
+        for receipt in receipts {
+            if let Some(at) = sends.iter().position(|it| it.can_reach(receipt)) {
+                self.arrow(sends[at], receipt);
+                is_received[at] = true;
+            } else if let Some(at) = sends.iter().position(|it| it.host == receipt.host) {
+                is_received[at] = true;
+            } else {
+                self.unsent.push(receipt.entry);
+            }
+        }
+        let lost = sends.iter().zip(is_received).filter(|(_, is_received)| !is_received);
+        self.unreceived.extend(lost.map(|(send, _)| send.entry));
+    }
+
+    /// Pairs messages with a reused key. A burst ends when it has as many receipts as sends.
+    fn add_in_order(&mut self, events: &[&Mention<'_>]) {
+        let (mut sends, mut receipts) = (Vec::<&Mention<'_>>::new(), Vec::<&Mention<'_>>::new());
+        // The previous burst's only send, which may be a broadcast, and the hosts that it reached.
+        let mut last: Option<(&Mention<'_>, Vec<u32>)> = None;
+        for (at, event) in events.iter().copied().enumerate() {
+            if event.role == Role::Send {
+                sends.push(event);
+                continue;
+            }
+            if sends.is_empty() {
+                match &mut last {
+                    Some((send, hosts))
+                        if send.can_reach(event) && !hosts.contains(&event.host) =>
+                    {
+                        hosts.push(event.host);
+                        self.arrow(send, event);
+                        self.by_order += 1;
+                        continue;
+                    }
+                    // A duplicate or clock skew would shift every later pair by one.
+                    _ => {
+                        let rest = events[at..].iter().filter(|it| it.role == Role::Receive);
+                        return self.ambiguous.extend(rest.map(|it| it.entry));
+                    }
+                }
+            }
+            receipts.push(event);
+            if receipts.len() < sends.len() {
+                continue;
+            }
+            let is_one_channel = sends.iter().all(|it| it.host == sends[0].host)
+                && receipts.iter().all(|it| it.host == event.host);
+            last = (sends.len() == 1).then(|| (sends[0], vec![event.host]));
+            for (send, receipt) in sends.drain(..).zip(receipts.drain(..)) {
+                if is_one_channel && send.can_reach(receipt) {
+                    self.arrow(send, receipt);
+                    self.by_order += 1;
+                } else {
+                    self.ambiguous.push(receipt.entry);
+                }
+            }
+        }
+        let last_receipt = events.iter().rposition(|it| it.role == Role::Receive);
+        let after = &events[last_receipt.map_or(0, |at| at + 1)..];
+        self.unreceived.extend(after.iter().map(|it| it.entry));
+        self.ambiguous.extend(receipts.iter().map(|it| it.entry));
+    }
+
+    fn report(&mut self, entries: &[Entry], notes: &mut Notes) {
+        if self.undirected > 0 {
+            notes.general(format!(
+                "Where no word such as “sends” or “receives” gives the direction, the earlier \
+                 event is taken as the send. That is a guess for {}.",
+                many(self.undirected as u64, "arrow")
+            ));
+        }
+        if self.by_order > 0 {
+            notes.general(format!(
+                "Some messages have the same ID or content, so they are paired in order. That is a \
+                 guess for {}.",
+                many(self.by_order as u64, "arrow")
+            ));
+        }
+        for (events, problem) in [
+            (&mut self.ambiguous, "could come from more than one event, so it has no arrow"),
+            (&mut self.unsent, "is received, but the log does not show who sent it"),
+            (&mut self.unreceived, "is sent, but never received"),
+        ] {
+            sort_by_key(events, |at| *at);
+            for entry in events.iter().map(|at| &entries[*at as usize]) {
+                notes.remark(problem, entry.line, || match entry.message.as_str() {
+                    "" => format!("this message {problem}."),
+                    id => format!("message “{}” {problem}.", short(id)),
+                });
+            }
+        }
+    }
+}
+
+/// Returns an arrow wherever the next event of a request, by `times`, is at another host.
+pub(super) fn hops(
+    entries: &[Entry],
+    hosts: &Hosts,
+    times: &[i64],
+    notes: &mut Notes,
+) -> Vec<Edge> {
+    let key = |at: u32| (entries[at as usize].request.as_str(), times[at as usize]);
     let mut named: Vec<u32> =
-        (0..entries.len() as u32).filter(|at| !request(*at).is_empty()).collect();
-    sort_by(&mut named, |a, b| (request(*a), order(*a), a).cmp(&(request(*b), order(*b), b)));
-    let edges = named.windows(2).map(|two| Edge { from: two[0], to: two[1], is_arrow: true });
-    let is_hop = |edge: &Edge| {
-        request(edge.from) == request(edge.to)
-            && hosts.of[edge.from as usize] != hosts.of[edge.to as usize]
+        (0..entries.len() as u32).filter(|at| !key(*at).0.is_empty()).collect();
+    sort_by(&mut named, |a, b| key(*a).cmp(&key(*b)));
+    let is_hop = |two: &&[u32]| {
+        key(two[0]).0 == key(two[1]).0 && hosts.of[two[0] as usize] != hosts.of[two[1] as usize]
     };
-    edges.filter(is_hop).collect()
+    let edge = |two: &[u32]| Edge { from: two[0], to: two[1], kind: EdgeKind::Message };
+    let edges: Vec<Edge> = named.windows(2).filter(is_hop).map(edge).collect();
+    if !edges.is_empty() {
+        notes.general(format!(
+            "Arrows follow each request from host to host, in the order of its events. That is a \
+             guess for {}: parallel calls are drawn one after the other.",
+            many(edges.len() as u64, "arrow")
+        ));
+    }
+    edges
 }

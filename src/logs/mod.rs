@@ -1,77 +1,97 @@
-//! Reading the log of somebody's own system, so that it is drawn as a run of the lab is.
+//! Imports the log of another system as a trace, so that the lab can draw it.
 //!
 //! ```text
-//! bytes ─▶ text ─▶ Input::of ─┬─ a document of the lab ─────────────┐
-//!                             ├─ a table, objects ─▶ entries ─▶ order, arrows ─▶ Execution
-//!                             └─ Search ─▶ Found ──▶ entries ──────┘               └─ Trace
+//! files ─ decode ─▶ text ─ formats ─┬─ table ── columns ─┐
+//!                                   ├─ spans ────────────┼─▶ Draft ─ times, arrows, order ─▶ Trace
+//!                                   └─ Search ─▶ Found ──┘
 //! ```
 //!
-//! ShiViz's expressions are those of JavaScript, so somebody else searches by them: a browser in
-//! the page, a library in tests. A [`Search`] says what for, and makes a log of what was found.
+//! [`Reading`] runs these steps in time slices. A wrong arrow or order is worse than none, so every
+//! step reports what it guesses, drops or cuts as a [`Note`].
 
 mod clocks;
 mod columns;
 pub mod compare;
-mod document;
+mod decode;
+mod draft;
+mod drawing;
 mod entry;
 mod execution;
+mod expression;
+mod formats;
+mod hosts;
 mod input;
+mod marks;
 mod messages;
 mod notes;
-mod objects;
 mod order;
+mod positions;
+mod reading;
+#[cfg(not(target_arch = "wasm32"))]
+mod regex;
 pub mod search;
+mod slices;
 mod table;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod times;
+mod words;
 pub mod write;
 
 pub use columns::{Columns, Meaning};
 pub use entry::Entry;
 pub use execution::{Execution, Told};
-pub use input::{Answer, Expressions, Found, Input, Match, Part, Search, guessed};
+pub use expression::{Answer, Expressions, Found, Match, Part, Search, suggest_expression};
+pub use input::{Input, guessed};
+pub use marks::Mark;
 pub use notes::Note;
+pub use reading::{Progress, Reading, Source};
 
-/// A larger file is not read.
+/// Maximum size of a log, in bytes.
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;
-/// So many events of an execution are drawn at most, the first ones.
+/// Most events of one execution. Later ones are left out.
 pub const EVENTS_MAX: usize = 50_000;
-/// A log has so many hosts at most.
+/// Most hosts in a log.
 pub const HOSTS_MAX: usize = 10_000;
-/// Fields with different names; more than these are left out.
+/// Most distinct field names. Further fields are left out.
 const FIELDS_MAX: usize = 200;
-/// In a log of more hosts, no clock is written beside an event.
+/// Most hosts for which clocks are shown beside the events.
 pub const CLOCKS_MAX: usize = 64;
 
-/// A log: one execution of a system, or several.
+/// A log, with one or more executions.
 #[derive(Clone, Debug)]
 pub struct Log {
-    /// Every execution that has an event, in order.
+    /// The executions that have events, in order.
     pub executions: Vec<Execution>,
-    /// What was taken from which column, where it has columns or fields.
+    /// The meaning of each column or field, if the format has them.
     pub columns: Option<Columns>,
 }
 
-/// The text of a file, however an editor or a spreadsheet has saved it, with `\n` between lines.
+/// Decodes a file in any supported encoding, and ends its lines with `\n`.
 pub fn text_of(bytes: &[u8]) -> String {
     lines_of(crate::encoding::text_of(bytes))
 }
 
-/// A text with `\n` between lines, whatever was there.
+/// Converts all line endings to `\n`.
 pub fn lines_of(text: String) -> String {
-    match text.contains('\r') {
-        true => text.replace("\r\n", "\n").replace('\r', "\n"),
-        false => text,
+    if !text.contains('\r') {
+        return text;
     }
+    let mut pieces = text.split('\r');
+    let mut lines = String::with_capacity(text.len());
+    lines.extend(pieces.next());
+    for piece in pieces {
+        lines.extend([if piece.starts_with('\n') { "" } else { "\n" }, piece]);
+    }
+    lines
 }
 
-/// Why a file of so many bytes is not read; `None` when it is.
+/// Returns the message for a file that is too large to read, or `None` if it is small enough.
 pub fn refusal(name: &str, bytes: u64) -> Option<String> {
     let size = |bytes: u64| bytes.div_ceil(1024 * 1024);
     (bytes > BYTES_MAX).then(|| {
         format!(
-            "{name} has {} MB, and this page reads up to {} MB. Cut out the part that matters, \
+            "{name} has {} MB, but the limit is {} MB. Cut out the part that matters, \
              then open that.",
             size(bytes),
             size(BYTES_MAX),

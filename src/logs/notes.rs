@@ -1,58 +1,170 @@
-//! What is to be said of a log: where it contradicts itself, and what could not be used.
+//! Notes for the user about contradictions in a log, and about everything that was guessed,
+//! dropped or cut.
 
-/// So many notes of one kind are kept; the rest are counted.
-const KEPT: usize = 50;
+use super::Execution;
+use crate::lesson::many;
+use std::rc::Rc;
 
-/// Something to know about a log.
+/// Most contradictions to list. The rest are counted.
+const CONTRADICTIONS_MAX: usize = 50;
+/// Most remarks of one kind to list. If there are more, the first one stands for all.
+const REMARKS_MAX: usize = 3;
+/// The field that holds an event's file name, if several files were opened.
+pub(super) const FILE: &str = "file";
+
+/// A remark about a log, or a contradiction in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// The line it is about, from 1; 0 for the log as a whole.
+    /// The line that the note is about, from 1, or 0 for the whole log.
     pub line: u32,
-    /// A sentence.
+    /// The message. If there is a line, the message continues "Line 5: ".
     pub text: String,
-    /// Whether the log contradicts itself there.
+    /// Whether the log contradicts itself.
     pub is_wrong: bool,
 }
 
-/// Notes as they are taken.
+impl Note {
+    /// Returns the event of `execution` that this note is about, if it is shown.
+    pub fn event(&self, execution: &Execution) -> Option<u32> {
+        let in_file = |fields: &[(String, String)]| match fields.last() {
+            Some((name, file)) if name == FILE && self.text.starts_with(IN_FILE) => {
+                self.text.starts_with(&format!("{IN_FILE}{file}”"))
+            }
+            _ => true,
+        };
+        let mut events = (0..).zip(&execution.told).filter(|_| self.line > 0);
+        events.find(|(_, it)| it.line == self.line && in_file(&it.fields)).map(|(at, _)| at)
+    }
+}
+
+const IN_FILE: &str = "in “";
+
+/// The files of a log. While it is read, their lines are numbered consecutively.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Files {
+    /// Each file's name, with the number of lines before it. Empty for a single file.
+    pub(super) starts: Vec<(u32, String)>,
+}
+
+impl Files {
+    /// Returns the index of the file that contains `line`.
+    pub(super) fn index(&self, line: u32) -> usize {
+        self.starts.partition_point(|(before, _)| *before < line).saturating_sub(1)
+    }
+
+    /// Returns the line's number within its file, and the file's name if there are several.
+    pub(super) fn locate(&self, line: u32) -> (u32, Option<&str>) {
+        match self.starts.get(self.index(line)) {
+            Some((before, name)) if line > 0 => (line - before, Some(name)),
+            _ => (line, None),
+        }
+    }
+
+    /// Formats "line 5" or "line 5 of “a.log”".
+    pub(super) fn line(&self, line: u32) -> String {
+        match self.locate(line) {
+            (line, Some(name)) => format!("line {line} of “{name}”"),
+            (line, None) => format!("line {line}"),
+        }
+    }
+}
+
+/// The remarks of one kind.
+#[derive(Clone, Debug)]
+struct Group {
+    kind: &'static str,
+    listed: Vec<(u32, String)>,
+    count: usize,
+}
+
+/// Collects notes. Remarks are grouped by kind, so that a frequent one cannot hide a rare one.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Notes {
-    wrong: Vec<Note>,
-    others: Vec<Note>,
-    more_wrong: usize,
-    more_others: usize,
+    pub(super) files: Rc<Files>,
+    contradictions: Vec<(u32, String)>,
+    unlisted: usize,
+    general: Vec<String>,
+    groups: Vec<Group>,
 }
 
 impl Notes {
-    /// Whether there is nothing to say.
-    pub(super) fn is_empty(&self) -> bool {
-        self.wrong.is_empty() && self.others.is_empty()
-    }
-
-    /// The log contradicts itself in this line.
-    pub(super) fn wrong(&mut self, line: u32, text: impl FnOnce() -> String) {
-        match self.wrong.len() < KEPT {
-            true => self.wrong.push(Note { line, text: text(), is_wrong: true }),
-            false => self.more_wrong += 1,
+    /// Reports that the log contradicts itself in `line`.
+    pub(super) fn contradiction(&mut self, line: u32, text: impl FnOnce() -> String) {
+        if self.contradictions.len() < CONTRADICTIONS_MAX {
+            self.contradictions.push((line, text()));
+        } else {
+            self.unlisted += 1;
         }
     }
 
-    /// Something to know about this line, or about all when it is 0.
-    pub(super) fn remark(&mut self, line: u32, text: impl FnOnce() -> String) {
-        match self.others.len() < KEPT {
-            true => self.others.push(Note { line, text: text(), is_wrong: false }),
-            false => self.more_others += 1,
+    /// Adds a remark about the whole log.
+    pub(super) fn general(&mut self, text: impl Into<String>) {
+        let text = text.into();
+        if !self.general.contains(&text) {
+            self.general.push(text);
         }
     }
 
-    /// All of them, contradictions first.
-    pub(super) fn all(self) -> Vec<Note> {
-        let more = |count: usize, is_wrong: bool| {
-            let what = if is_wrong { "contradictions" } else { "remarks" };
-            let text = format!("{count} more {what} are not listed.");
-            (count > 0).then_some(Note { line: 0, text, is_wrong })
+    /// Adds a remark about `line`. Remarks with the same `kind` are counted together.
+    pub(super) fn remark(&mut self, kind: &'static str, line: u32, text: impl FnOnce() -> String) {
+        let group = self.group(kind);
+        group.count += 1;
+        if group.listed.len() < REMARKS_MAX {
+            group.listed.push((line, text()));
+        }
+    }
+
+    /// Adds a remark with a fixed text about `line`.
+    pub(super) fn line(&mut self, line: u32, text: &'static str) {
+        self.remark(text, line, || text.to_string());
+    }
+
+    fn group(&mut self, kind: &'static str) -> &mut Group {
+        let at = self.groups.iter().position(|group| group.kind == kind).unwrap_or_else(|| {
+            self.groups.push(Group { kind, listed: Vec::new(), count: 0 });
+            self.groups.len() - 1
+        });
+        &mut self.groups[at]
+    }
+
+    /// Adds the notes of `other`, with `offset` added to their line numbers.
+    pub(super) fn append(&mut self, other: Notes, offset: u32) {
+        for (line, text) in other.contradictions {
+            self.contradiction(line + offset, || text);
+        }
+        self.unlisted += other.unlisted;
+        other.general.into_iter().for_each(|text| self.general(text));
+        for Group { kind, listed, count } in other.groups {
+            self.group(kind).count += count - listed.len();
+            for (line, text) in listed {
+                self.remark(kind, line + offset, || text);
+            }
+        }
+    }
+
+    /// Returns the contradictions, then the remarks about the whole log, then those about lines.
+    pub(super) fn finish(self) -> Vec<Note> {
+        let remark = |(line, text): (u32, String)| {
+            let (line, file) = self.files.locate(line);
+            let file = file.map_or(String::new(), |name| format!("{IN_FILE}{name}”, "));
+            Note { line, text: file + &text, is_wrong: false }
         };
-        let (wrong, others) = (more(self.more_wrong, true), more(self.more_others, false));
-        self.wrong.into_iter().chain(wrong).chain(self.others).chain(others).collect()
+        let mut contradictions = self.contradictions;
+        if self.unlisted > 0 {
+            let more = many(self.unlisted as u64, "more contradiction");
+            contradictions.push((0, format!("Not listed: {more}.")));
+        }
+        let contradiction = |it| Note { is_wrong: true, ..remark(it) };
+        let mut all: Vec<Note> = contradictions.into_iter().map(contradiction).collect();
+        all.extend(self.general.into_iter().map(|text| remark((0, text))));
+        for Group { mut listed, count, .. } in self.groups {
+            if count > listed.len() {
+                let next = self.files.line(listed[1].0);
+                listed.truncate(1);
+                listed[0].1 += &format!(" There are {count} such cases, the next in {next}.");
+            }
+            all.extend(listed.into_iter().map(remark));
+        }
+        all
     }
 }

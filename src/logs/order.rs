@@ -1,39 +1,42 @@
-//! One order for the events of a log: after everything that they follow from, else by their times,
-//! or by how much lies before them.
+//! Sorts a log's events topologically (Kahn's algorithm), and breaks ties by time or depth.
 
 use super::clocks::Edge;
 use super::entry::Entry;
 use super::notes::Notes;
+use super::slices::yield_now;
 use crate::sim::sorted::sort_by_key;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Puts the entries of `lanes` in order. What is first among those that could be is said by `keys`;
-/// without them, events are taken level by level. An edge that would lead back is dropped and told.
-pub(super) fn order(
+/// Returns the entries in topological order. Ties are broken by `keys`, or by depth if there are
+/// none. An edge that closes a cycle is removed and reported.
+pub(super) async fn order(
     entries: &[Entry],
     lanes: &[Vec<u32>],
     edges: &mut Vec<Edge>,
     keys: Option<&[i64]>,
     notes: &mut Notes,
 ) -> Vec<u32> {
-    sort_by_key(edges, |edge| (edge.to, !edge.is_arrow, edge.from));
+    sort_by_key(edges, |edge| (edge.to, !edge.is_arrow(), edge.from));
     edges.dedup_by_key(|edge| (edge.to, edge.from));
-    let mut line = Line::new(entries.len(), lanes, edges, keys);
+    let mut sorter = Sorter::new(entries.len(), lanes, edges, keys);
+    let files = notes.files.clone();
     loop {
-        line.run(edges);
-        let Some(stuck) = line.stuck(lanes) else { break };
-        for at in line.leading_to(edges, stuck) {
+        yield_now().await;
+        sorter.run(edges);
+        let Some(stuck) = sorter.stuck(lanes) else { break };
+        for at in sorter.incoming(edges, stuck) {
             let from = edges[at].from;
-            if line.is_done[from as usize] || line.dropped[at] {
+            if sorter.is_done[from as usize] || sorter.dropped[at] {
                 continue;
             }
-            line.leave_out(at, stuck);
+            sorter.drop_edge(at, stuck);
             let (one, other) = (entries[stuck as usize].line, entries[from as usize].line);
-            notes.wrong(one, || {
+            notes.contradiction(one, || {
                 format!(
-                    "by their clocks, this line and line {other} each happened before the other, \
-                     so one arrow between them is left out."
+                    "this line and {} each seem to happen before the other, so one arrow between \
+                     them is left out.",
+                    files.line(other)
                 )
             });
         }
@@ -41,37 +44,42 @@ pub(super) fn order(
     let mut at = 0;
     edges.retain(|_| {
         at += 1;
-        !line.dropped[at - 1]
+        !sorter.dropped[at - 1]
     });
-    line.done
+    sorter.done
 }
 
-struct Line<'k> {
+struct Sorter<'k> {
     keys: Option<&'k [i64]>,
-    /// How many levels lie before an entry.
+    /// Length of the longest path to each entry.
     depth: Vec<i64>,
-    /// How much an entry still waits for.
-    waits: Vec<u32>,
-    /// The next entry of the same host.
+    /// Number of unfinished predecessors of each entry.
+    blockers: Vec<u32>,
+    /// The next entry at the same host.
     next: Vec<Option<u32>>,
-    /// The places of edges, in order of what they lead from.
+    /// Edge indexes, sorted by source.
     out: Vec<u32>,
     open: BinaryHeap<Reverse<(i64, u32)>>,
     dropped: Vec<bool>,
     is_done: Vec<bool>,
     done: Vec<u32>,
-    /// The first entry of every host that is not done.
+    /// The position of each lane's first unfinished entry.
     heads: Vec<usize>,
 }
 
-impl<'k> Line<'k> {
-    fn new(count: usize, lanes: &[Vec<u32>], edges: &[Edge], keys: Option<&'k [i64]>) -> Line<'k> {
+impl<'k> Sorter<'k> {
+    fn new(
+        count: usize,
+        lanes: &[Vec<u32>],
+        edges: &[Edge],
+        keys: Option<&'k [i64]>,
+    ) -> Sorter<'k> {
         let mut out: Vec<u32> = (0..edges.len() as u32).collect();
         sort_by_key(&mut out, |at| edges[*at as usize].from);
-        let mut line = Line {
+        let mut sorter = Sorter {
             keys,
             depth: vec![0; count],
-            waits: vec![0; count],
+            blockers: vec![0; count],
             next: vec![None; count],
             out,
             open: BinaryHeap::new(),
@@ -81,16 +89,16 @@ impl<'k> Line<'k> {
             heads: vec![0; lanes.len()],
         };
         for pair in lanes.iter().flat_map(|lane| lane.windows(2)) {
-            line.next[pair[0] as usize] = Some(pair[1]);
-            line.waits[pair[1] as usize] += 1;
+            sorter.next[pair[0] as usize] = Some(pair[1]);
+            sorter.blockers[pair[1] as usize] += 1;
         }
         for edge in edges {
-            line.waits[edge.to as usize] += 1;
+            sorter.blockers[edge.to as usize] += 1;
         }
-        let free = (0..count as u32).filter(|at| line.waits[*at as usize] == 0);
+        let free = (0..count as u32).filter(|at| sorter.blockers[*at as usize] == 0);
         let free: Vec<u32> = free.collect();
-        free.into_iter().for_each(|at| line.open(at));
-        line
+        free.into_iter().for_each(|at| sorter.open(at));
+        sorter
     }
 
     fn key(&self, at: u32) -> i64 {
@@ -101,7 +109,7 @@ impl<'k> Line<'k> {
         self.open.push(Reverse((self.key(at), at)));
     }
 
-    /// Takes whatever waits for nothing, until nothing is left of it.
+    /// Emits ready entries until none is left.
     fn run(&mut self, edges: &[Edge]) {
         while let Some(Reverse((_, at))) = self.open.pop() {
             self.is_done[at as usize] = true;
@@ -124,13 +132,13 @@ impl<'k> Line<'k> {
     fn release(&mut self, at: u32, after: u32) {
         let depth = self.depth[after as usize] + 1;
         self.depth[at as usize] = self.depth[at as usize].max(depth);
-        self.waits[at as usize] -= 1;
-        if self.waits[at as usize] == 0 {
+        self.blockers[at as usize] -= 1;
+        if self.blockers[at as usize] == 0 {
             self.open(at);
         }
     }
 
-    /// Of the entries that wait for each other one that is the next of its host.
+    /// Returns the earliest blocked lane head, or `None` if all entries are emitted.
     fn stuck(&mut self, lanes: &[Vec<u32>]) -> Option<u32> {
         if self.done.len() == self.is_done.len() {
             return None;
@@ -144,15 +152,15 @@ impl<'k> Line<'k> {
         heads.copied().min_by_key(|at| (self.key(*at), *at))
     }
 
-    /// The places of the edges that lead to an entry.
-    fn leading_to(&self, edges: &[Edge], at: u32) -> std::ops::Range<usize> {
+    /// Returns the indexes of the edges that end at entry `at`.
+    fn incoming(&self, edges: &[Edge], at: u32) -> std::ops::Range<usize> {
         edges.partition_point(|edge| edge.to < at)..edges.partition_point(|edge| edge.to <= at)
     }
 
-    fn leave_out(&mut self, edge: usize, to: u32) {
+    fn drop_edge(&mut self, edge: usize, to: u32) {
         self.dropped[edge] = true;
-        self.waits[to as usize] -= 1;
-        if self.waits[to as usize] == 0 {
+        self.blockers[to as usize] -= 1;
+        if self.blockers[to as usize] == 0 {
             self.open(to);
         }
     }

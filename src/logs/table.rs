@@ -1,195 +1,191 @@
-//! A table of events: a line for each, with a first line that names the columns.
+//! Rows with named cells, which most formats are parsed into, and their conversion to entries.
 
-use super::columns::{Columns, Meaning, Reading, meanings};
-use super::entry::{Entry, is_nothing};
+use super::clocks::{Edge, EdgeKind};
+use super::columns::{Columns, MESSAGE, Meaning, leaf};
+use super::draft::Draft;
+use super::entry::{Entry, is_blank, short};
 use super::notes::Notes;
-use super::{EVENTS_MAX, Execution, Log};
-use crate::export::csv::{BOM, unguard};
+use super::slices::checkpoint;
+use super::words::{Role, role};
+use super::{EVENTS_MAX, FIELDS_MAX};
+use crate::sim::sorted::SortedMap;
 
-/// What may stand between two columns.
-const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
-/// So many lines may stand above the names of the columns, as a title does.
-const ABOVE: usize = 5;
+/// Most rows to keep. This exceeds the event limit because some rows may not be events.
+pub(super) const ROWS_MAX: usize = 2 * EVENTS_MAX;
+/// Maximum length of a column name, in bytes.
+const NAME_MAX: usize = 200;
 
-const ROW_IS_MESSAGE: &str = "Each row is drawn as a message that arrives at once. To show delays \
-    and losses, a log needs a row for the sending and one for the receipt.";
-
-/// The log in a table; `None` for what is no table of events.
-pub(super) fn read(text: &str, reading: Reading<'_>) -> Option<Result<Log, String>> {
-    let text = text.trim_start_matches(BOM);
-    // What Excel writes into the first line for itself.
-    let (own, text_below) = match text.split_once('\n') {
-        Some((first, rest)) if first.trim().starts_with("sep=") => (1, rest),
-        _ => (0, text),
-    };
-    let (above, separator) = head(text_below)
-        .or_else(|| (reading != Reading::Named).then(|| any_head(text_below))?)?;
-    let mut rows = Rows { rest: text_below, line: own + 1, separator };
-    let cells = |cells: Vec<String>| -> Vec<String> {
-        cells.iter().map(|cell| unguard(cell).to_string()).collect()
-    };
-    let names = cells(rows.by_ref().nth(above)?.1);
-    let rows = rows.map(|(line, row)| Row { line, cells: cells(row) });
-    Some(log(&names, rows, reading, Notes::default()))
-}
-
-/// An event with what it says under each name.
+/// One record of a log.
+#[derive(Debug)]
 pub(super) struct Row {
-    /// Its line in the log, from 1.
+    /// The record's first line, from 1.
     pub(super) line: u32,
-    /// In the order of the names; those at the end may be missing.
-    pub(super) cells: Vec<String>,
+    /// The non-empty cells, each with its column index.
+    pub(super) cells: Vec<(usize, String)>,
 }
 
 impl Row {
-    /// What it says at this place, without blanks around it.
-    pub(super) fn cell(&self, at: usize) -> &str {
-        self.cells.get(at).map_or("", |cell| cell.trim())
+    pub(super) fn cell(&self, column: usize) -> &str {
+        self.cells.iter().find(|(at, _)| *at == column).map_or("", |(_, cell)| cell.trim())
     }
 }
 
-/// The log of such events, by the columns that are chosen or else by those that are likely.
-pub(super) fn log(
-    names: &[String],
-    rows: impl Iterator<Item = Row>,
-    reading: Reading<'_>,
-    mut notes: Notes,
-) -> Result<Log, String> {
-    let mut rows = rows.filter(|row| row.cells.iter().any(|cell| !cell.trim().is_empty()));
-    let first: Vec<Row> = rows.by_ref().take(EVENTS_MAX).collect();
-    let columns = match reading {
-        Reading::Chosen(columns) => columns.clone(),
-        Reading::Named | Reading::Guessed => Columns::guess(names, &first),
-    };
-    let receiver = columns.place(Meaning::Receiver);
-    let (mut entries, mut is_cut) = (Vec::new(), false);
-    for row in first.into_iter().chain(rows) {
-        let to = receiver.map(|at| row.cell(at)).filter(|to| !is_nothing(to));
-        if entries.len() + usize::from(to.is_some()) >= EVENTS_MAX {
-            is_cut = true;
-            break;
+#[derive(Debug, Default)]
+pub(super) struct Table {
+    pub(super) names: Vec<String>,
+    index: SortedMap<String, usize>,
+    pub(super) rows: Vec<Row>,
+    /// Number of records beyond [`ROWS_MAX`].
+    pub(super) omitted: usize,
+    /// The host column, if the format defines it.
+    pub(super) host: Option<usize>,
+}
+
+impl Table {
+    /// Returns the index of a column, and adds the column if it is new and there is room.
+    pub(super) fn column(&mut self, name: &str) -> Option<usize> {
+        let name = name[..name.floor_char_boundary(NAME_MAX)].trim();
+        if let Some(at) = self.index.get(name) {
+            return Some(*at);
         }
-        let (line, is_short) = (row.line, row.cells.len() < names.len());
-        let mut entry = Entry { line, ..Entry::default() };
-        for ((name, meaning), cell) in columns.all().zip(&row.cells) {
-            entry.take(meaning, name, cell, &mut notes);
-        }
-        if entry.host.is_empty() {
-            notes.remark(line, || "this line names no host, so it is left out.".to_string());
-            continue;
-        }
-        if entry.text.is_empty() && is_short {
-            notes.remark(line, || "this line names no event, so it is left out.".to_string());
-            continue;
-        }
-        match to {
-            Some(to) => entries.extend(sent_and_received(entry, to)),
-            None => entries.push(entry),
-        }
+        (self.names.len() < FIELDS_MAX).then(|| {
+            self.index.insert(name.to_string(), self.names.len());
+            self.names.push(name.to_string());
+            self.names.len() - 1
+        })
     }
-    if receiver.is_some() {
-        notes.remark(0, || ROW_IS_MESSAGE.to_string());
+
+    pub(super) fn rename(&mut self, column: usize, name: &str) {
+        self.index.remove(&self.names[column]);
+        self.index.insert(name.to_string(), column);
+        self.names[column] = name.to_string();
     }
-    if is_cut {
-        notes.remark(0, || format!("The log has more events: the first {EVENTS_MAX} are shown."));
+
+    /// Counts a record as omitted if the table is full, and returns whether it was.
+    pub(super) fn overflows(&mut self) -> bool {
+        let is_full = self.rows.len() >= ROWS_MAX;
+        self.omitted += usize::from(is_full);
+        is_full
     }
-    if entries.is_empty() {
-        return Err("The log names what it tells of an event, but has no event.".to_string());
-    }
-    let execution = Execution::of(String::new(), entries, notes)?;
-    Ok(Log { executions: vec![execution], columns: Some(columns) })
-}
 
-/// The two events of a row that is a message.
-fn sent_and_received(row: Entry, to: &str) -> [Entry; 2] {
-    let row = Entry { message: format!("of line {}", row.line), ..row };
-    let (host, text) = (to.to_string(), format!("receives {}", row.text));
-    let received = Entry { host, text, clock: None, ..row.clone() };
-    [Entry { text: format!("sends {}", row.text), ..row }, received]
-}
-
-/// How many rows are above the one that names a host and an event, and what separates its columns.
-fn head(text: &str) -> Option<(usize, char)> {
-    let fits = |separator: char| {
-        let rows = Rows { rest: text, line: 1, separator };
-        let names = |(_, cells): (u32, Vec<String>)| {
-            let all = meanings(&cells);
-            let least = cells.len() > 1 && all.contains(&Meaning::Host);
-            least && all.contains(&Meaning::Event)
-        };
-        rows.take(ABOVE).position(names).map(|above| (above, separator))
-    };
-    SEPARATORS.into_iter().find_map(fits)
-}
-
-/// The same for any table: its first row with several names, and as many cells in the next two.
-fn any_head(text: &str) -> Option<(usize, char)> {
-    let fits = |separator: char| {
-        let rows = Rows { rest: text, line: 1, separator };
-        let rows: Vec<Vec<String>> = rows.take(ABOVE + 2).map(|(_, cells)| cells).collect();
-        let is_table = |three: &[Vec<String>]| {
-            three[0].iter().filter(|name| !name.trim().is_empty()).count() > 1
-                && three.iter().all(|row| row.len() == three[0].len())
-        };
-        let above = rows.windows(3).position(is_table)?;
-        Some((rows[above].len(), above, separator))
-    };
-    let (_, above, separator) = SEPARATORS.into_iter().filter_map(fits).max()?;
-    Some((above, separator))
-}
-
-/// The rows of a table (RFC 4180), each with the number of its first line. A cell in quotes may
-/// hold separators, doubled quotes and ends of lines.
-struct Rows<'t> {
-    rest: &'t str,
-    line: u32,
-    separator: char,
-}
-
-impl Iterator for Rows<'_> {
-    type Item = (u32, Vec<String>);
-
-    fn next(&mut self) -> Option<Self::Item> {
-        if self.rest.is_empty() {
-            return None;
-        }
-        let (first, mut cells) = (self.line, Vec::new());
-        loop {
-            let (cell, rest) = match self.rest.strip_prefix('"').and_then(quoted) {
-                Some(found) => found,
-                None => {
-                    let end = self.rest.find([self.separator, '\n']).unwrap_or(self.rest.len());
-                    let (cell, rest) = self.rest.split_at(end);
-                    (cell.to_string(), rest)
+    /// Adds a record of (name, value) pairs. A repeated name gets a number.
+    pub(super) fn push(&mut self, line: u32, fields: Vec<(String, String)>, notes: &mut Notes) {
+        let (mut cells, mut is_cut) = (Vec::with_capacity(fields.len()), false);
+        let mut is_used = [false; FIELDS_MAX];
+        for (name, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
+            let mut column = self.column(&name);
+            if column.is_some_and(|at| is_used[at]) {
+                column = self.column(&format!("{name} 2"));
+            }
+            match column.filter(|at| !is_used[*at]) {
+                Some(at) => {
+                    is_used[at] = true;
+                    cells.push((at, value));
                 }
-            };
-            self.line += cell.matches('\n').count() as u32;
-            cells.push(cell);
-            // After a quote nothing else belongs to the cell.
-            let end = rest.find([self.separator, '\n']).unwrap_or(rest.len());
-            let mut rest = rest[end..].chars();
-            let ends = rest.next() != Some(self.separator);
-            self.rest = rest.as_str();
-            if ends {
-                self.line += 1;
-                return Some((first, cells));
+                None => is_cut = true,
             }
         }
+        if is_cut {
+            too_many_fields(line, notes);
+        }
+        self.rows.push(Row { line, cells });
+    }
+
+    /// Appends the rows of `other`, matching the columns by name.
+    pub(super) async fn append(&mut self, other: Table, notes: &mut Notes) {
+        self.omitted += other.omitted;
+        let columns: Vec<Option<usize>> = other.names.iter().map(|it| self.column(it)).collect();
+        self.host = self.host.or(other.host.and_then(|at| columns[at]));
+        for (at, Row { line, cells }) in other.rows.into_iter().enumerate() {
+            checkpoint(at).await;
+            if self.overflows() {
+                continue;
+            }
+            if cells.iter().any(|(at, _)| columns[*at].is_none()) {
+                too_many_fields(line, notes);
+            }
+            let cells = cells.into_iter().filter_map(|(at, cell)| Some((columns[at]?, cell)));
+            self.rows.push(Row { line, cells: cells.collect() });
+        }
+    }
+
+    /// Converts the rows to entries.
+    pub(super) async fn into_draft(self, columns: &Columns) -> Draft {
+        let mut draft = Draft { omitted: self.omitted, ..Draft::default() };
+        let (receiver, notes) = (columns.place(Meaning::Receiver), &mut draft.notes);
+        let mut rows = Vec::with_capacity(self.rows.len());
+        let (mut sends, mut receipts) = (0, 0);
+        for (at, row) in self.rows.into_iter().enumerate() {
+            checkpoint(at).await;
+            let Some(entry) = entry(&row, columns, notes) else { continue };
+            let to = receiver.map(|at| row.cell(at)).filter(|to| !is_blank(to)).map(short_host);
+            let role = if to.is_some() { role(&entry) } else { Role::Unknown };
+            sends += usize::from(role == Role::Send);
+            receipts += usize::from(role == Role::Receive);
+            rows.push((entry, to, role));
+        }
+        let addressed = rows.iter().filter(|(_, to, _)| to.is_some()).count();
+        // Either each row is a whole message, or sends and receipts have their own rows.
+        let has_both_ends = sends > 0 && receipts > 0 && 2 * (sends + receipts) > addressed;
+        let sender = columns.place(Meaning::Host).and_then(|at| columns.get(at));
+        for (at, (mut entry, to, role)) in rows.into_iter().enumerate() {
+            checkpoint(at).await;
+            match to {
+                Some(to) if !has_both_ends => add_message(&mut draft, entry, to),
+                Some(to) if role == Role::Receive => {
+                    let from = std::mem::replace(&mut entry.host, to);
+                    entry.fields.extend(sender.map(|(name, _)| (name.to_string(), from)));
+                    draft.entries.push(entry);
+                }
+                _ => draft.entries.push(entry),
+            }
+        }
+        if addressed > 0 && !has_both_ends {
+            draft.notes.general(format!(
+                "Each row with a receiver ({addressed}) is drawn as a message that arrives at \
+                 once. To show delays and losses, log the send and the receipt separately."
+            ));
+        }
+        draft
     }
 }
 
-/// What is in quotes, and what comes after; `None` when they are not closed.
-fn quoted(text: &str) -> Option<(String, &str)> {
-    let (mut cell, mut rest) = (String::new(), text);
-    loop {
-        let (part, after) = rest.split_once('"')?;
-        cell.push_str(part);
-        match after.strip_prefix('"') {
-            Some(more) => {
-                cell.push('"');
-                rest = more;
-            }
-            None => return Some((cell, after)),
-        }
+pub(super) fn too_many_fields(line: u32, notes: &mut Notes) {
+    notes.remark("fields", line, || {
+        format!("some fields are left out, because only {FIELDS_MAX} different names are kept.")
+    });
+}
+
+fn short_host(name: &str) -> String {
+    if name.len() > 1_000 { short(name) } else { name.to_string() }
+}
+
+fn entry(row: &Row, columns: &Columns, notes: &mut Notes) -> Option<Entry> {
+    let mut entry = Entry { line: row.line, ..Entry::default() };
+    for (at, cell) in &row.cells {
+        let Some((name, meaning)) = columns.get(*at) else { continue };
+        entry.set(meaning, name, cell, notes);
     }
+    if entry.host.is_empty() {
+        notes.line(row.line, "this line names no host, so it is left out.");
+        return None;
+    }
+    if entry.text.is_empty() {
+        // Records from different loggers may name their text differently.
+        let other = entry.fields.iter().find(|(name, _)| MESSAGE.contains(&leaf(name).as_str()));
+        entry.text = other.map(|(_, text)| text.clone()).unwrap_or_default();
+    }
+    Some(entry)
+}
+
+/// Adds the two events and the arrow of a row that is a whole message.
+fn add_message(draft: &mut Draft, row: Entry, to: String) {
+    // The row's own ID is not needed, and may be unique only per sender.
+    let row = Entry { message: String::new(), ..row };
+    let from = draft.entries.len() as u32;
+    let edge = Edge { from, to: from + 1, kind: EdgeKind::Message };
+    draft.edges.extend((to != row.host).then_some(edge));
+    let text = format!("receives {}", row.text);
+    let receipt = Entry { host: to, text, clock: None, ..row.clone() };
+    draft.entries.extend([Entry { text: format!("sends {}", row.text), ..row }, receipt]);
 }

@@ -1,5 +1,5 @@
-//! An execution as a JSON document, as a log for ShiViz, and as a table for spreadsheets. For the
-//! last two clocks are counted anew, from 1 at every host, so that others accept them.
+//! Exports an execution as JSON, as a ShiViz log or as CSV. The last two get new vector clocks that
+//! count from 1, which other tools require.
 
 use super::{Execution, FIELDS_MAX, Told};
 use crate::export::csv::{BOM, escape};
@@ -12,16 +12,17 @@ use serde_json::Value;
 use std::fmt::Write;
 use std::ops::Range;
 
-/// Vector clocks of more hosts would be larger than everything else in the log.
+/// Most hosts in an export with vector clocks. With more, the clocks would dwarf the rest.
 const HOSTS_MAX: usize = 1_000;
-/// So many characters are written at most.
+/// Maximum length of an export, in bytes.
 const LENGTH_MAX: usize = 100_000_000;
 
-/// How ShiViz reads a log that says times, and one that does not.
+/// The ShiViz expressions for a log with times and for one without.
 const TIMED: &str = r"\[(?<time>[^\]]*)\] (?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 const UNTIMED: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
-/// The document of a run, and in `logged` what the log says of every event besides.
+/// Returns the JSON document of the trace. Its `logged` member has each event's line, time and
+/// fields.
 pub fn json(execution: &Execution) -> Result<String, String> {
     #[derive(Serialize)]
     struct Logged<'e, D> {
@@ -35,7 +36,7 @@ pub fn json(execution: &Execution) -> Result<String, String> {
         .map_err(|why| why.to_string())
 }
 
-/// The log for ShiViz. The error is a sentence.
+/// Returns the ShiViz log, or an error message for the user.
 pub fn shiviz(execution: &Execution) -> Result<String, String> {
     let is_timed = execution.told.iter().any(|told| !told.when.is_empty());
     let mut out = format!("{}\n\n", if is_timed { TIMED } else { UNTIMED });
@@ -52,8 +53,8 @@ pub fn shiviz(execution: &Execution) -> Result<String, String> {
     Ok(out)
 }
 
-/// The table, with a column for every other field of the log. What a spreadsheet would take for a
-/// formula gets an apostrophe. The text starts with a byte order mark.
+/// Returns CSV with a byte order mark and a column for each field of the log. A cell that a
+/// spreadsheet would evaluate as a formula gets a leading apostrophe.
 pub fn table(execution: &Execution) -> Result<String, String> {
     let row = |cells: [&str; 4], more: &[&str]| {
         let cells: Vec<String> = cells.iter().chain(more).copied().map(escape).collect();
@@ -76,16 +77,17 @@ pub fn table(execution: &Execution) -> Result<String, String> {
     Ok(out)
 }
 
-/// One line, whatever was in it.
+/// Returns an event's text and announcements as a single line.
 fn text(execution: &Execution, at: u32) -> String {
     let record = execution.trace.record(at);
-    let notes = record.notes.iter().map(|note| note.text.as_str());
+    // Marks are derived again when the export is read.
+    let notes = record.notes.iter().filter(|note| note.fact.is_empty()).map(|it| it.text.as_str());
     let texts: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
     let ends = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
     texts.join(" ").trim().replace(ends, " ")
 }
 
-/// At which hosts something happens: what concerns no single one, at all of them; a loss, at none.
+/// Returns the hosts at which an event is written: all for a global event, and none for a loss.
 fn places(trace: &Trace, record: &Record) -> Range<usize> {
     let sender = record.message.map(|letter| trace.letters[letter as usize].name.from);
     match record.node.or(sender) {
@@ -95,10 +97,10 @@ fn places(trace: &Trace, record: &Record) -> Range<usize> {
     }
 }
 
-/// Tells every event with its host and its clock; `told` says how much has been written.
+/// Calls `emit` with each event's number, host and clock. `emit` returns the output length so far.
 fn each(
     execution: &Execution,
-    mut told: impl FnMut(u32, &str, &str) -> usize,
+    mut emit: impl FnMut(u32, &str, &str) -> usize,
 ) -> Result<(), String> {
     let trace = &execution.trace;
     let (nodes, letters) = (trace.cast.len(), trace.letters.len());
@@ -112,8 +114,8 @@ fn each(
     let names: Vec<String> =
         hosts.iter().map(|host| Value::from(host.as_str()).to_string()).collect();
     let mut clocks: Vec<Vec<u32>> = vec![vec![0; hosts.len()]; hosts.len()];
-    // What its sender knew when it sent a message.
-    let mut said: Vec<Vec<u32>> = vec![Vec::new(); trace.letters.len()];
+    // The sender's clock for each message.
+    let mut sent_with: Vec<Vec<u32>> = vec![Vec::new(); trace.letters.len()];
     let mut arrived: Vec<Vec<u32>> = vec![Vec::new(); trace.records.len()];
     for (id, letter) in (0..).zip(&trace.letters) {
         if let Ending::Arrived(event) = letter.ending {
@@ -121,11 +123,11 @@ fn each(
         }
     }
     for (at, record) in (0..).zip(&trace.records) {
-        // The start of a log is ours.
-        let is_told = at > 0 || !record.sent.is_empty();
-        for host in places(trace, record).filter(|_| is_told) {
+        // The start event of an imported log is synthetic.
+        let is_written = at > 0 || !record.sent.is_empty();
+        for host in places(trace, record).filter(|_| is_written) {
             for letter in &arrived[at as usize] {
-                for (mine, theirs) in clocks[host].iter_mut().zip(&said[*letter as usize]) {
+                for (mine, theirs) in clocks[host].iter_mut().zip(&sent_with[*letter as usize]) {
                     *mine = (*mine).max(*theirs);
                 }
             }
@@ -133,7 +135,7 @@ fn each(
             let known = names.iter().zip(&clocks[host]).filter(|(_, count)| **count > 0);
             let entries: Vec<String> =
                 known.map(|(host, count)| format!("{host}:{count}")).collect();
-            if told(at, &hosts[host], &format!("{{{}}}", entries.join(","))) > LENGTH_MAX {
+            if emit(at, &hosts[host], &format!("{{{}}}", entries.join(","))) > LENGTH_MAX {
                 return Err(
                     "This log would be too large with vector clocks. Save it as JSON.".into()
                 );
@@ -141,15 +143,16 @@ fn each(
         }
         for id in &record.sent {
             let letter = &trace.letters[*id as usize];
-            let original = letter.copy_of.map(|original| said[original as usize].clone());
+            let original = letter.copy_of.map(|original| sent_with[original as usize].clone());
             let known = original.filter(|clock| !clock.is_empty());
-            said[*id as usize] = known.unwrap_or_else(|| clocks[letter.name.from.index()].clone());
+            sent_with[*id as usize] =
+                known.unwrap_or_else(|| clocks[letter.name.from.index()].clone());
         }
     }
     Ok(())
 }
 
-/// A host for every node: no blanks, no two alike.
+/// Returns a unique host name without whitespace for each node.
 fn hosts(trace: &Trace) -> Vec<String> {
     let mut hosts: Vec<String> = Vec::with_capacity(trace.cast.len());
     for actor in &trace.cast {

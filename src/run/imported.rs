@@ -1,6 +1,6 @@
-//! A run that nobody plays: it was read from the log of some system, and is drawn like any other.
+//! Traces imported from the log of another system.
 //!
-//! Of such a run nothing is known but its events and messages, so its stage has nothing to show.
+//! A log has only events and messages, so the stage of such a trace is empty.
 
 use super::cache::Cache;
 use super::clocks::Dials;
@@ -18,37 +18,37 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::Status;
 
-/// What stands where other runs have the name of their pattern.
+/// The pattern name of an imported trace.
 pub const NAME: &str = "your-log";
 
-/// What a log says of a run.
+/// The parts of a trace that a log can provide.
 #[derive(Clone, Debug, Default)]
 pub struct Recorded {
-    /// Who is in it, in order of ids.
+    /// The hosts, indexed by node id.
     pub cast: Vec<Actor>,
-    /// Every event, the start first. What an event follows from is earlier.
+    /// All events in causal order, beginning with the start event.
     pub records: Vec<Record>,
-    /// Every message, in order of sending.
+    /// All messages, in order of sending.
     pub letters: Vec<Message>,
     /// Crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
-    /// What events follow from besides their cause and what was before them at their node: the
-    /// event and the earlier one, in order of events.
+    /// Causal edges other than an event's `cause` and `before`, as sorted (event, predecessor)
+    /// pairs.
     pub merges: Vec<(u32, u32)>,
-    /// Who has an entry in the logical clocks.
+    /// The nodes that have a component in the vector clocks.
     pub keepers: Vec<NodeId>,
-    /// Whether the log says when its events were.
+    /// Whether the events have times.
     pub is_timed: bool,
 }
 
-/// What a trace keeps of it.
+/// The data that only an imported trace has.
 pub(crate) struct Kept {
     merges: Vec<(u32, u32)>,
     is_timed: bool,
 }
 
 impl Recorded {
-    /// What `trace` says that a log could say too.
+    /// Extracts the parts of `trace` that a log could provide.
     pub fn of(trace: &Trace) -> Recorded {
         let kept = trace.recorded.as_ref();
         let titled =
@@ -64,10 +64,11 @@ impl Recorded {
         }
     }
 
-    /// The run.
+    /// Builds the trace.
     ///
     /// # Panics
-    /// When it has no event: a run begins with its start.
+    ///
+    /// If there are no records. Every trace needs a start event.
     pub fn trace(self) -> Trace {
         assert!(!self.records.is_empty(), "a run begins with its start");
         let nodes = self.cast.len();
@@ -106,17 +107,17 @@ impl Recorded {
 }
 
 impl Trace {
-    /// Whether it was read from a log: it can be looked at, and nothing can be done to it.
+    /// Whether the trace was imported from a log, and is therefore read-only.
     pub fn is_recorded(&self) -> bool {
         self.recorded.is_some()
     }
 
-    /// Whether it is known when its events were.
+    /// Whether the events have times.
     pub fn is_timed(&self) -> bool {
         self.recorded.as_ref().is_none_or(|kept| kept.is_timed)
     }
 
-    /// What `event` follows from besides its cause and what was before it at its node.
+    /// Returns the causal edges into `event` other than its `cause` and `before`.
     pub fn merged(&self, event: u32) -> &[(u32, u32)] {
         let all = self.recorded.as_ref().map_or(&[][..], |kept| &kept.merges);
         let from = all.partition_point(|(at, _)| *at < event);
@@ -125,7 +126,7 @@ impl Trace {
     }
 }
 
-/// The stage of so many nodes of which nothing is known.
+/// A stage with this many nodes and no state.
 struct Unseen(usize);
 
 impl Stage for Unseen {
@@ -190,7 +191,7 @@ impl Stage for Unseen {
     }
 }
 
-/// Nothing is sampled of it.
+/// A walk without samples.
 struct Still;
 
 impl Walk for Still {

@@ -1,8 +1,9 @@
-//! A run that this lab has written as a JSON document (see docs/command-line.md).
+//! Reads the lab's own JSON document (see docs/command-line.md).
 
-use super::execution::{Execution, Told};
-use super::{EVENTS_MAX, Log};
+use super::json::Object;
 use crate::lesson::inspect::Tone;
+use crate::logs::slices::{checkpoint, yield_now};
+use crate::logs::{EVENTS_MAX, Execution, HOSTS_MAX, Mark, Told};
 use crate::run::imported::Recorded;
 use crate::run::trace::{
     Actor, Announcement, Ending, Look, Message, Record, RecordKind, Stretch, StretchKind,
@@ -10,32 +11,42 @@ use crate::run::trace::{
 use crate::sim::fault::MessageName;
 use crate::sim::lines::Lines;
 use crate::sim::simulation::Loss;
-use crate::sim::sorted::SortedSet;
+use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::time::{NodeId, Time};
 use serde::Deserialize;
 use serde_json::Value;
 
-/// The run in a document; `None` for what is none.
-pub(super) fn read(text: &str) -> Option<Result<Log, String>> {
-    if !text.trim_start().starts_with('{') {
-        return None;
+const DAMAGED: &str =
+    "This JSON document looks like one of this lab, but a part is missing or damaged.";
+
+/// Reads a document, given the members of its top-level object.
+pub(super) async fn read(object: &Object<'_>) -> Result<Execution, String> {
+    let events = object.list("events").count();
+    // The start event does not count.
+    if events > EVENTS_MAX + 1 {
+        return Err(format!("This run has {events} events; {EVENTS_MAX} can be drawn."));
     }
-    let all: Value = serde_json::from_str(text.trim()).ok()?;
-    let is_ours = ["cast", "events", "messages"].iter().all(|part| all[part].is_array());
-    let events = all["events"].as_array().map_or(0, Vec::len);
-    is_ours.then(|| {
-        if events > EVENTS_MAX {
-            return Err(format!("This run has {events} events; {EVENTS_MAX} can be drawn."));
+    let mut all = serde_json::Map::new();
+    for name in ["cast", "events", "messages", "stretches", "logged"] {
+        let mut values = Vec::new();
+        for source in object.list(name) {
+            checkpoint(values.len()).await;
+            values.push(serde_json::from_str(source).map_err(|_| DAMAGED)?);
         }
-        let execution = Reader { all: &all }.execution().ok_or(
-            "This JSON document looks like one of this lab, but a part is missing or damaged.",
-        )?;
-        Ok(Log { executions: vec![execution], columns: None })
-    })
+        all.insert(name.to_string(), Value::Array(values));
+    }
+    all.insert("link".to_string(), object.text("link").into());
+    let all = Value::Object(all);
+    let cast = list(&all, "cast").filter(|cast| cast.len() <= HOSTS_MAX).ok_or(DAMAGED)?;
+    let codes = (0..).zip(cast).filter_map(|(at, it)| Some((it["code"].as_str()?, NodeId(at))));
+    let execution = Reader { all: &all, nodes: codes.collect() }.execution().await;
+    yield_now().await;
+    execution.ok_or_else(|| DAMAGED.to_string())
 }
 
 struct Reader<'v> {
     all: &'v Value,
+    nodes: SortedMap<&'v str, NodeId>,
 }
 
 fn list<'v>(value: &'v Value, name: &str) -> Option<&'v [Value]> {
@@ -56,12 +67,10 @@ fn time(value: &Value, name: &str) -> Option<Time> {
 
 impl Reader<'_> {
     fn node(&self, code: &Value) -> Option<NodeId> {
-        let code = code.as_str()?;
-        let at = list(self.all, "cast")?.iter().position(|actor| actor["code"] == code)?;
-        u16::try_from(at).ok().map(NodeId)
+        self.nodes.get(code.as_str()?).copied()
     }
 
-    fn execution(&self) -> Option<Execution> {
+    async fn execution(&self) -> Option<Execution> {
         let (cast, events) = (list(self.all, "cast")?, list(self.all, "events")?);
         let letters = list(self.all, "messages")?;
         let count = events.len();
@@ -74,13 +83,20 @@ impl Reader<'_> {
             kind: "node",
         };
         let cast: Vec<Actor> = cast.iter().map(actor).collect();
-        let records: Option<Vec<Record>> =
-            (0..).zip(events).map(|(at, event)| self.record(at, event, letters.len())).collect();
+        let mut records = Vec::with_capacity(count);
+        for (at, event) in (0..).zip(events) {
+            checkpoint(records.len()).await;
+            let mut record = self.record(at, event, letters.len())?;
+            restore_marks(&mut record);
+            records.push(record);
+        }
+        yield_now().await;
         let letters: Option<Vec<Message>> =
             letters.iter().map(|letter| self.letter(letter, count, letters.len())).collect();
         let stretches = list(self.all, "stretches").unwrap_or_default().iter();
         let stretches = stretches.filter_map(|stretch| self.stretch(stretch, count)).collect();
-        let (records, letters) = (records?, letters?);
+        let letters = letters?;
+        yield_now().await;
         let mut merges: Vec<(u32, u32)> = Vec::new();
         for letter in &letters {
             let Ending::Arrived(event) = letter.ending else { continue };
@@ -93,8 +109,11 @@ impl Reader<'_> {
         merges.dedup();
         let clocks = events.iter().filter_map(|event| event["clock"].as_object());
         let counted = clocks.flat_map(|clock| clock.keys());
-        let counted: SortedSet<&String> = counted.collect();
-        let code = |actor: &Actor| counted.contains(&actor.code);
+        let mut names = SortedSet::new();
+        counted
+            .filter(|it| self.nodes.contains_key(it.as_str()))
+            .for_each(|it| _ = names.insert(it));
+        let code = |actor: &Actor| names.contains(&actor.code);
         let ids = (0..).map(NodeId).zip(&cast).filter(|(_, actor)| code(actor));
         let keepers = ids.map(|(id, _)| id).collect();
         let told = records.iter().map(|record| Told {
@@ -188,6 +207,16 @@ impl Reader<'_> {
             _ => return None,
         };
         Some(Stretch { from: event("from")?, to: event("to"), kind })
+    }
+}
+
+/// Turns the sentences that a saved log has for its marks back into marks.
+fn restore_marks(record: &mut Record) {
+    for mark in Mark::ALL {
+        if let Some(at) = record.notes.iter().position(|note| note.text == mark.sentence()) {
+            record.notes.remove(at);
+            mark.put_on(record);
+        }
     }
 }
 

@@ -1,0 +1,65 @@
+//! Turns the bytes of a file into clean text, or explains why they are not text.
+
+use super::lines_of;
+use super::notes::Notes;
+use super::slices::{checkpoint, yield_now};
+use crate::encoding::text_of;
+
+/// File signatures, each with the advice for that kind of file.
+const SIGNATURES: [(&[u8], &str); 11] = [
+    (b"\x1f\x8b", "compressed with gzip. Unpack it first"),
+    (b"\x28\xb5\x2f\xfd", "compressed with zstd. Unpack it first"),
+    (b"\xfd7zXZ", "compressed with xz. Unpack it first"),
+    (b"PK\x03\x04", "a ZIP archive or a workbook. Unpack it, or save it as CSV"),
+    (b"\xd0\xcf\x11\xe0", "an Excel workbook. Save it as CSV"),
+    (b"%PDF-", "a PDF document, not a log"),
+    (b"\x89PNG", "a picture, not a log"),
+    (b"\xff\xd8\xff", "a picture, not a log"),
+    (b"\xff\xfe\0\0", "encoded as UTF-32. Save it as UTF-8"),
+    (b"\0\0\xfe\xff", "encoded as UTF-32. Save it as UTF-8"),
+    (b"LPKSHHRH", "a binary journal. Export it with journalctl -o json"),
+];
+
+/// Decodes `bytes`, ends all lines with `\n`, and removes NUL bytes and terminal colors.
+pub(super) async fn decode(bytes: &[u8], notes: &mut Notes) -> Result<String, String> {
+    if let Some((_, advice)) = SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
+        return Err(format!("The file is {advice}."));
+    }
+    let text = text_of(bytes);
+    yield_now().await;
+    let text = lines_of(text);
+    yield_now().await;
+    if is_binary(&text) {
+        return Err("The file is binary, not text. Export the log as text, CSV or JSON.".into());
+    }
+    if !text.contains('\0') && !text.contains('\x1b') && !text.contains('\u{fffd}') {
+        return Ok(text);
+    }
+    let mut clean = String::with_capacity(text.len());
+    for (number, line) in (1..).zip(text.split_inclusive('\n')) {
+        checkpoint(number as usize).await;
+        if line.contains('\0') {
+            notes.line(number, "this line has NUL bytes, which are left out.");
+        }
+        if line.contains('\u{fffd}') {
+            notes.line(number, "this line has bytes that are not valid text. They are shown as �.");
+        }
+        for (at, piece) in line.split('\x1b').enumerate() {
+            let code = piece.strip_prefix('[').filter(|_| at > 0);
+            let code =
+                code.map(|it| it.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';'));
+            let piece = code.and_then(|it| it.strip_prefix(['m', 'K'])).unwrap_or(piece);
+            clean.extend(piece.split('\0'));
+        }
+    }
+    Ok(clean)
+}
+
+/// Whether control characters are scattered through the start of `text`. A crash leaves one long
+/// run of NUL bytes in a log, which counts once.
+fn is_binary(text: &str) -> bool {
+    let start = &text.as_bytes()[..text.len().min(4_096)];
+    let is_control = |byte: u8| byte < b' ' && !b"\t\n\x0c\x1b\x1e".contains(&byte);
+    let runs = start.chunk_by(|a, b| a == b).filter(|run| is_control(run[0])).count();
+    runs > 2 + start.len() / 100
+}

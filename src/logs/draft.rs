@@ -1,0 +1,118 @@
+//! The entries of one execution before they are ordered, and the merging of several files.
+
+use super::EVENTS_MAX;
+use super::clocks::Edge;
+use super::entry::{Entry, short};
+use super::notes::Notes;
+use crate::lesson::many;
+use crate::sim::sorted::{SortedSet, sort_by};
+
+/// An execution as a reader produces it.
+#[derive(Debug, Default)]
+pub(super) struct Draft {
+    pub(super) name: String,
+    pub(super) entries: Vec<Entry>,
+    /// The arrows that the format itself states.
+    pub(super) edges: Vec<Edge>,
+    /// Whether the format states all arrows, so that none are inferred from words.
+    pub(super) has_all_edges: bool,
+    /// Number of records that the reader skipped because of a limit.
+    pub(super) omitted: usize,
+    pub(super) notes: Notes,
+}
+
+impl Draft {
+    /// Concatenates two parts of one execution.
+    pub(super) fn merge(mut self, mut other: Draft) -> Draft {
+        let shift = self.entries.len() as u32;
+        let shifted = |it: Edge| Edge { from: it.from + shift, to: it.to + shift, ..it };
+        self.edges.extend(other.edges.into_iter().map(shifted));
+        self.entries.append(&mut other.entries);
+        self.has_all_edges &= other.has_all_edges;
+        self.omitted += other.omitted;
+        self.notes.append(other.notes, 0);
+        self
+    }
+
+    /// Keeps merged files together, unless they are different runs of the same hosts: they repeat
+    /// a host's clock count, or they share a host and have nothing to order its events by.
+    pub(super) fn split_conflicting(mut self, notes: &mut Notes) -> Vec<Draft> {
+        let files = notes.files.clone();
+        if files.starts.len() < 2 {
+            return vec![self];
+        }
+        let unordered = self.entries.iter().filter(|it| it.clock.is_some() || it.when.is_empty());
+        let mut keys: Vec<_> =
+            unordered.map(|it| (&it.host, it.own(), files.index(it.line))).collect();
+        sort_by(&mut keys, Ord::cmp);
+        let is_timed = self.entries.iter().any(|it| !it.when.is_empty());
+        let conflicts = keys.windows(2).any(|two| {
+            let [(host, own, file), (other_host, other_own, other_file)] = [two[0], two[1]];
+            (host, own) == (other_host, other_own)
+                && file != other_file
+                && (own.is_some() || !is_timed)
+        });
+        let count = files.starts.len();
+        if !conflicts {
+            let is_ordered = is_timed || self.entries.iter().any(|it| it.clock.is_some());
+            let caveat =
+                " They have no times or clocks, so only arrows show the order between them.";
+            let caveat = if is_ordered { "" } else { caveat };
+            notes.general(format!("{count} files are merged into one execution.{caveat}"));
+            self.name = String::new();
+            return vec![self];
+        }
+        notes.general(format!(
+            "The {count} files seem to be different runs of the same hosts, so each is an execution."
+        ));
+        notes.append(self.notes, 0);
+        let named = |(_, name): &(u32, String)| Draft { name: name.clone(), ..Draft::default() };
+        let mut drafts: Vec<Draft> = files.starts.iter().map(named).collect();
+        let mut places = Vec::with_capacity(self.entries.len());
+        for entry in self.entries {
+            let file = files.index(entry.line);
+            places.push((file, drafts[file].entries.len() as u32));
+            drafts[file].entries.push(entry);
+        }
+        for edge in self.edges {
+            let ((file, from), (other, to)) =
+                (places[edge.from as usize], places[edge.to as usize]);
+            drafts[file].edges.extend((file == other).then_some(Edge { from, to, ..edge }));
+        }
+        drafts.retain(|draft| !draft.entries.is_empty());
+        drafts.last_mut().into_iter().for_each(|last| last.omitted = self.omitted);
+        drafts
+    }
+
+    /// Cuts the entries to the event limit, and reports what is lost.
+    pub(super) fn truncate(&mut self) {
+        let rest = self.entries.split_off(self.entries.len().min(EVENTS_MAX));
+        if rest.is_empty() && self.omitted == 0 {
+            return;
+        }
+        self.edges.retain(|edge| edge.from.max(edge.to) < EVENTS_MAX as u32);
+        let mut hosts: Vec<&str> = self.entries.iter().map(|it| it.host.as_str()).collect();
+        sort_by(&mut hosts, Ord::cmp);
+        let absent = rest.iter().map(|it| it.host.as_str());
+        let absent = absent.filter(|host| hosts.binary_search(host).is_err()).take(1_000);
+        let absent: Vec<String> =
+            absent.collect::<SortedSet<&str>>().iter().take(3).map(|it| short(it)).collect();
+        let absent = match absent[..] {
+            [] => String::new(),
+            _ => format!(" Some hosts have no lane at all, such as {}.", absent.join(", ")),
+        };
+        self.notes.general(format!(
+            "The log is too long, so only the first 50,000 events are shown. Left out: {}.{absent}",
+            many((rest.len() + self.omitted) as u64, "event"),
+        ));
+    }
+
+    /// Reverses the entries of a log that starts with its newest event.
+    pub(super) fn reverse(&mut self) {
+        self.entries.reverse();
+        let last = self.entries.len() as u32 - 1;
+        for edge in &mut self.edges {
+            (edge.from, edge.to) = (last - edge.from, last - edge.to);
+        }
+    }
+}

@@ -1,0 +1,266 @@
+//! Logs that a regular expression splits into events, as in ShiViz.
+//!
+//! ShiViz's expressions use JavaScript syntax, so the caller runs the search: a worker in the page,
+//! and the `regex` crate natively. A [`Search`] describes the job and converts its result.
+
+use super::columns::{Meaning, meanings};
+use super::draft::Draft;
+use super::entry::{Entry, short};
+use super::formats::{Guess, is_level, sample};
+use super::notes::Notes;
+use super::slices::{block_on, checkpoint};
+use super::times::split_leading;
+use super::{EVENTS_MAX, FIELDS_MAX, Log, execution};
+use serde::{Deserialize, Serialize};
+
+/// The separator between executions in ShiViz's examples.
+pub(super) const BANNER: &str = r"^===(?<trace>.*)===$";
+pub(super) const NO_EVENT: &str = "this line is not part of an event, so it is left out.";
+/// Number of matches in a preview.
+const PREVIEW: usize = 5;
+
+/// The expressions that the user typed. If they are empty, the format is detected.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Expressions {
+    /// Matches one event.
+    pub event: String,
+    /// Matches the separator between two executions.
+    pub between: String,
+}
+
+/// A search with JavaScript regular expressions, which the caller runs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Search {
+    /// The text to search.
+    pub text: String,
+    /// The number of the text's first line, from 1.
+    pub line: u32,
+    /// Matches one event. `^` and `$` match at every line.
+    pub event: String,
+    /// Matches the separator between executions. Empty if there is only one.
+    pub between: String,
+    /// The names of the capture groups to return.
+    pub names: Vec<String>,
+    /// The number of matches in one execution after which the search stops.
+    pub most: usize,
+}
+
+/// The result of a [`Search`].
+#[derive(Clone, Debug, Default, Deserialize)]
+pub struct Found {
+    /// The executions, in order.
+    pub parts: Vec<Part>,
+}
+
+/// The JSON reply of the page's search worker.
+#[derive(Clone, Debug, Default, Deserialize)]
+pub struct Answer {
+    /// The result, if the search ran.
+    pub found: Option<Found>,
+    /// The error, if an expression is invalid.
+    pub wrong: Option<String>,
+}
+
+/// The matches in one execution.
+#[derive(Clone, Debug, Default, Deserialize)]
+pub struct Part {
+    /// The separator's `trace` group.
+    pub name: String,
+    /// The line on which the execution starts.
+    pub line: u32,
+    /// The matches, in order.
+    pub matches: Vec<Match>,
+    /// Whether the search stopped at [`Search::most`] matches.
+    pub more: bool,
+}
+
+/// A match: its first line, the number of further lines that it spans, and the values of the groups
+/// in the order of [`Search::names`].
+#[derive(Clone, Debug, Deserialize)]
+pub struct Match(pub u32, pub u32, pub Vec<Option<String>>);
+
+pub(super) fn is_banner(line: &str) -> bool {
+    let line = line.trim_end();
+    line.len() >= 6 && line.starts_with("===") && line.ends_with("===")
+}
+
+/// Returns the search for `text`, if the user or the text's first line gives an expression.
+pub(super) fn search(
+    text: &str,
+    typed: &Expressions,
+    guess: Guess,
+) -> Result<Option<Search>, String> {
+    let own = header(text).0.event;
+    let Some(event) = [typed.event.trim(), &own].into_iter().find(|it| !it.is_empty()) else {
+        return Ok(None);
+    };
+    let search = Search::new(text, event, typed)?;
+    if guess != Guess::ColumnsOrFile && !meanings(&search.names).contains(&Meaning::Host) {
+        return Err(no_group("host"));
+    }
+    Ok(Some(search))
+}
+
+fn no_group(name: &str) -> String {
+    format!(
+        "The expression has no group (?<{name}>…). It needs one for the event, one for the host \
+         and, for arrows, one for the clock or the message."
+    )
+}
+
+/// Returns the expressions in the first two lines of a file, and the number of lines they take.
+fn header(text: &str) -> (Expressions, usize) {
+    let mut lines = sample(text).split('\n').map(str::trim);
+    let (first, second) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
+    // A JSON record or a table row may quote an expression.
+    let is_event =
+        !group_names(first).is_empty() && !first.contains("(?<trace>") && !first.starts_with("{\"");
+    // The second line is optional, so it may already belong to the log.
+    let separates = second.starts_with(['^', '=', '-', '#', '*']) || second.contains("(?<");
+    let between = if separates { second } else { "" };
+    match (is_event, between.contains("(?<trace>")) {
+        (true, _) if second.is_empty() || !between.is_empty() => {
+            (Expressions { event: first.to_string(), between: between.to_string() }, 2)
+        }
+        (true, _) => (Expressions { event: first.to_string(), between: String::new() }, 1),
+        (false, true) if first.is_empty() => {
+            (Expressions { event: String::new(), between: between.to_string() }, 2)
+        }
+        (false, _) => (Expressions::default(), 0),
+    }
+}
+
+fn group_names(expression: &str) -> Vec<String> {
+    let groups = expression.split("(?<").skip(1).filter_map(|rest| rest.split_once('>'));
+    let is_name = |name: &&str| {
+        !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || matches!(c, '_' | '$'))
+    };
+    groups.map(|(name, _)| name).filter(is_name).take(FIELDS_MAX).map(str::to_string).collect()
+}
+
+/// Numbers the unnamed executions of a log that has several.
+pub(super) fn name_executions(drafts: &mut [Draft]) {
+    let is_alone = drafts.len() == 1;
+    for (number, draft) in (1..).zip(drafts).filter(|(_, it)| it.name.is_empty() && !is_alone) {
+        draft.name = format!("Execution {number}");
+    }
+}
+
+/// Suggests an expression to start from, based on the first line of `text` that has a time.
+pub fn suggest_expression(text: &str) -> String {
+    let timed = sample(text).lines().take(20).find_map(|it| Some((it, split_leading(it)?)));
+    let (mut expression, rest) = match timed {
+        Some((line, (time, rest))) => {
+            let (open, close) = if line.starts_with('[') { (r"\[", r"\]") } else { ("", "") };
+            let more = r" +\S+".repeat(time.split_whitespace().count() - 1);
+            (format!(r"^{open}(?<time>\S+{more}){close}\s+"), rest)
+        }
+        None => ("^".to_string(), sample(text).trim_start()),
+    };
+    let group = |word: &str, name: &str| match word.starts_with('[') {
+        true => format!(r"\[(?<{name}>[^\]]+)\]:?\s+"),
+        false => format!(r"(?<{name}>\S+?):?\s+"),
+    };
+    let mut words = rest.split_whitespace().peekable();
+    if let Some(level) = words.next_if(|it| is_level(it.trim_matches(['[', ']', ':']))) {
+        expression += &group(level, "level");
+    }
+    expression + &group(words.next().unwrap_or_default(), "host") + "(?<event>.*)"
+}
+
+impl Search {
+    pub(super) fn new(text: &str, event: &str, typed: &Expressions) -> Result<Search, String> {
+        let (own, skipped) = header(text);
+        let rest = text.splitn(skipped + 1, '\n').last().unwrap_or_default();
+        let names = group_names(event);
+        if !meanings(&names).contains(&Meaning::Event) {
+            return Err(no_group("event"));
+        }
+        let default = if rest.lines().any(is_banner) { BANNER } else { "" };
+        let between = [typed.between.trim(), &own.between].into_iter().find(|it| !it.is_empty());
+        Ok(Search {
+            text: rest.to_string(),
+            line: skipped as u32 + 1,
+            event: event.to_string(),
+            between: between.unwrap_or(default).to_string(),
+            names,
+            most: EVENTS_MAX,
+        })
+    }
+
+    /// Returns a search for the first few events of `text`, to show while the user types.
+    pub fn preview(text: &str, typed: &Expressions) -> Result<Search, String> {
+        let start = super::lines_of(sample(text).to_string());
+        let search = search(&start, typed, Guess::Columns)?.ok_or_else(|| no_group("event"))?;
+        Ok(Search { most: PREVIEW, ..search })
+    }
+
+    /// Converts the search's result to a log. The error is a message for the user.
+    pub fn log(&self, found: Found) -> Result<Log, String> {
+        block_on(async {
+            let mut notes = Notes::default();
+            let drafts = self.drafts(found, &mut notes).await?;
+            Ok(Log { executions: execution::build_all(drafts, notes).await?, columns: None })
+        })
+    }
+
+    pub(super) fn finds_nothing(&self) -> String {
+        format!("The expression finds no event in this text. It was: {}", short(&self.event))
+    }
+
+    pub(super) async fn drafts(
+        &self,
+        found: Found,
+        notes: &mut Notes,
+    ) -> Result<Vec<Draft>, String> {
+        self.report_unmatched(&found, notes).await;
+        let meanings = meanings(&self.names);
+        let mut drafts = Vec::new();
+        for part in found.parts.into_iter().filter(|part| !part.matches.is_empty()) {
+            let mut draft = Draft { name: part.name.trim().to_string(), ..Draft::default() };
+            for (at, Match(line, _, groups)) in part.matches.into_iter().enumerate() {
+                checkpoint(at).await;
+                let mut entry = Entry { line, ..Entry::default() };
+                for ((name, meaning), value) in self.names.iter().zip(&meanings).zip(groups) {
+                    entry.set(*meaning, name, &value.unwrap_or_default(), &mut draft.notes);
+                }
+                draft.entries.push(entry);
+            }
+            drafts.push(draft);
+        }
+        if drafts.is_empty() {
+            return Err(self.finds_nothing());
+        }
+        name_executions(&mut drafts);
+        Ok(drafts)
+    }
+
+    /// Reports the lines that belong to no match, and those after the event limit.
+    async fn report_unmatched(&self, found: &Found, notes: &mut Notes) {
+        let mut matches = found.parts.iter().flat_map(|part| &part.matches).peekable();
+        let (mut part, mut unread) = (0, 0);
+        for (line, text) in (self.line..).zip(self.text.lines()) {
+            checkpoint(line as usize).await;
+            while matches.next_if(|Match(from, more, _)| from + more < line).is_some() {}
+            while found.parts.get(part + 1).is_some_and(|next| next.line <= line) {
+                part += 1;
+            }
+            let Some(current) = found.parts.get(part) else { return };
+            let is_matched = matches.peek().is_some_and(|Match(from, ..)| *from <= line);
+            if is_matched || text.trim().is_empty() || (part > 0 && current.line == line) {
+                continue;
+            }
+            if current.more && current.matches.last().is_some_and(|last| last.0 < line) {
+                unread += 1;
+            } else {
+                notes.line(line, NO_EVENT);
+            }
+        }
+        if found.parts.iter().any(|part| part.more) {
+            notes.general(format!(
+                "The log is too long, so only the first 50,000 events are shown. Lines left out \
+                 after them: {unread}."
+            ));
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! Detects the format of a text and parses it. Each submodule handles one family of formats.
+
+mod csv;
+mod document;
+mod history;
+mod json;
+mod lines;
+mod objects;
+mod shiviz;
+pub(super) mod spans;
+mod traces;
+
+pub(super) use lines::is_level;
+
+use super::Execution;
+use super::columns::are_known;
+use super::draft::Draft;
+use super::entry::short;
+use super::expression::{self, Expressions, Search};
+use super::notes::Notes;
+use super::slices::yield_now;
+use super::table::Table;
+
+/// The contents of one file.
+pub(super) enum Parsed {
+    Table(Table),
+    Spans(Vec<spans::Span>),
+    /// The entries of each execution.
+    Drafts(Vec<Draft>),
+    /// A run of this lab.
+    Document(Box<Execution>),
+    /// The text must first be searched with a regular expression.
+    Search(Search),
+}
+
+/// How much may be guessed about a text whose names do not identify the host and the event.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Guess {
+    Nothing,
+    Columns,
+    /// The text is one of several files, so its file name can also be the host.
+    ColumnsOrFile,
+}
+
+const UNKNOWN: &str = "The format is not recognized: no line has a vector clock such as \
+    {\"alice\":1}, and the text is not a table, JSON, logfmt, syslog or a Jepsen history. To read \
+    it, give an expression with the groups host and event, under “How to read it” or with \
+    --expression.";
+
+/// Parses `text`, whose lines end with `\n`. The error is a message for the user.
+pub(super) async fn parse(
+    text: &str,
+    typed: &Expressions,
+    guess: Guess,
+    notes: &mut Notes,
+) -> Result<Parsed, String> {
+    if text.trim().is_empty() {
+        return Err("The text is empty.".to_string());
+    }
+    if let Some(search) = expression::search(text, typed, guess)? {
+        return Ok(match shiviz::Layout::of(&search) {
+            Some(layout) => shiviz::read_with(&search, layout, notes).await?,
+            None => Parsed::Search(search),
+        });
+    }
+    // A reader that does not recognize the text must leave no notes.
+    let mut found = Notes::default();
+    let parsed = match objects::read(text, &mut found).await? {
+        Some(parsed) => parsed,
+        None => {
+            found = Notes::default();
+            plain_text(text, typed, guess, &mut found).await?
+        }
+    };
+    if let Parsed::Table(table) = &parsed {
+        check(table, guess)?;
+    }
+    notes.append(found, 0);
+    Ok(parsed)
+}
+
+async fn plain_text(
+    text: &str,
+    typed: &Expressions,
+    guess: Guess,
+    notes: &mut Notes,
+) -> Result<Parsed, String> {
+    yield_now().await;
+    if let Some(table) = csv::read_named(text, notes).await {
+        return Ok(Parsed::Table(table));
+    }
+    if let Some(parsed) = shiviz::read(text, typed, notes).await {
+        return Ok(parsed);
+    }
+    if let Some(table) = history::read(text, notes).await {
+        return Ok(Parsed::Table(table));
+    }
+    if let Some(table) = lines::read(text, notes).await {
+        return Ok(Parsed::Table(table));
+    }
+    if guess == Guess::ColumnsOrFile
+        && let Some(table) = lines::read_timed(text, notes).await
+    {
+        return Ok(Parsed::Table(table));
+    }
+    if guess != Guess::Nothing
+        && let Some(table) = csv::read_unnamed(text, notes).await
+    {
+        return Ok(Parsed::Table(table));
+    }
+    Err(diagnose(text))
+}
+
+/// Refuses a table from which no events can be read.
+fn check(table: &Table, guess: Guess) -> Result<(), String> {
+    if table.rows.is_empty() {
+        return Err("The log has column names, but has no events.".to_string());
+    }
+    let is_usable = match guess {
+        _ if table.host.is_some() || are_known(&table.names) => true,
+        Guess::Nothing => false,
+        Guess::Columns => table.names.len() > 1,
+        Guess::ColumnsOrFile => true,
+    };
+    if is_usable {
+        return Ok(());
+    }
+    Err(no_host(table.names.iter().map(String::as_str)))
+}
+
+/// Returns the refusal for records that lack a host or an event.
+pub(super) fn no_host<'n>(names: impl Iterator<Item = &'n str>) -> String {
+    let names: Vec<String> = names.take(20).map(short).collect();
+    format!(
+        "The records do not say where and what happened. They need a field called host, node or \
+         service, and one called event, message or text. Their fields are: {}.",
+        names.join(", ")
+    )
+}
+
+/// Explains why no reader recognizes `text`.
+fn diagnose(text: &str) -> String {
+    let start = sample(text).trim_start();
+    let is_header = |line: &str| {
+        let names: Vec<&str> = line.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
+        let names: Vec<&str> = names.into_iter().filter(|it| !it.is_empty()).take(13).collect();
+        names.len() < 13 && are_known(&names) && !line.contains(|c: char| c.is_ascii_digit())
+    };
+    if start.starts_with('<') {
+        "The text is XML or HTML, which cannot be read. Export the log as CSV or JSON.".to_string()
+    } else if let Some(at) = start.lines().take(5).position(is_header) {
+        format!(
+            "“{}” looks like the header of a table, but its columns are not separated by commas, \
+             semicolons, tabs or |. Save it with one of these, or give an expression.",
+            short(start.lines().nth(at).unwrap_or_default())
+        )
+    } else {
+        UNKNOWN.to_string()
+    }
+}
+
+/// Returns the start of a text, which is enough to detect its format.
+pub(super) fn sample(text: &str) -> &str {
+    &text[..text.floor_char_boundary(64 * 1024)]
+}
+
+/// Whether more than half of the first non-empty lines pass `test`. Indented lines that fail it do
+/// not count, because they usually continue a stack trace.
+fn mostly(text: &str, test: impl Fn(&str) -> bool) -> bool {
+    let lines = text.lines().filter(|line| !line.trim().is_empty()).take(100);
+    let vote = |line: &str| match test(&line[..line.floor_char_boundary(4_096)]) {
+        true => 1,
+        false => -i32::from(!line.starts_with([' ', '\t'])),
+    };
+    lines.map(vote).sum::<i32>() > 0
+}

@@ -1,0 +1,288 @@
+//! Logs with vector clocks in the layouts of ShiViz and GoVector, which need no expression.
+//!
+//! ```text
+//! sends vote           a {"a":1}            [10:00:01] [user/a] {"a":1} sends vote
+//! a {"a":1}            sends vote
+//! text first           clock first          one line
+//! ```
+
+use super::{Parsed, mostly, sample};
+use crate::logs::columns::Meaning;
+use crate::logs::draft::Draft;
+use crate::logs::entry::{Entry, parse_clock};
+use crate::logs::expression::{BANNER, Expressions, NO_EVENT, Search, is_banner, name_executions};
+use crate::logs::notes::Notes;
+use crate::logs::slices::checkpoint;
+use crate::logs::table::ROWS_MAX;
+use crate::logs::times::{Shape, shape, split_leading};
+use crate::logs::words::{Role, prefix, role_of_text};
+use crate::sim::sorted::{SortedMap, SortedSet};
+
+const TEXT_FIRST: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
+const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
+/// A TLC error trace with the variables that ShiViz's TLA+ examples use.
+const TLC: &str =
+    r#"^State \d+: <(?<event>\w*).*>\n/\\ Host = (?<host>.*)\n/\\ Clock = "(?<clock>.*)""#;
+
+/// The order of an event's two lines.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Layout {
+    TextFirst,
+    ClockFirst,
+}
+
+impl Layout {
+    /// Returns the layout, if `search` uses one of the standard expressions. As a regular
+    /// expression, they take quadratic time on a long line.
+    pub(super) fn of(search: &Search) -> Option<Layout> {
+        let is_standard = ["", BANNER].contains(&search.between.as_str());
+        match search.event.as_str() {
+            TEXT_FIRST if is_standard => Some(Layout::TextFirst),
+            CLOCK_FIRST if is_standard => Some(Layout::ClockFirst),
+            _ => None,
+        }
+    }
+}
+
+/// Reads a log whose layout must be detected. Returns `None` if it has no vector clocks.
+pub(super) async fn read(text: &str, typed: &Expressions, notes: &mut Notes) -> Option<Parsed> {
+    let search = |event: &str| Search::new(text, event, typed).map(Parsed::Search).ok();
+    if sample(text).contains("\n/\\ Clock = \"") {
+        return search(TLC);
+    }
+    if mostly(text, |line| inline(line).is_some()) {
+        return Some(Parsed::Drafts(read_inline(text, notes).await));
+    }
+    let parts = split(text, 1).await;
+    let first = parts.iter().find(|part| !part.hosts.is_empty())?;
+    let standard = Search::new(sample(text), TEXT_FIRST, typed).ok()?;
+    if Layout::of(&standard).is_none() {
+        let layout = first.layout(None, &mut Notes::default());
+        return search(if layout == Layout::TextFirst { TEXT_FIRST } else { CLOCK_FIRST });
+    }
+    Some(Parsed::Drafts(drafts(parts, None, notes).await))
+}
+
+/// Reads a log with a known layout.
+pub(super) async fn read_with(
+    search: &Search,
+    layout: Layout,
+    notes: &mut Notes,
+) -> Result<Parsed, String> {
+    let drafts = drafts(split(&search.text, search.line).await, Some(layout), notes).await;
+    if drafts.is_empty() {
+        return Err(search.finds_nothing());
+    }
+    Ok(Parsed::Drafts(drafts))
+}
+
+/// A line of the form `host {…}`, with an optional time before it.
+struct ClockLine<'t> {
+    time: &'t str,
+    host: &'t str,
+    source: &'t str,
+    clock: Option<Vec<(String, u64)>>,
+}
+
+struct Line<'t> {
+    number: u32,
+    text: &'t str,
+    clock: Option<ClockLine<'t>>,
+}
+
+/// The lines of one execution.
+#[derive(Default)]
+struct Part<'t> {
+    name: &'t str,
+    lines: Vec<Line<'t>>,
+    /// The names in the clocks that count their own host.
+    hosts: SortedSet<String>,
+    clocks: usize,
+}
+
+fn clock_line(line: &str) -> Option<ClockLine<'_>> {
+    let line = Some(line.trim_end()).filter(|line| line.ends_with('}'))?;
+    let at = line.find(" {")?;
+    let (before, source) = (line[..at].trim(), &line[at + 1..]);
+    let (time, host) = before.rsplit_once(' ').unwrap_or(("", before));
+    let is_time = time.is_empty() || time.parse::<u64>().is_ok() || shape(time) != Shape::Other;
+    (is_time && !host.is_empty()).then(|| ClockLine {
+        time,
+        host,
+        source,
+        clock: parse_clock(source),
+    })
+}
+
+/// Splits a text into executions at lines such as `=== name ===`.
+async fn split(text: &str, first_line: u32) -> Vec<Part<'_>> {
+    let (mut parts, mut part) = (Vec::new(), Part::default());
+    for (number, text) in (first_line..).zip(text.lines()) {
+        checkpoint(number as usize).await;
+        if is_banner(text) {
+            let name = text.trim().trim_matches('=');
+            parts.push(std::mem::replace(&mut part, Part { name, ..Part::default() }));
+            continue;
+        }
+        let clock = clock_line(text);
+        if let Some(ClockLine { host, clock: Some(clock), .. }) = &clock
+            && clock.iter().any(|(name, _)| name == host)
+        {
+            part.clocks += 1;
+            for (name, _) in clock.iter().take(ROWS_MAX.saturating_sub(part.hosts.len())) {
+                if !part.hosts.contains(name) && part.hosts.len() <= crate::logs::HOSTS_MAX {
+                    part.hosts.insert(name.clone());
+                }
+            }
+        }
+        part.lines.push(Line { number, text, clock });
+    }
+    parts.push(part);
+    // An event's text may look like a clock line, as `PUT {"key":1}` does.
+    for Part { lines, hosts, .. } in &mut parts {
+        let counts_itself =
+            |it: &ClockLine<'_>| it.clock.iter().flatten().any(|(name, _)| name == it.host);
+        for line in lines {
+            line.clock.take_if(|it| !hosts.contains(it.host) && !counts_itself(it));
+        }
+    }
+    parts
+}
+
+impl Part<'_> {
+    /// Returns the index of the text line that belongs to the clock line `at`.
+    fn text_of(&self, at: usize, layout: Layout) -> Option<usize> {
+        let at = if layout == Layout::TextFirst { at.checked_sub(1)? } else { at + 1 };
+        self.lines.get(at)?.clock.is_none().then_some(at)
+    }
+
+    /// Detects the layout from the first and last lines. If there is text on both sides, as below
+    /// a banner, the words of the events decide.
+    fn layout(&self, given: Option<Layout>, notes: &mut Notes) -> Layout {
+        let has_text = |at: Option<usize>, layout| {
+            let text = at.and_then(|at| self.text_of(at, layout));
+            text.is_some_and(|at| !self.lines[at].text.trim().is_empty())
+        };
+        let is_clock = |line: &Line<'_>| line.clock.is_some();
+        let (first, last) =
+            (self.lines.iter().position(is_clock), self.lines.iter().rposition(is_clock));
+        match (given, has_text(first, Layout::TextFirst), has_text(last, Layout::ClockFirst)) {
+            (Some(layout), ..) => return layout,
+            (None, false, _) => return Layout::ClockFirst,
+            (None, true, false)
+                if self.evidence(Layout::ClockFirst) <= self.evidence(Layout::TextFirst) =>
+            {
+                return Layout::TextFirst;
+            }
+            _ => {}
+        }
+        let is_clock_first = self.evidence(Layout::ClockFirst) > self.evidence(Layout::TextFirst);
+        notes.general(format!(
+            "An event's text could be the line above or below its clock. For all {} events, the \
+             line {} is used. If that is wrong, give the expression {}",
+            self.clocks,
+            if is_clock_first { "below" } else { "above" },
+            if is_clock_first { TEXT_FIRST } else { CLOCK_FIRST },
+        ));
+        if is_clock_first { Layout::ClockFirst } else { Layout::TextFirst }
+    }
+
+    /// Scores how well the texts fit their clocks in this layout: a receipt should advance another
+    /// host's count, and GoVector starts each host with a fixed text.
+    fn evidence(&self, layout: Layout) -> i32 {
+        let mut seen: SortedMap<&str, u64> = SortedMap::new();
+        let mut score = 0;
+        for (at, line) in self.lines.iter().enumerate().take(2_000) {
+            let Some(ClockLine { host, clock: Some(clock), .. }) = &line.clock else { continue };
+            let others = clock.iter().filter(|(name, _)| name != host);
+            let sum = others.fold(0, |sum: u64, (_, count)| sum.saturating_add(*count));
+            let before = seen.insert(host, sum);
+            let is_receipt = sum > before.unwrap_or(0);
+            let text = self.text_of(at, layout).map_or("", |at| self.lines[at].text.trim());
+            score += match role_of_text(text) {
+                _ if text == "Initialization Complete" => 2 * i32::from(before.is_none()),
+                Role::Receive if is_receipt => 1,
+                Role::Receive => -1,
+                Role::Send if is_receipt => -1,
+                _ => 0,
+            };
+        }
+        score
+    }
+}
+
+async fn drafts(parts: Vec<Part<'_>>, given: Option<Layout>, notes: &mut Notes) -> Vec<Draft> {
+    let mut drafts = Vec::new();
+    for mut part in parts {
+        let mut draft = Draft { name: part.name.trim().to_string(), ..Draft::default() };
+        let layout = part.layout(given, &mut draft.notes);
+        let mut is_used: Vec<bool> = part.lines.iter().map(|it| it.clock.is_some()).collect();
+        let texts: Vec<Option<usize>> =
+            (0..is_used.len()).map(|at| part.text_of(at, layout)).collect();
+        for (at, text) in texts.into_iter().enumerate() {
+            checkpoint(at).await;
+            let Some(ClockLine { time, host, source, clock }) = part.lines[at].clock.take() else {
+                continue;
+            };
+            text.into_iter().for_each(|at| is_used[at] = true);
+            let line = part.lines[at.min(text.unwrap_or(at))].number;
+            let mut entry = Entry { line, clock, ..Entry::default() };
+            let text = text.map_or("", |at| part.lines[at].text);
+            let unread = if entry.clock.is_none() { source } else { "" };
+            for (meaning, value) in [
+                (Meaning::Host, host),
+                (Meaning::Time, time),
+                (Meaning::Event, text),
+                (Meaning::Clock, unread),
+            ] {
+                entry.set(meaning, "", value, &mut draft.notes);
+            }
+            draft.entries.push(entry);
+        }
+        let unused = part.lines.iter().zip(is_used).filter(|(_, is_used)| !is_used);
+        let notes = if draft.entries.is_empty() { &mut *notes } else { &mut draft.notes };
+        for (line, _) in unused.filter(|(line, _)| !line.text.trim().is_empty()) {
+            notes.line(line.number, NO_EVENT);
+        }
+        drafts.extend((!draft.entries.is_empty()).then_some(draft));
+    }
+    name_executions(&mut drafts);
+    drafts
+}
+
+/// Splits a line around its clock. The host is the clock's name that stands last before it.
+fn inline(line: &str) -> Option<[&str; 4]> {
+    let start = prefix(line).find("{\"")?;
+    let (before, rest) = line.split_at(start);
+    let (source, text) = rest.split_at(rest.find('}')? + 1);
+    let clock = parse_clock(source).filter(|_| !text.trim().is_empty())?;
+    let mut names = before.rsplit(|c: char| c.is_whitespace() || "[]()/|,".contains(c));
+    let host = names.find(|word| clock.iter().any(|(name, _)| name == word))?;
+    let starts = [0].into_iter().chain(before.match_indices('[').map(|(at, _)| at));
+    let time = starts.take(3).find_map(|at| split_leading(&before[at..]));
+    Some([time.map_or("", |(time, _)| time), host, source, text])
+}
+
+async fn read_inline(text: &str, notes: &mut Notes) -> Vec<Draft> {
+    let (mut drafts, mut draft) = (Vec::new(), Draft::default());
+    for (line, text) in (1..).zip(text.lines()).filter(|(_, text)| !text.trim().is_empty()) {
+        checkpoint(line as usize).await;
+        if is_banner(text) {
+            let name = text.trim().trim_matches('=').trim().to_string();
+            drafts.push(std::mem::replace(&mut draft, Draft { name, ..Draft::default() }));
+        } else if let Some(values) = inline(text) {
+            let mut entry = Entry { line, ..Entry::default() };
+            let meanings = [Meaning::Time, Meaning::Host, Meaning::Clock, Meaning::Event];
+            for (meaning, value) in meanings.into_iter().zip(values) {
+                entry.set(meaning, "", value, &mut draft.notes);
+            }
+            draft.entries.push(entry);
+        } else {
+            notes.line(line, NO_EVENT);
+        }
+    }
+    drafts.push(draft);
+    drafts.retain(|draft| !draft.entries.is_empty());
+    name_executions(&mut drafts);
+    drafts
+}

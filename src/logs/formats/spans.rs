@@ -1,0 +1,279 @@
+//! Turns spans into events and arrows, with a lane per service.
+//!
+//! A span becomes a start and an end event. A span whose parent is in another service is a call,
+//! and its end is the return.
+
+use crate::lesson::many;
+use crate::logs::clocks::{Edge, EdgeKind};
+use crate::logs::columns::Meaning;
+use crate::logs::draft::Draft;
+use crate::logs::entry::{Entry, short};
+use crate::logs::marks::is_error;
+use crate::logs::notes::Notes;
+use crate::logs::slices::{checkpoint, yield_now};
+use crate::logs::times::format_unix;
+use crate::sim::sorted::{sort_by, sort_by_key};
+
+/// Nesting beyond this depth does not affect the order of simultaneous events.
+const DEPTH_MAX: usize = 64;
+
+#[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    Client,
+    Producer,
+    #[default]
+    Internal,
+    Server,
+    Consumer,
+}
+
+impl Kind {
+    /// Parses a name such as `client` or `SPAN_KIND_CLIENT`, or OTLP's number.
+    pub(super) fn parse(text: &str) -> Kind {
+        match text.to_lowercase().trim_start_matches("span_kind_") {
+            "server" | "2" => Kind::Server,
+            "client" | "3" => Kind::Client,
+            "producer" | "4" => Kind::Producer,
+            "consumer" | "5" => Kind::Consumer,
+            _ => Kind::Internal,
+        }
+    }
+}
+
+/// A span in any of the tracing formats. Times are nanoseconds since 1970.
+#[derive(Debug, Default)]
+pub(crate) struct Span {
+    pub(crate) line: u32,
+    pub(super) trace: String,
+    pub(super) id: String,
+    pub(super) parent: String,
+    /// Whether the parent does not wait for this span (`FOLLOWS_FROM`).
+    pub(super) is_async: bool,
+    pub(super) service: String,
+    pub(super) name: String,
+    pub(super) kind: Kind,
+    pub(super) start: i64,
+    pub(super) end: Option<i64>,
+    pub(super) events: Vec<(i64, String)>,
+    /// Number of references to spans other than the parent.
+    pub(super) links: usize,
+    pub(super) fields: Vec<(String, String)>,
+}
+
+impl Span {
+    fn key(&self) -> (&str, &str) {
+        (&self.trace, &self.id)
+    }
+
+    fn duration(&self) -> Option<i64> {
+        Some(self.end? - self.start)
+    }
+
+    fn failed(&self) -> bool {
+        is_error("", &self.fields)
+    }
+}
+
+/// Returns the events and arrows of `spans`.
+pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
+    let mut notes = Notes::default();
+    normalize(&mut spans, &mut notes).await;
+    let parents = parents(&spans, &mut notes).await;
+    let mut builder = Builder { events: Vec::new(), edges: Vec::new(), notes };
+    let mut bounds = Vec::with_capacity(spans.len());
+    let mut callees = vec![0; spans.len()];
+    let caller = |at: usize| parents[at].filter(|it| spans[*it].service != spans[at].service);
+    let depth = |at: usize| {
+        let ancestors = std::iter::successors(Some(at), |at| parents[*at]);
+        2 * ancestors.take(DEPTH_MAX).count() as i32
+    };
+    for (at, span) in spans.iter().enumerate() {
+        checkpoint(at).await;
+        bounds.push(builder.span(span, depth(at)));
+        caller(at).into_iter().for_each(|parent| callees[parent] += 1);
+    }
+    let (mut calls, mut inferred) = (0_u64, 0_u64);
+    for (at, span) in spans.iter().enumerate() {
+        checkpoint(at).await;
+        let Some(parent) = caller(at) else { continue };
+        let (from, (start, end)) = (&spans[parent], bounds[at]);
+        let is_direct =
+            from.kind == Kind::Producer || (from.kind == Kind::Client && callees[parent] == 1);
+        let (call, back) = if is_direct {
+            let back = bounds[parent].1.filter(|_| has_returned(span, from));
+            (bounds[parent].0, back)
+        } else {
+            inferred += 1;
+            builder.inferred_call(from, span, depth(at) - 1)
+        };
+        calls += 1;
+        builder.edges.push((call, start, EdgeKind::Call));
+        match end.zip(back) {
+            Some((end, back)) => builder.edges.push((end, back, EdgeKind::Return)),
+            None if !expects_return(span, from) => {}
+            None => builder.notes.line(
+                span.line,
+                "the caller ends or fails before this span can answer, so no return is drawn.",
+            ),
+        }
+    }
+    let (count, calls) = (many(spans.len() as u64, "span"), many(calls, "call"));
+    builder.notes.general(format!("The trace has {count}, with {calls} between services."));
+    if inferred > 0 {
+        builder.notes.general(format!(
+            "The caller has no client span for {}, so the times of the call and its return are \
+             taken from the span that was called.",
+            many(inferred, "call")
+        ));
+    }
+    builder.finish().await
+}
+
+fn expects_return(span: &Span, caller: &Span) -> bool {
+    !span.is_async && span.kind != Kind::Consumer && caller.kind != Kind::Producer
+}
+
+/// Whether a client span received the answer. Compares durations, which clock skew does not affect.
+fn has_returned(server: &Span, client: &Span) -> bool {
+    let fits = server.duration().zip(client.duration()).is_some_and(|(it, outer)| it <= outer);
+    fits && expects_return(server, client) && (!client.failed() || server.failed())
+}
+
+/// Sorts the spans by ID, with a client before the server that shares its ID. Removes duplicates.
+async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
+    for span in spans.iter_mut() {
+        // Hexadecimal IDs are written in either case, and with or without leading zeros.
+        for id in [&mut span.trace, &mut span.id, &mut span.parent] {
+            if id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+                *id = id.trim_start_matches('0').to_ascii_lowercase();
+            }
+        }
+        if span.service.trim().is_empty() {
+            span.service = "unknown".to_string();
+            notes.line(span.line, "this span names no service, so it is on the lane “unknown”.");
+        }
+        span.end = span.end.filter(|end| *end >= span.start);
+        if span.end.is_none() {
+            notes.line(span.line, "this span has no end.");
+        }
+        if span.links > 0 {
+            notes.line(
+                span.line,
+                "this span links to spans besides its parent. Links have no arrows.",
+            );
+        }
+    }
+    yield_now().await;
+    sort_by(spans, |a, b| (a.key(), a.kind, a.start).cmp(&(b.key(), b.kind, b.start)));
+    spans.dedup_by(|a, b| {
+        let is_same =
+            (a.key(), a.kind, a.start, &a.service) == (b.key(), b.kind, b.start, &b.service);
+        if is_same {
+            notes.line(a.line, "this span is a duplicate, so it is left out.");
+        }
+        is_same
+    });
+}
+
+/// Returns the index of each span's parent.
+async fn parents(spans: &[Span], notes: &mut Notes) -> Vec<Option<usize>> {
+    let with_key = |key: (&str, &str)| {
+        spans.partition_point(|it| it.key() < key)..spans.partition_point(|it| it.key() <= key)
+    };
+    let mut parents = Vec::with_capacity(spans.len());
+    for (at, span) in spans.iter().enumerate() {
+        checkpoint(at).await;
+        // In Zipkin, a server can share the ID of its client, and the children belong to the server.
+        let first = with_key(span.key()).start;
+        if span.kind >= Kind::Server && spans[first].kind <= Kind::Producer {
+            parents.push(Some(first));
+            continue;
+        }
+        let found = with_key((&span.trace, &span.parent));
+        let mut candidates = found.clone().rev().take(DEPTH_MAX).filter(|it| *it != at);
+        let local = candidates.clone().find(|it| spans[*it].service == span.service);
+        let servers = candidates.clone().filter(|it| spans[*it].kind > Kind::Producer).count();
+        let parent = local.or_else(|| candidates.next().filter(|_| servers <= 1));
+        if parent.is_none() && !span.parent.is_empty() {
+            notes.line(
+                span.line,
+                "the parent of this span is missing or ambiguous, so no call leads to it.",
+            );
+        }
+        parents.push(parent.filter(|_| !span.parent.is_empty()));
+    }
+    parents
+}
+
+/// Orders simultaneous events: first ends, inner before outer, then starts, outer before inner,
+/// and last the ends of spans without duration.
+type Rank = (u8, i32);
+
+struct Builder {
+    events: Vec<(i64, Rank, Entry)>,
+    edges: Vec<(usize, usize, EdgeKind)>,
+    notes: Notes,
+}
+
+impl Builder {
+    fn event(&mut self, span: &Span, (time, rank): (i64, Rank), text: &str) -> usize {
+        let mut entry = Entry { line: span.line, when: format_unix(time), ..Entry::default() };
+        entry.set(Meaning::Host, "", &span.service, &mut self.notes);
+        entry.set(Meaning::Event, "", text, &mut self.notes);
+        entry.set(Meaning::Other, "trace", &span.trace, &mut self.notes);
+        self.events.push((time, rank, entry));
+        self.events.len() - 1
+    }
+
+    /// Adds a span's events, and returns the indexes of its start and end.
+    fn span(&mut self, span: &Span, depth: i32) -> (usize, Option<usize>) {
+        let start = self.event(span, (span.start, (1, depth)), &format!("starts {}", span.name));
+        for (time, text) in &span.events {
+            let phase = if Some(*time) == span.end && *time > span.start { 0 } else { 1 };
+            self.event(span, (*time, (phase, if phase == 0 { -depth } else { depth })), text);
+        }
+        let end = span.end.map(|end| {
+            let phase = if end > span.start { 0 } else { 2 };
+            let took = crate::sim::time::Span((end - span.start).unsigned_abs() / 1_000);
+            self.event(span, (end, (phase, -depth)), &format!("ends {} after {took}", span.name))
+        });
+        let (.., entry) = &mut self.events[end.unwrap_or(start)];
+        for (name, value) in &span.fields {
+            entry.set(Meaning::Other, &short(name), value, &mut self.notes);
+        }
+        (start, end)
+    }
+
+    /// Adds the caller's side of a call for which it has no span, and returns the call and return.
+    fn inferred_call(&mut self, caller: &Span, span: &Span, depth: i32) -> (usize, Option<usize>) {
+        let last = caller.end.unwrap_or(i64::MAX);
+        let time = span.start.clamp(caller.start, last);
+        let rank = if time == last && last > caller.start { (0, -depth) } else { (1, depth) };
+        let call =
+            self.event(caller, (time, rank), &format!("calls {}: {}", span.service, span.name));
+        let end =
+            span.end.filter(|end| (time..=last).contains(end) && expects_return(span, caller));
+        let back = end.map(|end| {
+            let rank = if end > time { (0, -depth) } else { (rank.0 * 2, -depth) };
+            self.event(caller, (end, rank), &format!("{} returns: {}", span.service, span.name))
+        });
+        (call, back)
+    }
+
+    async fn finish(self) -> Draft {
+        let mut events: Vec<_> = self.events.into_iter().enumerate().collect();
+        yield_now().await;
+        sort_by_key(&mut events, |(_, (time, rank, _))| (*time, *rank));
+        let mut places = vec![0; events.len()];
+        (0..).zip(&events).for_each(|(place, (old, _))| places[*old] = place);
+        let edge =
+            |(from, to, kind): (usize, usize, _)| Edge { from: places[from], to: places[to], kind };
+        Draft {
+            edges: self.edges.into_iter().map(edge).collect(),
+            entries: events.into_iter().map(|(_, (.., entry))| entry).collect(),
+            notes: self.notes,
+            has_all_edges: true,
+            ..Draft::default()
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! Numbers the hosts of a log.
+
+use super::HOSTS_MAX;
+use super::entry::Entry;
+use crate::sim::sorted::{sort_by, sort_by_key};
+
+/// The hosts of a log, numbered in order of first appearance.
+pub(super) struct Hosts {
+    /// The first entry of each host, sorted by host name.
+    named: Vec<u32>,
+    /// The number of each host, sorted by host name.
+    numbers: Vec<u32>,
+    /// The host of each entry.
+    pub(super) of: Vec<u32>,
+    /// Number of hosts.
+    pub(super) count: usize,
+}
+
+impl Hosts {
+    pub(super) fn of(entries: &[Entry]) -> Result<Hosts, String> {
+        let host = |at: u32| entries[at as usize].host.as_str();
+        let mut places: Vec<u32> = (0..entries.len() as u32).collect();
+        // The sort is stable, so each host's first entry comes first.
+        sort_by(&mut places, |a, b| host(*a).cmp(host(*b)));
+        let mut named: Vec<u32> = Vec::new();
+        for at in &places {
+            if named.last().is_none_or(|last| host(*last) != host(*at)) {
+                named.push(*at);
+            }
+        }
+        let count = named.len();
+        if count > HOSTS_MAX {
+            return Err(format!("This log has {count} hosts; {HOSTS_MAX} can be drawn."));
+        }
+        let mut order: Vec<u32> = (0..count as u32).collect();
+        sort_by_key(&mut order, |name| named[*name as usize]);
+        let mut numbers = vec![0; count];
+        for (number, name) in (0..).zip(order) {
+            numbers[name as usize] = number;
+        }
+        let mut hosts = Hosts { named, numbers, of: Vec::new(), count };
+        hosts.of = entries.iter().map(|it| hosts.find(entries, &it.host).unwrap_or(0)).collect();
+        Ok(hosts)
+    }
+
+    /// Returns the number of the host called `name`.
+    pub(super) fn find(&self, entries: &[Entry], name: &str) -> Option<u32> {
+        let host = |at: &u32| entries[*at as usize].host.as_str();
+        let at = self.named.binary_search_by(|at| host(at).cmp(name)).ok()?;
+        Some(self.numbers[at])
+    }
+
+    /// Returns the host names, indexed by host number.
+    pub(super) fn names<'e>(&self, entries: &'e [Entry]) -> Vec<&'e str> {
+        let mut names = vec![""; self.count];
+        for (at, number) in self.named.iter().zip(&self.numbers) {
+            names[*number as usize] = &entries[*at as usize].host;
+        }
+        names
+    }
+}

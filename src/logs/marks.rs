@@ -1,0 +1,100 @@
+//! Marks on the events that help to find a bug: errors, and messages that were never received.
+
+use super::Execution;
+use super::columns::leaf;
+use super::entry::is_blank;
+use super::words::{is_in, words};
+use crate::lesson::inspect::Tone;
+use crate::run::trace::{Announcement, Record};
+
+const ERROR_LEVELS: &str =
+    "e f err error eror fatal crit critical alert emerg emergency panic dpanic severe";
+
+/// A mark on an event.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Mark {
+    /// The event reports an error.
+    Error,
+    /// The event sends a message for which the log has no receipt.
+    NeverReceived,
+}
+
+impl Mark {
+    /// All marks.
+    pub const ALL: [Mark; 2] = [Mark::Error, Mark::NeverReceived];
+
+    /// Returns the text of the flag in the diagram.
+    pub fn label(self) -> &'static str {
+        match self {
+            Mark::Error => "error",
+            Mark::NeverReceived => "never received",
+        }
+    }
+
+    /// Returns the sentence that follows the event's text.
+    pub(super) fn sentence(self) -> &'static str {
+        match self {
+            Mark::Error => "(Marked as an error.)",
+            Mark::NeverReceived => "(This message is never received.)",
+        }
+    }
+
+    /// Whether `record` has this mark.
+    pub fn is_on(self, record: &Record) -> bool {
+        record.notes.iter().any(|note| note.fact == self.label())
+    }
+
+    /// Returns the events of `execution` that have this mark.
+    pub fn events(self, execution: &Execution) -> Vec<u32> {
+        let records = (0..).zip(&execution.trace.records);
+        records.filter(|(_, record)| self.is_on(record)).map(|(at, _)| at).collect()
+    }
+
+    pub(super) fn put_on(self, record: &mut Record) {
+        let Some(node) = record.node else { return };
+        record.notes.push(Announcement {
+            node,
+            fact: self.label(),
+            text: self.sentence().to_string(),
+            flag: Some(self.label().to_string()),
+            tone: if self == Mark::Error { Tone::Bad } else { Tone::Warn },
+        });
+    }
+}
+
+/// Whether an event reports an error. Its text counts only if it has no log level.
+pub(super) fn is_error(text: &str, fields: &[(String, String)]) -> bool {
+    let mut has_level = false;
+    for (name, value) in fields {
+        let number = value.parse::<u32>().ok();
+        let is_error = match leaf(name).as_str() {
+            "level" | "lvl" | "loglevel" | "levelname" | "severity" | "severitytext" => {
+                has_level = true;
+                // Bunyan and pino use 50 and 60.
+                is_in(value, ERROR_LEVELS) || matches!(number, Some(50 | 60))
+            }
+            "priority" => name == "PRIORITY" && number.is_some_and(|it| it <= 3),
+            "error" | "err" | "exception" => !is_blank(value) && !is_in(value, "false no 0 {} []"),
+            "status" | "statuscode" | "httpstatus" | "type" | "result" | "outcome" => {
+                is_in(value, "error fail failed failure") || matches!(number, Some(500..600))
+            }
+            _ => name.starts_with("error.") || name.starts_with("err."),
+        };
+        if is_error {
+            return true;
+        }
+    }
+    let mut previous = "";
+    for word in words(text).filter(|_| !has_level) {
+        if matches!(word, "INFO" | "DEBUG" | "TRACE" | "WARN" | "WARNING") {
+            return false;
+        }
+        let is_error = is_in(word, "error fatal panic panicked exception failed fails");
+        if is_error && !is_in(previous, "no not 0 without") {
+            return true;
+        }
+        previous = word;
+    }
+    false
+}

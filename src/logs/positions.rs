@@ -1,0 +1,70 @@
+//! Assigns hosts to the components of vector clocks that are written as lists, like `[1, 0]`.
+
+use super::entry::{Entry, short};
+use super::hosts::Hosts;
+use super::notes::Notes;
+use crate::sim::sorted::sort_by_key;
+
+/// Most components for which the hosts are inferred.
+const WIDTH_MAX: usize = 256;
+
+/// Names the components of all list clocks. A host owns a component that is positive and grows with
+/// each of its events. If no assignment fits, the clocks are removed.
+pub(super) fn name_components(entries: &mut [Entry], hosts: &Hosts, notes: &mut Notes) {
+    let is_list = |entry: &Entry| entry.clock.iter().flatten().any(|(name, _)| name.is_empty());
+    let lists: Vec<usize> = (0..entries.len()).filter(|at| is_list(&entries[*at])).collect();
+    let counts = |at: usize| entries[at].clock.as_deref().unwrap_or_default();
+    let Some(width) = lists.iter().map(|at| counts(*at).len()).max() else { return };
+    let mut fits = vec![vec![true; width.min(WIDTH_MAX)]; hosts.count];
+    let mut previous: Vec<&[(String, u64)]> = vec![&[]; hosts.count];
+    for at in &lists {
+        let (host, clock) = (hosts.of[*at] as usize, counts(*at));
+        let count = |clock: &[(String, u64)], place: usize| clock.get(place).map_or(0, |it| it.1);
+        for (place, fits) in fits[host].iter_mut().enumerate() {
+            *fits &= count(clock, place) > count(previous[host], place);
+        }
+        previous[host] = clock;
+    }
+    let names = hosts.names(entries);
+    let mut open: Vec<usize> = (0..hosts.count).filter(|it| !previous[*it].is_empty()).collect();
+    // Sorting by length first puts "P2" before "P10".
+    sort_by_key(&mut open, |host| (names[*host].len(), names[*host]));
+    let mut owners: Vec<Option<String>> = vec![None; width];
+    let (mut guesses, mut is_possible) = (0, open.len() <= width.min(WIDTH_MAX));
+    while is_possible && !open.is_empty() {
+        let free = |host: usize| {
+            let places = fits[host].iter().zip(&owners).enumerate();
+            places.filter(|(_, (fits, owner))| **fits && owner.is_none()).map(|(place, _)| place)
+        };
+        let forced = open.iter().position(|host| free(*host).count() == 1);
+        guesses += usize::from(forced.is_none());
+        let host = open.remove(forced.unwrap_or(0));
+        let place = free(host).next();
+        match place {
+            Some(place) => owners[place] = Some(names[host].to_string()),
+            None => is_possible = false,
+        }
+    }
+    let listed = owners.iter().take(12).map(|it| it.as_deref().map_or("?".to_string(), short));
+    let listed = listed.collect::<Vec<String>>().join(", ") + if width > 12 { ", …" } else { "" };
+    notes.general(match (is_possible, guesses) {
+        (false, _) => format!(
+            "The clocks are lists, and it is unclear which position counts which host. All {} are \
+             left out. Write them as {{\"host\": 1}}.",
+            lists.len()
+        ),
+        (true, 0) => format!("The positions in the clocks are read as [{listed}]."),
+        (true, _) => format!(
+            "The positions in the clocks are read as [{listed}]. That is a guess for {guesses} of \
+             them."
+        ),
+    });
+    for at in lists {
+        let clock = entries[at].clock.take().filter(|_| is_possible);
+        let named = |clock: Vec<(String, u64)>| {
+            let pairs = owners.iter().zip(clock);
+            pairs.filter_map(|(owner, (_, count))| Some((owner.clone()?, count))).collect()
+        };
+        entries[at].clock = clock.map(named);
+    }
+}

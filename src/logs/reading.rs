@@ -1,0 +1,274 @@
+//! Reads one or more files into a log, in steps short enough for a browser's main thread.
+
+use super::columns::{Columns, Meaning, meanings};
+use super::draft::Draft;
+use super::execution;
+use super::expression::{Expressions, Found, Search};
+use super::formats::{self, Guess, Parsed, spans};
+use super::notes::{FILE, Files, Notes};
+use super::slices::{block_on, yield_now};
+use super::table::Table;
+use super::{Log, decode, refusal};
+use std::cell::RefCell;
+use std::pin::Pin;
+use std::rc::Rc;
+use std::task::{Context, Poll, Waker};
+
+/// A file to read.
+#[derive(Clone, Debug)]
+pub struct Source {
+    name: String,
+    bytes: Rc<Vec<u8>>,
+}
+
+impl Source {
+    /// Wraps the contents of the file `name`, in any encoding.
+    pub fn new(name: String, bytes: Vec<u8>) -> Source {
+        Source { name, bytes: Rc::new(bytes) }
+    }
+
+    /// Returns the file's name.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// Returns the start of the file as text, or `None` if the file is binary.
+    pub fn start(&self) -> Option<String> {
+        let start = &self.bytes[..self.bytes.len().min(64 * 1024)];
+        block_on(decode::decode(start, &mut Notes::default())).ok()
+    }
+}
+
+/// The state of a [`Reading`] after a step.
+#[derive(Debug)]
+pub enum Progress {
+    /// More work remains.
+    Pending,
+    /// The caller must run this search and pass the result to [`Reading::answer`].
+    Search(Rc<Search>),
+    /// The log, or a message for the user. The reading must not be advanced again.
+    Done(Result<Log, String>),
+}
+
+/// Passes a search to the caller, and its result back.
+#[derive(Default)]
+struct Mailbox {
+    search: Option<Rc<Search>>,
+    answer: Option<Result<Found, String>>,
+}
+
+/// A log that is being read. Several files are merged into one execution if they fit together.
+pub struct Reading {
+    work: Pin<Box<dyn Future<Output = Result<Log, String>>>>,
+    mailbox: Rc<RefCell<Mailbox>>,
+}
+
+impl Reading {
+    /// Prepares to read `sources`. Without `columns`, the meanings of columns are inferred.
+    pub fn new(sources: Vec<Source>, typed: Expressions, columns: Option<Columns>) -> Reading {
+        let mailbox = Rc::new(RefCell::default());
+        let work = read(sources, typed, columns, mailbox.clone());
+        Reading { work: Box::pin(work), mailbox }
+    }
+
+    /// Does one step, and more while `has_time` returns true.
+    pub fn advance(&mut self, mut has_time: impl FnMut() -> bool) -> Progress {
+        loop {
+            let mut context = Context::from_waker(Waker::noop());
+            if let Poll::Ready(log) = self.work.as_mut().poll(&mut context) {
+                return Progress::Done(log);
+            }
+            if let Some(search) = self.mailbox.borrow_mut().search.take() {
+                return Progress::Search(search);
+            }
+            if !has_time() {
+                return Progress::Pending;
+            }
+        }
+    }
+
+    /// Provides the result of the search that [`Reading::advance`] requested.
+    pub fn answer(&mut self, found: Result<Found, String>) {
+        self.mailbox.borrow_mut().answer = Some(found);
+    }
+
+    /// Reads to the end, and runs searches with the `regex` crate.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn finish(mut self) -> Result<Log, String> {
+        loop {
+            match self.advance(|| true) {
+                Progress::Pending => {}
+                Progress::Search(search) => self.answer(super::regex::find(&search)),
+                Progress::Done(log) => return log,
+            }
+        }
+    }
+}
+
+async fn read(
+    sources: Vec<Source>,
+    typed: Expressions,
+    columns: Option<Columns>,
+    mailbox: Rc<RefCell<Mailbox>>,
+) -> Result<Log, String> {
+    let is_alone = sources.len() == 1;
+    let name = if is_alone { sources[0].name() } else { "The selection" };
+    if let Some(why) = refusal(name, sources.iter().map(|it| it.bytes.len() as u64).sum()) {
+        return Err(why);
+    }
+    let guess = if is_alone { Guess::Columns } else { Guess::ColumnsOrFile };
+    let (mut merger, mut files, mut offset) = (Merger::default(), Files::default(), 0);
+    let mut refused = Vec::new();
+    for source in &sources {
+        let (mut notes, mut lines) = (Notes::default(), 0);
+        let parsed = async {
+            let text = decode::decode(&source.bytes, &mut notes).await?;
+            lines = text.bytes().filter(|byte| *byte == b'\n').count() as u32 + 1;
+            yield_now().await;
+            match formats::parse(&text, &typed, guess, &mut notes).await? {
+                Parsed::Search(search) => {
+                    let search = Rc::new(search);
+                    let found = ask(&mailbox, search.clone()).await?;
+                    search.drafts(found, &mut notes).await.map(Parsed::Drafts)
+                }
+                parsed => Ok(parsed),
+            }
+        };
+        match parsed.await {
+            Ok(parsed) => {
+                let file = (!is_alone).then(|| source.name());
+                files.starts.extend(file.map(|name| (offset, name.to_string())));
+                merger.notes.append(notes, offset);
+                merger.add(parsed, file, offset).await;
+                offset += lines;
+            }
+            Err(why) if is_alone => return Err(why),
+            Err(why) => refused.push(format!("“{}” is left out. {why}", source.name())),
+        }
+    }
+    if offset == 0 {
+        return Err(refused.into_iter().next().unwrap_or_else(|| "No file is given.".to_string()));
+    }
+    refused.into_iter().for_each(|text| merger.notes.general(text));
+    merger.notes.files = Rc::new(files);
+    merger.finish(columns).await
+}
+
+async fn ask(mailbox: &RefCell<Mailbox>, search: Rc<Search>) -> Result<Found, String> {
+    mailbox.borrow_mut().search = Some(search);
+    loop {
+        yield_now().await;
+        if let Some(answer) = mailbox.borrow_mut().answer.take() {
+            return answer;
+        }
+    }
+}
+
+/// Combines the contents of the files.
+#[derive(Default)]
+pub(super) struct Merger {
+    pub(super) notes: Notes,
+    /// One table for each way of naming the host, the event and the other meanings.
+    tables: Vec<(Vec<(String, Meaning)>, Table)>,
+    spans: Vec<spans::Span>,
+    /// The files that have one execution.
+    parts: Vec<Draft>,
+    /// The executions of files that have several.
+    executions: Vec<Draft>,
+    documents: Vec<super::Execution>,
+}
+
+impl Merger {
+    /// Adds a file whose first line follows line `offset`. `file` is its name, if there are several.
+    pub(super) async fn add(&mut self, parsed: Parsed, file: Option<&str>, offset: u32) {
+        match parsed {
+            Parsed::Table(mut table) => {
+                let named = table.names.iter().cloned().zip(meanings(&table.names));
+                let is_key =
+                    |it: &Meaning| [Meaning::Host, Meaning::Event, Meaning::Time].contains(it);
+                let mut key: Vec<_> = named.filter(|(_, meaning)| is_key(meaning)).collect();
+                crate::sim::sorted::sort_by(&mut key, |a, b| a.0.cmp(&b.0));
+                let has_host = table.host.is_some() || key.iter().any(|it| it.1 == Meaning::Host);
+                let stem = file.filter(|_| !has_host).map(stem);
+                let host = stem.and_then(|stem| Some((table.column(FILE_HOST)?, stem)));
+                for row in &mut table.rows {
+                    row.line += offset;
+                    row.cells.extend(host.map(|(at, stem)| (at, stem.to_string())));
+                }
+                if let Some((at, _)) = host {
+                    table.host = Some(at);
+                    self.notes.general(HOST_IS_FILE);
+                }
+                match self.tables.iter_mut().find(|(other, _)| *other == key) {
+                    Some((_, first)) => first.append(table, &mut self.notes).await,
+                    None => self.tables.push((key, table)),
+                }
+            }
+            Parsed::Spans(mut spans) => {
+                spans.iter_mut().for_each(|span| span.line += offset);
+                self.spans.append(&mut spans);
+            }
+            Parsed::Drafts(drafts) => {
+                let all = if drafts.len() == 1 { &mut self.parts } else { &mut self.executions };
+                for mut draft in drafts {
+                    let mut notes = Notes::default();
+                    notes.append(draft.notes, offset);
+                    for entry in &mut draft.entries {
+                        entry.line += offset;
+                        if let Some(file) = file.filter(|_| entry.host.is_empty()) {
+                            entry.host = stem(file).to_string();
+                            notes.general(HOST_IS_FILE);
+                        }
+                    }
+                    draft.notes = notes;
+                    all.push(draft);
+                }
+            }
+            Parsed::Document(execution) => self.documents.push(*execution),
+            Parsed::Search(_) => unreachable!("the caller runs searches first"),
+        }
+    }
+
+    pub(super) async fn finish(mut self, chosen: Option<Columns>) -> Result<Log, String> {
+        let (mut shown, is_alone) = (None, self.tables.len() == 1);
+        for (_, table) in self.tables {
+            let columns = match &chosen {
+                Some(columns) if is_alone => columns.clone(),
+                _ => Columns::infer(&table, &mut self.notes).await,
+            };
+            if [Meaning::Host, Meaning::Event].iter().any(|it| columns.place(*it).is_none()) {
+                return Err(formats::no_host(table.names.iter().map(String::as_str)));
+            }
+            self.parts.push(table.into_draft(&columns).await);
+            shown = is_alone.then_some(columns);
+        }
+        if !self.spans.is_empty() {
+            self.parts.push(spans::draft(self.spans).await);
+        }
+        let mut drafts = Vec::new();
+        if let Some(merged) = self.parts.into_iter().reduce(Draft::merge) {
+            yield_now().await;
+            drafts = merged.split_conflicting(&mut self.notes);
+        }
+        drafts.append(&mut self.executions);
+        let mut executions = execution::build_all(drafts, self.notes.clone()).await?;
+        for mut document in self.documents {
+            document.notes = self.notes.clone().finish();
+            executions.push(document);
+        }
+        Ok(Log { executions, columns: shown })
+    }
+}
+
+/// The column that holds the host, for a file whose events name none.
+const FILE_HOST: &str = "file name";
+const HOST_IS_FILE: &str = "Events that name no host are drawn on a lane named after their file.";
+
+fn stem(name: &str) -> &str {
+    name.rsplit_once('.').map_or(name, |(stem, _)| if stem.is_empty() { name } else { stem })
+}
+
+/// Returns the field that names an event's file.
+pub(super) fn file_field(name: &str) -> (String, String) {
+    (FILE.to_string(), name.to_string())
+}

@@ -1,0 +1,25 @@
+//! Yield points, which let the page read a large log in short time slices.
+
+pub(super) use crate::run::incremental::breath as yield_now;
+use std::pin::pin;
+use std::task::{Context, Poll, Waker};
+
+/// Number of loop iterations between two yield points.
+const STRIDE: usize = 32;
+
+/// Yields in every few iterations of a loop.
+pub(super) async fn checkpoint(iteration: usize) {
+    if iteration.is_multiple_of(STRIDE) {
+        yield_now().await;
+    }
+}
+
+/// Runs `work` to completion without pausing.
+pub(super) fn block_on<T>(work: impl Future<Output = T>) -> T {
+    let mut work = pin!(work);
+    loop {
+        if let Poll::Ready(result) = work.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+            return result;
+        }
+    }
+}

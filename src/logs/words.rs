@@ -1,0 +1,121 @@
+//! Recognizes sends and receipts by the words in an event.
+
+use super::columns::leaf;
+use super::entry::Entry;
+
+/// Number of bytes at the start of a text that are searched for words.
+const PREFIX: usize = 300;
+
+const SENDS: &str = "send sends sending sent resend resends resending resent publish publishes \
+    publishing published produce produces producing produced emit emits emitting emitted broadcast \
+    broadcasts broadcasting forward forwards forwarding forwarded transmit transmits transmitted";
+const RECEIVES: &str = "receive receives receiving received receipt recv recvd rcv rcvd recieve \
+    recieves recieved deliver delivers delivering delivered consume consumes consuming consumed got";
+/// Words that negate a direction word after them. "t" is the end of "didn't".
+const NEGATIONS: &str = "not never no t cannot unable fail fails failed failure error without";
+/// Words that say that a message did not arrive.
+const LOSSES: &str = "drop drops dropping dropped lost loses timeout timed wait waits waiting \
+    awaiting expects expecting missing";
+/// Fields whose whole value may be a direction.
+const FIELDS: &str = "direction dir kind type eventtype op operation action phase";
+
+/// The role of an event for the message that it mentions.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Role {
+    Send,
+    Receive,
+    /// The event says that it did not send or receive, as in "m1 was never received".
+    Neither,
+    Unknown,
+}
+
+/// Whether `word` is in a space-separated list, ignoring case.
+pub(super) fn is_in(word: &str, list: &str) -> bool {
+    list.as_bytes().split(|byte| *byte == b' ').any(|it| it.eq_ignore_ascii_case(word.as_bytes()))
+}
+
+/// Returns the part of a text that is searched for words.
+pub(super) fn prefix(text: &str) -> &str {
+    &text[..text.floor_char_boundary(PREFIX)]
+}
+
+/// Splits a text into words and numbers, also within `camelCase` and `snake_case` names.
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
+    let mut rest = prefix(text);
+    std::iter::from_fn(move || {
+        rest = rest.trim_start_matches(|c: char| !c.is_alphanumeric());
+        let mut previous = rest.chars().next()?;
+        let is_end = |next: char| {
+            let is_hump = previous.is_lowercase() && next.is_uppercase();
+            previous = next;
+            is_hump || !next.is_alphanumeric()
+        };
+        let word;
+        (word, rest) = rest.split_at(rest.find(is_end).unwrap_or(rest.len()));
+        Some(word)
+    })
+}
+
+/// Returns the role that a single word states.
+pub(super) fn role_of_word(word: &str) -> Role {
+    if is_in(word, SENDS) {
+        Role::Send
+    } else if is_in(word, RECEIVES) {
+        Role::Receive
+    } else {
+        Role::Unknown
+    }
+}
+
+/// Returns the role that the first direction word in `text` states.
+pub(super) fn role_of_text(text: &str) -> Role {
+    let (mut rest, mut is_negated, mut is_lost) = (words(text), false, false);
+    let mut previous = "";
+    while let Some(word) = rest.next() {
+        let next = rest.clone().next().unwrap_or_default();
+        match role_of_word(word) {
+            Role::Unknown => {}
+            // "The vote sent by A arrives" is logged by the receiver.
+            Role::Send if is_in(next, "by from") => {}
+            _ if is_negated || is_in(next, "failed fails failure timeout timed no nothing") => {
+                return Role::Neither;
+            }
+            Role::Receive if is_lost => return Role::Neither,
+            role => return role,
+        }
+        // A negation ends with its clause: "error, sends abort".
+        let after = &text[word.as_ptr().addr() - text.as_ptr().addr() + word.len()..];
+        is_negated = (is_negated || is_in(word, NEGATIONS)) && !after.starts_with([',', ';', '.']);
+        is_lost |= is_in(word, LOSSES) || (previous == "times" && word == "out");
+        previous = word;
+    }
+    if is_lost { Role::Neither } else { Role::Unknown }
+}
+
+/// Returns the role that a field states. Only fields with a fitting name count.
+pub(super) fn role_of_field(name: &str, value: &str) -> Role {
+    if value.len() > 12 {
+        return Role::Unknown;
+    }
+    let (role, names) = match role_of_word(value) {
+        _ if is_in(value, "out outbound outgoing tx") => (Role::Send, "direction dir"),
+        _ if is_in(value, "in inbound incoming rx") => (Role::Receive, "direction dir"),
+        // This is also a common message type, which both ends log.
+        _ if is_in(value, "broadcast publish forward receipt") => (Role::Unknown, ""),
+        role => (role, FIELDS),
+    };
+    if role != Role::Unknown && is_in(&leaf(name), names) { role } else { Role::Unknown }
+}
+
+/// Returns the role of an event, from a direction field or else from its text.
+pub(super) fn role(entry: &Entry) -> Role {
+    let mut roles = entry.fields.iter().map(|(name, value)| role_of_field(name, value));
+    roles.find(|role| *role != Role::Unknown).unwrap_or_else(|| {
+        // Both ends may quote the ID, even if it looks like a direction word.
+        let is_quoted = entry.message.len() > 3 && entry.text != entry.message;
+        if is_quoted && role_of_text(&entry.message) != Role::Unknown {
+            return role_of_text(&entry.text.replace(&entry.message, " "));
+        }
+        role_of_text(&entry.text)
+    })
+}

@@ -1,6 +1,7 @@
-//! Traces imported from the log of another system.
+//! Traces that are imported from another system's log instead of simulated. They are drawn like any
+//! other.
 //!
-//! A log has only events and messages, so the stage of such a trace is empty.
+//! A log provides only events and messages, so an imported trace has no node states to show.
 
 use super::cache::Cache;
 use super::clocks::Dials;
@@ -18,37 +19,37 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::Status;
 
-/// The pattern name of an imported trace.
+/// The placeholder pattern name of an imported trace.
 pub const NAME: &str = "your-log";
 
-/// The parts of a trace that a log can provide.
+/// The contents of a run that a log provides.
 #[derive(Clone, Debug, Default)]
 pub struct Recorded {
-    /// The hosts, indexed by node id.
+    /// The nodes, in order of ids.
     pub cast: Vec<Actor>,
-    /// All events in causal order, beginning with the start event.
+    /// Every event, beginning with the start event. Causes precede their effects.
     pub records: Vec<Record>,
-    /// All messages, in order of sending.
+    /// Every message, in order of sending.
     pub letters: Vec<Message>,
     /// Crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
-    /// Causal edges other than an event's `cause` and `before`, as sorted (event, predecessor)
-    /// pairs.
+    /// Extra causal edges, beyond an event's cause and its predecessor at the same node. Each is
+    /// (event, earlier event), sorted by event.
     pub merges: Vec<(u32, u32)>,
-    /// The nodes that have a component in the vector clocks.
+    /// The nodes that have an entry in the vector clocks.
     pub keepers: Vec<NodeId>,
-    /// Whether the events have times.
+    /// Whether the log has timestamps.
     pub is_timed: bool,
 }
 
 /// The data that only an imported trace has.
-pub(crate) struct Kept {
+pub(crate) struct ImportedData {
     merges: Vec<(u32, u32)>,
     is_timed: bool,
 }
 
 impl Recorded {
-    /// Extracts the parts of `trace` that a log could provide.
+    /// Extracts the parts of `trace` that a log could also provide.
     pub fn of(trace: &Trace) -> Recorded {
         let kept = trace.recorded.as_ref();
         let titled =
@@ -68,11 +69,11 @@ impl Recorded {
     ///
     /// # Panics
     ///
-    /// If there are no records. Every trace needs a start event.
+    /// If there are no events: every run has a start event.
     pub fn trace(self) -> Trace {
         assert!(!self.records.is_empty(), "a run begins with its start");
         let nodes = self.cast.len();
-        let kept = Kept { merges: self.merges, is_timed: self.is_timed };
+        let kept = ImportedData { merges: self.merges, is_timed: self.is_timed };
         Trace {
             pattern: NAME,
             cast: self.cast,
@@ -97,27 +98,30 @@ impl Recorded {
             opening: 0,
             statements: Statements::default(),
             entrances: vec![0; nodes],
-            stage: Box::new(Unseen(nodes)),
+            stage: Box::new(EmptyStage(nodes)),
             cache: Cache::new(self.keepers),
             waits: Waits::new(nodes),
             corrected: None,
+            symbols: Vec::new(),
             recorded: Some(kept),
         }
     }
 }
 
 impl Trace {
-    /// Whether the trace was imported from a log, and is therefore read-only.
+    /// Whether the trace was imported from a log. Such a trace can be viewed, but takes no
+    /// interventions.
     pub fn is_recorded(&self) -> bool {
         self.recorded.is_some()
     }
 
-    /// Whether the events have times.
+    /// Whether the events have known times.
     pub fn is_timed(&self) -> bool {
         self.recorded.as_ref().is_none_or(|kept| kept.is_timed)
     }
 
-    /// Returns the causal edges into `event` other than its `cause` and `before`.
+    /// Returns the extra causal edges of `event`, beyond its cause and its predecessor at the same
+    /// node.
     pub fn merged(&self, event: u32) -> &[(u32, u32)] {
         let all = self.recorded.as_ref().map_or(&[][..], |kept| &kept.merges);
         let from = all.partition_point(|(at, _)| *at < event);
@@ -126,10 +130,10 @@ impl Trace {
     }
 }
 
-/// A stage with this many nodes and no state.
-struct Unseen(usize);
+/// The stage of an imported trace: the given number of nodes, without any state.
+struct EmptyStage(usize);
 
-impl Stage for Unseen {
+impl Stage for EmptyStage {
     fn cards(&self, _: u32) -> Vec<Card> {
         vec![Card::default(); self.0]
     }
@@ -187,14 +191,14 @@ impl Stage for Unseen {
     }
 
     fn walk(&self, _: u32) -> Box<dyn Walk + '_> {
-        Box::new(Still)
+        Box::new(EmptyWalk)
     }
 }
 
-/// A walk without samples.
-struct Still;
+/// A `Walk` that has no events and no samples.
+struct EmptyWalk;
 
-impl Walk for Still {
+impl Walk for EmptyWalk {
     fn step(&mut self) -> bool {
         false
     }

@@ -1,4 +1,5 @@
-//! Steps that released versions handled differently, so that their digests are reported as earlier.
+//! Detects steps that released versions handled differently, so that a shared digest can be
+//! attributed to an earlier version.
 
 use super::Raft;
 use super::message::{Message, Note};
@@ -12,7 +13,7 @@ pub(super) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
     match message {
         // The rejection used to echo the round of the earlier term.
         Message::Append { term, round, .. } | Message::Install { term, round, .. } => {
-            !now.protocol.leases() && *term < server.term && *round > 0
+            !now.protocol.uses_leases() && *term < server.term && *round > 0
         }
         // The vote used to be granted although a lease relied on this node.
         Message::Vote { term, round: Round::Real, .. } if *term == server.term => {

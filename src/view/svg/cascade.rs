@@ -1,15 +1,19 @@
-//! What `static/drawing.css` makes of an element, as attributes: a picture that is saved looks the
-//! same where style sheets, variables or selectors are not understood.
+//! A minimal CSS cascade that turns the rules of `static/drawing.css` into presentation attributes.
+//! An exported picture then looks the same in viewers that support no style sheets, variables or
+//! selectors.
 //!
 //! ```text
 //! .letter.lost > .arrow { opacity: .55 }     <g class="letter lost"><path class="arrow"
 //!                                                                         opacity=".55"/></g>
 //! ```
 //!
-//! A look depends on an element's name and classes and on those around it, nothing else, so that
-//! each is worked out once. States of a page (`:hover`) match nothing.
+//! A computed style depends only on the names and classes of an element and its ancestors, so it is
+//! memoized. Interactive states such as `:hover` match nothing.
 
-/// What can be said by an attribute of the same name. Everything else is for hands, not for eyes.
+use simplecss::{AttributeOperator, PseudoClass, StyleSheet};
+
+/// The CSS properties that have a presentation attribute of the same name. The other properties
+/// only affect interaction.
 const ATTRIBUTES: [&str; 14] = [
     "fill",
     "fill-opacity",
@@ -26,221 +30,161 @@ const ATTRIBUTES: [&str; 14] = [
     "font-style",
     "text-decoration",
 ];
-/// From this weight on a text is bold: half of all viewers know no weight between.
+/// Minimum font weight that is exported as bold. Half of all viewers support no intermediate
+/// weights.
 const BOLD: u32 = 600;
 
-/// What a selector asks of one element.
-#[derive(Debug, Default)]
-struct Compound<'c> {
-    /// How many things it asks, but for the name.
-    parts: usize,
-    name: Option<&'c str>,
-    classes: Vec<&'c str>,
-    /// A part of the text of its classes.
-    within: Option<&'c str>,
-    not: Vec<&'c str>,
-    /// Something that only a page has.
-    never: bool,
-}
-
-/// One selector with what it says.
-struct Rule<'c> {
-    /// From the outermost element to the one that is meant; whether each is directly in the one
-    /// before it.
-    steps: Vec<(bool, Compound<'c>)>,
-    /// How many classes and names it asks for: the more, the more it counts.
-    weight: (usize, usize),
-    says: Vec<(&'c str, &'c str)>,
-}
-
-/// An element with a look, and those in it that have been met.
+/// A node in the memoized element tree: its computed style, and the children seen so far.
 #[derive(Default)]
-struct Dressed {
+struct StyledElement {
     name: &'static str,
     class: String,
-    around: Option<usize>,
+    parent: Option<usize>,
     inner: Vec<usize>,
-    look: Look,
+    style: ComputedStyle,
 }
 
-/// How an element looks.
+/// The computed style of an element.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Look {
-    /// Whether it is not drawn at all.
-    pub gone: bool,
-    /// Its attributes, but for what its shape says itself.
-    pub says: Vec<(&'static str, String)>,
-    /// Those of a broader text in the colour of the ground, to be drawn below it.
-    pub halo: Option<Vec<(&'static str, String)>>,
-    /// What `currentColor` is here.
+pub(super) struct ComputedStyle {
+    /// Whether the element is hidden by `display: none`.
+    pub(super) is_hidden: bool,
+    /// Its presentation attributes, apart from those that its shape sets itself.
+    pub(super) attributes: Vec<(&'static str, String)>,
+    /// The attributes of a text's halo: a thicker copy in the background color, drawn below it.
+    pub(super) halo: Option<Vec<(&'static str, String)>>,
+    /// The value of `currentColor`.
     color: String,
 }
 
-/// Knows how every element of a picture looks.
-pub struct Dresser<'c> {
-    rules: Vec<Rule<'c>>,
-    all: Vec<Dressed>,
+/// Computes and memoizes the style of each element in a picture.
+pub(super) struct Cascade<'c> {
+    sheet: StyleSheet<'c>,
+    all: Vec<StyledElement>,
 }
 
-impl<'c> Dresser<'c> {
-    /// By the rules of `css`, which has no variables.
-    pub fn new(css: &'c str) -> Dresser<'c> {
-        let mut rules: Vec<Rule> = Vec::new();
-        for (selectors, block) in css.split('}').filter_map(|rule| rule.split_once('{')) {
-            let selectors = selectors.rsplit("*/").next().unwrap_or_default();
-            let says = block.split(';').filter_map(|line| line.split_once(':'));
-            let says: Vec<_> = says.map(|(name, value)| (name.trim(), value.trim())).collect();
-            for selector in split(selectors, |c| c == ',') {
-                let rule = Rule::new(selector, says.clone());
-                // Of two that count the same, the later one wins.
-                let place = rules.partition_point(|other| other.weight <= rule.weight);
-                rules.insert(place, rule);
-            }
-        }
-        Dresser { rules, all: Vec::new() }
+impl<'c> Cascade<'c> {
+    /// Parses the rules of `css`, which must be the output of [`simplify_selectors`] and must not
+    /// contain variables.
+    pub(super) fn new(css: &'c str) -> Cascade<'c> {
+        Cascade { sheet: StyleSheet::parse(css), all: Vec::new() }
     }
 
-    /// An element of this name and these classes, in another or in none: its number.
-    pub fn meet(&mut self, around: Option<usize>, name: &'static str, class: &str) -> usize {
-        let known = around.map(|around| self.all[around].inner.as_slice()).unwrap_or_default();
+    /// Returns the index of the element with this name and class inside the parent `parent`, adding
+    /// it if it is new.
+    pub(super) fn intern(
+        &mut self,
+        parent: Option<usize>,
+        name: &'static str,
+        class: &str,
+    ) -> usize {
+        let known = parent.map(|parent| self.all[parent].inner.as_slice()).unwrap_or_default();
         let same = |at: &&usize| self.all[**at].name == name && self.all[**at].class == class;
         if let Some(at) = known.iter().find(same) {
             return *at;
         }
         let at = self.all.len();
         let class = class.to_string();
-        self.all.push(Dressed { name, class, around, ..Dressed::default() });
-        self.all[at].look = self.work_out(at);
-        if let Some(around) = around {
-            self.all[around].inner.push(at);
+        self.all.push(StyledElement { name, class, parent, ..StyledElement::default() });
+        self.all[at].style = self.compute_style(at);
+        if let Some(parent) = parent {
+            self.all[parent].inner.push(at);
         }
         at
     }
 
-    /// How the element of this number looks.
-    pub fn look(&self, at: usize) -> &Look {
-        &self.all[at].look
+    /// Returns the computed style of the element with this index.
+    pub(super) fn style(&self, at: usize) -> &ComputedStyle {
+        &self.all[at].style
     }
 
-    fn work_out(&self, at: usize) -> Look {
-        let mut said: Vec<(&str, &str)> = Vec::new();
-        for rule in self.rules.iter().filter(|rule| self.matches(&rule.steps, at)) {
-            for (name, value) in rule.says.iter().flat_map(|(name, value)| long(name, value)) {
-                said.retain(|(other, _)| *other != name);
-                said.push((name, value));
+    fn compute_style(&self, at: usize) -> ComputedStyle {
+        let mut declared: Vec<(&str, &str)> = Vec::new();
+        let element = Element { tree: &self.all, index: at };
+        // The rules are sorted by specificity, so a later declaration wins.
+        for rule in self.sheet.rules.iter().filter(|rule| rule.selector.matches(&element)) {
+            let declarations = rule.declarations.iter();
+            for (name, value) in declarations.flat_map(|it| expand_shorthand(it.name, it.value)) {
+                declared.retain(|(other, _)| *other != name);
+                declared.push((name, value));
             }
         }
         let find =
-            |name: &str| said.iter().find(|(other, _)| *other == name).map(|(_, value)| *value);
-        let around = self.all[at].around.map(|around| self.all[around].look.color.clone());
-        let color = find("color").map_or(around.unwrap_or_else(|| "#000".into()), str::to_string);
-        let says = ATTRIBUTES.iter().filter_map(|name| Some((*name, find(name)?)));
-        let mut says: Vec<(&str, String)> =
-            says.map(|(name, value)| (name, plain(name, value, &color))).collect();
+            |name: &str| declared.iter().find(|(other, _)| *other == name).map(|(_, value)| *value);
+        let parent = self.all[at].parent.map(|parent| self.all[parent].style.color.clone());
+        let color = find("color").map_or(parent.unwrap_or_else(|| "#000".into()), str::to_string);
+        let attributes = ATTRIBUTES.iter().filter_map(|name| Some((*name, find(name)?)));
+        let mut attributes: Vec<(&str, String)> =
+            attributes.map(|(name, value)| (name, portable_value(name, value, &color))).collect();
         let outlined = find("paint-order").is_some_and(|order| order.starts_with("stroke"))
             && find("stroke").is_some_and(|stroke| stroke != "none");
         let halo = (self.all[at].name == "text" && outlined).then(|| {
-            let ground = says.iter().find(|(name, _)| *name == "stroke").cloned();
-            let mut halo = says.clone();
+            let ground = attributes.iter().find(|(name, _)| *name == "stroke").cloned();
+            let mut halo = attributes.clone();
             halo.retain(|(name, _)| *name != "fill");
             halo.extend(ground.map(|(_, color)| ("fill", color)));
-            says.retain(|(name, _)| !name.starts_with("stroke"));
+            attributes.retain(|(name, _)| !name.starts_with("stroke"));
             halo
         });
-        Look { gone: find("display") == Some("none"), says, halo, color }
+        ComputedStyle { is_hidden: find("display") == Some("none"), attributes, halo, color }
+    }
+}
+
+/// An element of the memoized tree, as `simplecss` matches selectors against it.
+struct Element<'t> {
+    tree: &'t [StyledElement],
+    index: usize,
+}
+
+impl simplecss::Element for Element<'_> {
+    fn parent_element(&self) -> Option<Self> {
+        Some(Element { tree: self.tree, index: self.tree[self.index].parent? })
     }
 
-    /// Whether the last of `steps` is the element of this number and the others are around it.
-    fn matches(&self, steps: &[(bool, Compound)], at: usize) -> bool {
-        let Some(((direct, last), before)) = steps.split_last() else {
-            return true;
-        };
-        if !last.is(&self.all[at]) {
-            return false;
-        }
-        let mut around = self.all[at].around;
-        while let Some(one) = around {
-            if self.matches(before, one) {
-                return true;
+    fn prev_sibling_element(&self) -> Option<Self> {
+        None
+    }
+
+    fn has_local_name(&self, name: &str) -> bool {
+        self.tree[self.index].name == name
+    }
+
+    fn attribute_matches(&self, name: &str, operator: AttributeOperator<'_>) -> bool {
+        let class = self.tree[self.index].class.as_str();
+        match (name, operator) {
+            ("class", operator) => operator.matches(class),
+            ("class-has", AttributeOperator::Matches(text)) => class.contains(text),
+            ("class-not", AttributeOperator::Matches(list)) => {
+                let mut excluded = list.split(',').filter_map(|it| it.trim().strip_prefix('.'));
+                !excluded.any(|name| class.split(' ').any(|own| own == name))
             }
-            around = self.all[one].around.filter(|_| !direct);
+            _ => false,
         }
-        before.is_empty()
+    }
+
+    fn pseudo_class_matches(&self, _: PseudoClass<'_>) -> bool {
+        false
     }
 }
 
-impl<'c> Rule<'c> {
-    fn new(selector: &'c str, says: Vec<(&'c str, &'c str)>) -> Rule<'c> {
-        let (mut steps, mut direct) = (Vec::new(), false);
-        for word in split(selector, char::is_whitespace).into_iter().filter(|word| !word.is_empty())
-        {
-            if word == ">" {
-                direct = true;
-            } else {
-                steps.push((std::mem::take(&mut direct), Compound::new(word)));
-            }
-        }
-        let weight = (
-            steps.iter().map(|(_, one)| one.parts).sum(),
-            steps.iter().filter(|(_, one)| one.name.is_some()).count(),
-        );
-        Rule { steps, weight, says }
+/// Rewrites the selectors that `simplecss` does not support as attribute selectors of the same
+/// specificity: `:not(.a, .b)` and `[class*="a"]`. It also replaces the newer focus states, because
+/// an unknown pseudo-class would invalidate its whole selector list.
+pub(super) fn simplify_selectors(css: &str) -> String {
+    let css = css.replace("[class*=", "[class-has=");
+    let css = css.replace(":focus-visible", ":focus").replace(":focus-within", ":focus");
+    let mut pieces = css.split(":not(");
+    let mut out = pieces.next().unwrap_or_default().to_string();
+    for piece in pieces {
+        let (list, rest) = piece.split_once(')').unwrap_or((piece, ""));
+        out.extend(["[class-not='", list, "']", rest]);
     }
+    out
 }
 
-impl<'c> Compound<'c> {
-    /// `path.mark:not(.tick):hover`.
-    fn new(word: &'c str) -> Compound<'c> {
-        let mut one = Compound::default();
-        let begins = |c: char| matches!(c, '.' | ':' | '[');
-        let (name, mut rest) = word.split_at(word.find(begins).unwrap_or(word.len()));
-        one.name = (!name.is_empty() && name != "*").then_some(name);
-        while !rest.is_empty() {
-            let end = match rest.strip_prefix(":not(").map(|inner| inner.find(')')) {
-                Some(end) => end.map_or(rest.len(), |end| end + ":not()".len()),
-                None => rest[1..].find(begins).map_or(rest.len(), |end| end + 1),
-            };
-            let (part, after) = rest.split_at(end);
-            let inner = |before: &str, after: &str| {
-                part.strip_prefix(before).and_then(|part| part.strip_suffix(after))
-            };
-            one.parts += 1;
-            if let Some(classes) = inner(":not(", ")") {
-                one.not.extend(classes.split(',').filter_map(|one| one.trim().strip_prefix('.')));
-            } else if let Some(text) = inner("[class*=\"", "\"]") {
-                one.within = Some(text);
-            } else if let Some(class) = part.strip_prefix('.') {
-                one.classes.push(class);
-            } else {
-                one.never = true;
-            }
-            rest = after;
-        }
-        one
-    }
-
-    fn is(&self, element: &Dressed) -> bool {
-        let has = |class: &&str| element.class.split(' ').any(|one| one == *class);
-        !self.never
-            && self.name.is_none_or(|name| name == element.name)
-            && self.classes.iter().all(has)
-            && !self.not.iter().any(has)
-            && self.within.is_none_or(|text| element.class.contains(text))
-    }
-}
-
-/// `text` in pieces, between every such character that is in no brackets.
-fn split(text: &str, at: fn(char) -> bool) -> Vec<&str> {
-    let mut depth = 0;
-    let outside = |c: char| {
-        depth += i32::from(c == '(') - i32::from(c == ')');
-        depth == 0 && at(c)
-    };
-    text.split(outside).collect()
-}
-
-/// `font: 600 12px serif` is four things; everything else is what it is.
-fn long<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
+/// Expands the shorthand `font: 600 12px serif` into four properties. Other declarations are
+/// returned unchanged.
+fn expand_shorthand<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
     if name != "font" {
         return vec![(name, value)];
     }
@@ -254,8 +198,8 @@ fn long<'c>(name: &'c str, value: &'c str) -> Vec<(&'c str, &'c str)> {
     ]
 }
 
-/// A value as every viewer knows it.
-fn plain(name: &str, value: &str, color: &str) -> String {
+/// Converts a value to a form that every viewer supports.
+fn portable_value(name: &str, value: &str, color: &str) -> String {
     if name == "font-weight" {
         let bold = value == "bold" || value.parse::<u32>().is_ok_and(|weight| weight >= BOLD);
         return if bold { "bold" } else { "normal" }.to_string();
@@ -273,18 +217,19 @@ fn plain(name: &str, value: &str, color: &str) -> String {
 mod tests {
     use super::*;
 
-    /// What `css` says of the innermost of these elements.
-    fn said(css: &str, elements: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
-        let mut dresser = Dresser::new(css);
+    /// Returns the attributes that `css` gives the innermost of these nested elements.
+    fn declared(css: &str, elements: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
+        let css = simplify_selectors(css);
+        let mut cascade = Cascade::new(&css);
         let mut at = None;
         for (name, class) in elements {
-            at = Some(dresser.meet(at, name, class));
+            at = Some(cascade.intern(at, name, class));
         }
-        dresser.look(at.expect("an element")).says.clone()
+        cascade.style(at.expect("an element")).attributes.clone()
     }
 
     #[test]
-    fn rules_are_followed_as_a_browser_follows_them() {
+    fn the_cascade_matches_a_browser() {
         const IN: &[(&str, &str)] =
             &[("svg", "drawing"), ("g", "a b"), ("g", "c"), ("path", "x y")];
         for (css, fill) in [
@@ -308,18 +253,40 @@ mod tests {
             (".a { color: red } .c { color: blue } .x { fill: currentColor }", Some("blue")),
             (".x { fill: transparent }", Some("none")),
         ] {
-            let says = said(css, IN);
-            let found = says.iter().find(|(name, _)| *name == "fill").map(|(_, it)| it.as_str());
+            let attributes = declared(css, IN);
+            let found =
+                attributes.iter().find(|(name, _)| *name == "fill").map(|(_, it)| it.as_str());
             assert_eq!(found, fill, "{css}");
         }
     }
 
     #[test]
-    fn a_font_is_four_things() {
+    fn every_declaration_of_the_style_sheet_is_parsed() {
+        let css = simplify_selectors(&super::super::resolved(include_str!(
+            "../../../static/drawing.css"
+        )));
+        let mut rules = 0;
+        for rule in css.split_inclusive('}').filter(|rule| rule.contains('{')) {
+            let (selectors, block) = rule.rsplit("*/").next().unwrap().split_once('{').unwrap();
+            let written = ATTRIBUTES.iter().chain(&["font", "display"]);
+            let written = written.filter(|name| block.contains(&format!(" {name}: ")));
+            let parsed = StyleSheet::parse(rule).rules;
+            for name in written {
+                let declares =
+                    |it: &simplecss::Rule| it.declarations.iter().any(|it| it.name == *name);
+                assert!(!parsed.is_empty() && parsed.iter().all(declares), "{selectors}: {name}");
+                rules += 1;
+            }
+        }
+        assert!(rules > 100, "{rules}");
+    }
+
+    #[test]
+    fn the_font_shorthand_expands_to_four_properties() {
         let text = &[("text", "t")];
         let own = |name, value: &str| (name, value.to_string());
         assert_eq!(
-            said(".t { font: 650 10.5px \"A B\", serif; font-style: italic }", text),
+            declared(".t { font: 650 10.5px \"A B\", serif; font-style: italic }", text),
             [
                 own("font-family", "'A B', serif"),
                 own("font-size", "10.5"),
@@ -327,7 +294,7 @@ mod tests {
                 own("font-style", "italic"),
             ]
         );
-        let plain = said(".t.t { font: 9px serif } .t { font-weight: 700 }", text);
+        let plain = declared(".t.t { font: 9px serif } .t { font-weight: 700 }", text);
         assert!(plain.contains(&own("font-weight", "normal")), "{plain:?}");
     }
 }

@@ -2,7 +2,7 @@
 
 use super::key::Key;
 use super::labels::{Remark, bold, fitting, seconds};
-use super::{Set, color};
+use super::{SceneContext, color};
 use crate::draw::text::{MIN_SIZE, width};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::lease::Keeping;
@@ -10,7 +10,7 @@ use crate::patterns::lease::coordinator::{Coordinator, Table};
 use crate::patterns::lease::text::node;
 use crate::sim::{NodeId, Span, Status};
 
-/// A coordinator's record in words.
+/// A coordinator's record of the lease, prepared for display.
 pub(super) struct Record {
     /// Its wordings, longest first.
     pub(super) wordings: Vec<String>,
@@ -18,7 +18,7 @@ pub(super) struct Record {
     left: Option<Span>,
 }
 
-pub(super) fn record(set: &Set<'_>, id: NodeId) -> Record {
+pub(super) fn record(set: &SceneContext<'_>, id: NodeId) -> Record {
     let slot = set.shot.world.slot(id);
     let now = slot.clock.stopwatch(set.last_awake(id));
     let plain = |long: &str, short: &str, color, left| Record {
@@ -43,7 +43,7 @@ pub(super) fn record(set: &Set<'_>, id: NodeId) -> Record {
     }
 }
 
-pub(super) fn items(set: &Set<'_>, id: NodeId) -> impl Iterator<Item = Item> + use<> {
+pub(super) fn items(set: &SceneContext<'_>, id: NodeId) -> impl Iterator<Item = Item> + use<> {
     let index = id.index() - set.layout.nodes.len();
     let (frame, slot) = (set.layout.coordinators[index], set.shot.world.slot(id));
     let key = if index == 0 { "coordinator".to_string() } else { format!("coordinator-{index}") };
@@ -64,7 +64,8 @@ pub(super) fn items(set: &Set<'_>, id: NodeId) -> impl Iterator<Item = Item> + u
     [item.node(id)].into_iter().chain(chip)
 }
 
-/// Adds the key of a free lease and, where there is room, what it allows.
+/// Adds the key icon for a free lease and, if there is room, a label that says what the lease
+/// allows.
 fn with_key(item: Item, length: Span) -> Item {
     let frame = item.bounds;
     if frame.height <= 80.0 {
@@ -77,7 +78,7 @@ fn with_key(item: Item, length: Span) -> Item {
     item.child(Key::Free.item(bow, 0.45, Color::Ink)).child(Item::of_text("offer", offer))
 }
 
-fn disk(set: &Set<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {
+fn disk(set: &SceneContext<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {
     if !coordinator.forcing.is_empty() && status != Status::Down {
         return Some(Remark::new(&["Writing to disk"], Color::Warn, Sign::Disk));
     }
@@ -116,7 +117,7 @@ fn small(item: Item, (name, status): (&str, Status), record: &Record, share: f64
         Some((word, color, _)) => (word.to_string(), color),
         None => (record.left.map(seconds).unwrap_or_default(), record.color),
     };
-    // The countdown or the outage stands beside the name if it fits, else beside the record.
+    // Put the countdown or outage beside the name if it fits, otherwise beside the record.
     let (room, needed) = (frame.width - 16.0, width(&note, MIN_SIZE) + 4.0);
     let (upper, lower) = (frame.height * 0.38, frame.height * 0.74);
     let (y, rest) =

@@ -35,8 +35,8 @@ use crate::sim::{NodeId, Status, Time};
 use layout::Layout;
 use trades::Trade;
 
-/// A moment of the pattern, with its layout.
-struct Set<'s> {
+/// The inputs for drawing one moment: settings, state and layout.
+struct SceneContext<'s> {
     lease: &'s Lease,
     shot: &'s Shot<'s, Lease>,
     layout: Layout,
@@ -44,7 +44,7 @@ struct Set<'s> {
     holders: Vec<NodeId>,
     /// The last trade of each trader.
     trades: [Option<Trade>; 2],
-    /// The write that set the current price behind the holder's back.
+    /// The late write that set the current price without the holder's knowledge.
     late_write: Option<LateWrite>,
 }
 
@@ -54,7 +54,7 @@ pub(super) fn draw(lease: &Lease, shot: &Shot<'_, Lease>, room: Room) -> Scene {
         let client = slot.node.client().filter(|_| slot.status != Status::Down);
         client.is_some_and(|it| lease.valid(it, slot.clock.stopwatch(shot.now())).is_some())
     };
-    let set = Set {
+    let set = SceneContext {
         lease,
         shot,
         layout: Layout::new(lease, room),
@@ -83,7 +83,7 @@ fn color(node: NodeId) -> Color {
     Color::Id(node.0)
 }
 
-impl<'s> Set<'s> {
+impl<'s> SceneContext<'s> {
     fn client(&self, id: NodeId) -> &'s Client {
         self.shot.world.node(id).client().expect("the id of a node")
     }
@@ -120,7 +120,8 @@ impl<'s> Set<'s> {
         Some((trace.record(pause.from).time, end.map(|to| trace.record(to).time)))
     }
 
-    /// Returns the last moment at which a node could look at its clock.
+    /// Returns the last time at which a node could read its clock: the start of its current pause,
+    /// or now.
     fn last_awake(&self, id: NodeId) -> Time {
         match self.pause(id) {
             Some((from, None)) => from,

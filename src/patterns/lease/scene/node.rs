@@ -1,8 +1,8 @@
-//! A node: its key, its countdown and its copy of the price.
+//! Draws a node: its key, its countdown and its copy of the price.
 
 use super::key::Key;
 use super::labels::{amount, bold, fitting, seconds};
-use super::{Set, color, cue};
+use super::{SceneContext, color, cue};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Geometry, Item, Rect, Shape, things};
 use crate::patterns::kit::names::letter;
@@ -10,7 +10,7 @@ use crate::patterns::lease::client::{Client, Stage};
 use crate::patterns::lease::text;
 use crate::sim::{NodeId, Status};
 
-/// The content of a node's frame.
+/// The content of a node's box.
 struct Face {
     key: Key,
     /// The state of the lease, long and short, with its color.
@@ -19,7 +19,7 @@ struct Face {
     price: Option<(&'static str, i64, Color)>,
 }
 
-pub(super) fn item(set: &Set<'_>, id: NodeId) -> Item {
+pub(super) fn item(set: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, key) = (set.layout.nodes[id.index()], format!("node-{}", letter(id.0)));
     let face = face(set, id, set.client(id));
     let mut item = if frame.height > 80.0 {
@@ -28,14 +28,15 @@ pub(super) fn item(set: &Set<'_>, id: NodeId) -> Item {
     } else {
         small(set, id, Item::new(key, frame), &face)
     };
-    // Always present, so that the other shapes keep moving when the blame comes or goes.
+    // Always add the outline, so that the other shapes keep their animation when it appears or
+    // disappears.
     let mut blame = Shape::rect(frame, 12.0).hollow().stroke(Color::Bad, 3.0);
     blame.stroke = blame.stroke.filter(|_| set.late_write.is_some_and(|it| it.by == id));
     item.shapes.push(blame);
     item.node(id)
 }
 
-fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
+fn face(set: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
     let now = set.shot.world.slot(id).clock.stopwatch(set.last_awake(id));
     let word = |word: &str, color| (word.to_string(), word.to_string(), color);
     let phrase = |long: &str, short: &str, color| (long.to_string(), short.to_string(), color);
@@ -67,7 +68,8 @@ fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
         (None, None, None) => (Key::Missing, word("no lease", Color::Soft)),
     };
     let writing = client.writing.values().rfind(|it| client.holds_with(it.token));
-    // An earlier holder that still answers is at fault, unlike one whose price was overwritten.
+    // A superseded holder that still serves its copy is at fault. A holder whose price was
+    // overwritten is not.
     let holders = &set.shot.world.history().holders;
     let is_superseded = client.holding.is_some_and(|held| holders.after(held.token).is_some());
     let copy = set.lease.shown(client, now).map(|own| match own == set.price() {
@@ -80,7 +82,7 @@ fn face(set: &Set<'_>, id: NodeId, client: &Client) -> Face {
     Face { key, state, price: copy.or(writing.map(|it| ("writing", it.price, Color::Ink))) }
 }
 
-fn large(set: &Set<'_>, id: NodeId, server: Item, face: &Face) -> Item {
+fn large(set: &SceneContext<'_>, id: NodeId, server: Item, face: &Face) -> Item {
     let frame = server.bounds;
     let body = frame.part(0.0, 32.0, frame.width, frame.height - 32.0);
     if set.shot.status(id) == Status::Down {
@@ -120,7 +122,7 @@ fn price(face: &Face, slot: Rect, size: f64) -> Item {
         .shapes([line(3.0 - size / 2.0, caption, pale), value.fill(color).counting()])
 }
 
-fn small(set: &Set<'_>, id: NodeId, item: Item, face: &Face) -> Item {
+fn small(set: &SceneContext<'_>, id: NodeId, item: Item, face: &Face) -> Item {
     let (frame, status) = (item.bounds, set.shot.status(id));
     let outage = things::outage(status);
     let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));

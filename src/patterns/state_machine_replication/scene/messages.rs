@@ -1,8 +1,8 @@
-//! The messages: capsules for those that carry news, and dots for routine traffic.
+//! Draws messages: labeled capsules for important ones, and dots for routine traffic.
 
 use super::network::Crack;
 use super::tally::{self, Count};
-use super::{GUIDED, Set, cue, listeners, term_color};
+use super::{GUIDED, SceneContext, cue, listeners, term_color};
 use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
 use crate::lesson::Sent;
 use crate::patterns::state_machine_replication::Raft;
@@ -17,7 +17,7 @@ use crate::sim::{NodeId, Span};
 const DRAWN_MAX: usize = 80;
 
 pub(super) fn add_messages(
-    set: &Set<'_>,
+    set: &SceneContext<'_>,
     counts: &[Count],
     crack: Option<&Crack>,
     scene: &mut Scene,
@@ -25,7 +25,7 @@ pub(super) fn add_messages(
     let flights = set.shot.flights().into_iter().rev();
     let flights = flights.filter(|(flight, sent)| is_relevant(set, *flight, sent)).take(DRAWN_MAX);
     let mut all: Vec<_> = flights.map(|it| (cargo(set, counts, &it.1), it.0, it.1)).collect();
-    // A chapter has one focus, so routine traffic gives way to a message that carries news.
+    // A chapter has one focus, so routine traffic is hidden while a labeled message is shown.
     let is_news = |cargo: &Cargo, flight: &Flight| {
         !cargo.label.is_empty() && flight.progress != Progress::Arrived
     };
@@ -57,7 +57,7 @@ pub(super) fn add_messages(
 
 /// Returns whether a message is worth drawing. Losses would pile up, so only entries that were
 /// lost recently and requests to a crashed node stay in view.
-fn is_relevant(set: &Set<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
+fn is_relevant(set: &SceneContext<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
     let is_hidden = |id: NodeId| id >= set.raft.stream() && !listeners::is_shown(set, id);
     if is_hidden(sent.from) || is_hidden(sent.to) {
         return false;
@@ -79,8 +79,8 @@ fn is_relevant(set: &Set<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
     }
 }
 
-/// Returns the start of a track, up to `share` but no shorter than any track.
-fn shortened(set: &Set<'_>, track: &Track, share: f64) -> Track {
+/// Returns the first `share` of a track, but no less than the minimum track length.
+fn shortened(set: &SceneContext<'_>, track: &Track, share: f64) -> Track {
     let share = share.max(set.layout.shortest() / track.length());
     let points = (1..=12).map(|step| track.at(share * f64::from(step) / 12.0));
     points.fold(Track::from(track.at(0.0)), Track::line_to)
@@ -88,7 +88,7 @@ fn shortened(set: &Set<'_>, track: &Track, share: f64) -> Track {
 
 /// Returns whether a message stays in view on arrival: one of the separate answers that the
 /// operator gets without replication, or the entries that overwrite a log.
-fn lingers(set: &Set<'_>, sent: &Sent<'_, Raft>) -> bool {
+fn lingers(set: &SceneContext<'_>, sent: &Sent<'_, Raft>) -> bool {
     if set.shot.has_cue(cue::OVERWRITTEN) {
         let is_append = matches!(sent.message, Message::Append { .. });
         return is_append && tally::removed(set).iter().any(|it| it.0 == sent.to);
@@ -98,7 +98,7 @@ fn lingers(set: &Set<'_>, sent: &Sent<'_, Raft>) -> bool {
 }
 
 /// Keeps the lingering messages that arrive at this instant in view, side by side.
-fn add_lingering(set: &Set<'_>, scene: &mut Scene) {
+fn add_lingering(set: &SceneContext<'_>, scene: &mut Scene) {
     if set.is_replicated() && !set.shot.has_cue(cue::OVERWRITTEN) {
         return;
     }
@@ -118,7 +118,7 @@ fn plain(label: impl Into<String>) -> Cargo {
     Cargo::new(label.clone(), label)
 }
 
-fn cargo(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
+fn cargo(set: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
     let kind = names::kind(sent.message);
     match sent.message {
         Message::Vote { round: Round::Pre, .. }
@@ -164,14 +164,14 @@ fn cargo(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
     }
 }
 
-fn is_newer(set: &Set<'_>, term: u32, than: NodeId) -> bool {
+fn is_newer(set: &SceneContext<'_>, term: u32, than: NodeId) -> bool {
     set.shot.world.node(than).server().is_some_and(|server| server.term < term)
 }
 
-/// AppendEntries carries the tile of its entry. Only the longest track of a broadcast names it,
-/// and none in a chapter, where the copies of a message look alike.
+/// Returns the capsule for AppendEntries, with a tile for its entry. Only the longest track of a
+/// broadcast shows the message's name. In a chapter none does, so that all copies look alike.
 fn append(
-    set: &Set<'_>,
+    set: &SceneContext<'_>,
     counts: &[Count],
     sent: &Sent<'_, Raft>,
     previous: u32,
@@ -206,8 +206,9 @@ fn append(
     Cargo { cells, ..Cargo::new(names::kind(sent.message), tile).colored(color) }
 }
 
-/// Only a reply that adds to the leader's current count has a label.
-fn stored(set: &Set<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
+/// Returns the capsule for a successful response, labeled only if it adds to the leader's current
+/// count.
+fn stored(set: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
     let record = set.shot.trace.record(sent.sent_by);
     let has_written =
         record.kind == RecordKind::Forced || record.notes.iter().any(|it| it.fact == "appends");

@@ -1,7 +1,7 @@
-//! The connections: tracks that are in use, cuts, and the crack of a partition.
+//! Draws the connections: tracks in use, cut links, and the crack that marks a partition.
 
 use super::tally::Count;
-use super::{GROUND, Set, cue, listeners};
+use super::{GROUND, SceneContext, cue, listeners};
 use crate::draw::{Color, Dash, Item, Point, Rect, Scene, Shape, Sign, Track, things};
 use crate::patterns::kit::words::many;
 use crate::patterns::state_machine_replication::message::Note;
@@ -11,16 +11,16 @@ use crate::sim::NodeId;
 /// A line across the ring that separates the two sides of a partition.
 pub(super) struct Crack {
     ends: [Point; 2],
-    /// Whether the partition has healed, and is drawn only to sum up a chapter.
+    /// Whether the partition has healed, and is drawn only for a chapter's recap.
     is_past: bool,
 }
 
 impl Crack {
-    /// Returns the crack, if the cuts between the nodes are exactly those that one line makes.
-    pub fn of(set: &Set<'_>) -> Option<Crack> {
+    /// Returns the crack, if a single line separates exactly the nodes whose links are cut.
+    pub fn of(set: &SceneContext<'_>) -> Option<Crack> {
         let (raft, world, nodes) = (set.raft, set.shot.world, &set.layout.nodes);
         let is_past = set.shot.has_cue(cue::RECAP);
-        // After healing, the minority is known by the entries that it had to remove.
+        // After healing, identify the minority by the entries that it had to remove.
         let was_overwritten = |id: NodeId| {
             set.shot.notes().iter().any(|it| it.1 == id && matches!(it.2, Note::Cut { .. }))
         };
@@ -43,14 +43,14 @@ impl Crack {
         (b.x - a.x) * (point.y - a.y) < (b.y - a.y) * (point.x - a.x)
     }
 
-    /// Returns the share of a track's length at which it meets the crack.
+    /// Returns the fraction of a track's length at which it meets the crack.
     pub fn crossing(&self, track: &Track) -> Option<f64> {
         let side = self.is_left(track.at(0.0));
         let mut shares = (1..=48).map(|step| f64::from(step) / 48.0);
         shares.find(|share| self.is_left(track.at(*share)) != side)
     }
 
-    fn item(&self, set: &Set<'_>) -> Item {
+    fn item(&self, set: &SceneContext<'_>) -> Item {
         let ([a, b], ring) = (self.ends, set.layout.ring);
         let reach = 2.6 * set.layout.radius;
         let outward = |end: Point| {
@@ -82,7 +82,7 @@ impl Crack {
     }
 
     /// Labels each side in the nearest free corner of the ring.
-    fn add_labels(&self, set: &Set<'_>, scene: &mut Scene) {
+    fn add_labels(&self, set: &SceneContext<'_>, scene: &mut Scene) {
         let (ring, floor) = (set.layout.ring, set.layout.room.area().bottom() - 16.0);
         let (left, right) = (ring.x - 6.0, ring.right() - 30.0);
         let corners = [(left, 16.0), (right, floor), (left, floor), (right, 16.0)];
@@ -115,7 +115,7 @@ impl Crack {
 
 /// Returns the height at which a crack continues from `end` to the left edge, if one of two sensors
 /// is cut off from the node next to the machine.
-fn beside_sensor(set: &Set<'_>, end: Point) -> Option<f64> {
+fn beside_sensor(set: &SceneContext<'_>, end: Point) -> Option<f64> {
     let layout = &set.layout;
     let [upper, lower] = layout.sensors[..] else { return None };
     let x = |id: NodeId| layout.nodes[id.index()].x;
@@ -130,7 +130,7 @@ fn beside_sensor(set: &Set<'_>, end: Point) -> Option<f64> {
 }
 
 pub(super) fn add_tracks(
-    set: &Set<'_>,
+    set: &SceneContext<'_>,
     counts: &[Count],
     crack: Option<&Crack>,
     scene: &mut Scene,
@@ -164,7 +164,7 @@ pub(super) fn add_tracks(
         }
     }
     if let Some(crack) = crack {
-        // The crosses on the tracks lie on top of it.
+        // Insert the crack first, so that the crosses on the tracks are drawn over it.
         scene.items.insert(0, crack.item(set));
         if !set.layout.is_narrow() {
             crack.add_labels(set, scene);
@@ -173,14 +173,14 @@ pub(super) fn add_tracks(
 }
 
 /// Returns the connections to draw, each with the lower id first.
-fn pairs(set: &Set<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
+fn pairs(set: &SceneContext<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
     let (raft, mut pairs) = (set.raft, Vec::new());
     for (id, server) in set.servers() {
         match &server.role {
             _ if set.is_down(id) => {}
             Role::Leader(lead) => pairs.extend(lead.peers.keys().map(|peer| (id, *peer))),
             Role::Candidate(_) | Role::PreCandidate(_) => {
-                pairs.extend(raft.electors(server, id).map(|voter| (id, voter)));
+                pairs.extend(raft.other_voters(server, id).map(|voter| (id, voter)));
             }
             Role::Follower(_) | Role::Halted => {}
         }

@@ -1,0 +1,285 @@
+//! Accumulates the type-erased records of a run and builds its trace.
+
+use super::bars::Bars;
+use super::links;
+use super::plan;
+use super::step_summary::StepSummary;
+use crate::lesson::algorithm::Algorithm;
+use crate::lesson::chart::Chart;
+use crate::lesson::inspect::{Symbol, Tone};
+use crate::lesson::lesson::ACTS_MAX;
+use crate::lesson::metric::{Costs, Metric};
+use crate::lesson::statement::Statements;
+use crate::link::complaint::Complaint;
+use crate::run::cache::Cache;
+use crate::run::clocks::Dials;
+use crate::run::digest::extend_chain;
+use crate::run::timers::Waits;
+use crate::run::trace::{
+    Actor, Announcement, Ending, Message, NarratedPart, Planned, Record, RecordKind, Source, Stage,
+    Standing, Stretch, Trace, Verdict,
+};
+use crate::sim::fault::MessageName;
+use crate::sim::simulation::End;
+use crate::sim::sorted::{SortedSet, sort_by_key};
+use crate::sim::time::{NodeId, Time};
+use crate::sim::vector::VectorClock;
+use crate::sim::world::Outcome;
+
+pub(super) struct TraceBuilder {
+    pub(super) cast: Vec<Actor>,
+    pub(super) records: Vec<Record>,
+    pub(super) acts: Vec<Planned>,
+    /// One entry for each part of the story.
+    pub(super) parts: Vec<NarratedPart>,
+    pub(super) stretches: Vec<Stretch>,
+    pub(super) dials: Dials,
+    pub(super) bars: Bars,
+    pub(super) waits: Waits,
+    pub(super) complaints: Vec<Complaint>,
+    pub(super) corrected: Option<u32>,
+    /// The symbols for the legend, each once.
+    pub(super) symbols: Vec<Symbol>,
+    last_at: Vec<Option<u32>>,
+    last_global: Option<u32>,
+    pub(super) badges: Vec<String>,
+}
+
+/// The pattern-specific details of a step.
+#[derive(Default)]
+pub(super) struct StepDetails {
+    pub(super) text: String,
+    pub(super) notes: Vec<Announcement>,
+    pub(super) chip: Option<(String, Tone)>,
+    pub(super) clock: Option<VectorClock>,
+    /// A fingerprint of the nodes that may have changed.
+    pub(super) states: u64,
+}
+
+/// The pattern-specific details that are collected when a run ends.
+pub(super) struct FinalDetails {
+    pub(super) pattern: &'static str,
+    pub(super) letters: Vec<Message>,
+    pub(super) titles: Vec<(MessageName, String)>,
+    pub(super) allowed: Vec<(NodeId, NodeId)>,
+    /// One verdict for each property.
+    pub(super) verdicts: Vec<Verdict>,
+    pub(super) costs: Costs,
+    pub(super) metrics: Vec<Metric>,
+    pub(super) algorithm: Algorithm,
+    pub(super) charts: Vec<Chart>,
+    pub(super) tree: Option<&'static str>,
+    pub(super) estimated: &'static [&'static str],
+    pub(super) end: End,
+    pub(super) keepers: Vec<NodeId>,
+    /// For each node, whether the story can begin without it.
+    pub(super) later: Vec<bool>,
+    /// Whether the page opens at the first part of the story.
+    pub(super) with_story: bool,
+    pub(super) statements: Statements,
+}
+
+impl TraceBuilder {
+    pub(super) fn new(cast: Vec<Actor>, parts: Vec<NarratedPart>) -> TraceBuilder {
+        TraceBuilder {
+            records: Vec::new(),
+            acts: Vec::new(),
+            parts,
+            stretches: Vec::new(),
+            dials: Dials::default(),
+            bars: Bars::default(),
+            waits: Waits::new(cast.len()),
+            complaints: Vec::new(),
+            corrected: None,
+            symbols: Vec::new(),
+            last_at: vec![None; cast.len()],
+            last_global: None,
+            badges: vec![String::new(); cast.len()],
+            cast,
+        }
+    }
+
+    /// Adds an intervention and returns its index.
+    pub(super) fn add_intervention(
+        &mut self,
+        source: Source,
+        text: String,
+        time: Option<Time>,
+    ) -> u32 {
+        let planned =
+            Planned { source, text, time, event: None, void: None, skipped: false, unread: None };
+        self.acts.push(planned);
+        self.acts.len() as u32 - 1
+    }
+
+    /// Adds an intervention that cannot be parsed, with the reason.
+    pub(super) fn add_invalid(&mut self, source: Source, text: &str, why: String) {
+        self.complaints.push(Complaint::new(text, &format!("{why}; it is left out")));
+        let number = self.add_intervention(source, text.to_string(), None);
+        self.acts[number as usize].unread = Some(why);
+    }
+
+    /// Reports the interventions beyond `ACTS_MAX`.
+    pub(super) fn report_excess(&mut self, acts: &[(Source, &String)]) {
+        if let Some((_, first)) = acts.get(ACTS_MAX) {
+            let more = acts.len() - ACTS_MAX;
+            let why = format!(
+                "a run takes at most {ACTS_MAX} interventions; this and {} more are left out",
+                more - 1
+            );
+            self.complaints.push(Complaint::new(first, &why));
+        }
+    }
+
+    /// Returns the script lines that `skips` leaves out, and reports invalid entries. The script
+    /// has `count` lines.
+    pub(super) fn skipped(&mut self, skips: &[String], count: u32) -> SortedSet<u32> {
+        let mut skipped = SortedSet::new();
+        for text in skips {
+            match plan::skipped(text, count) {
+                Some(lines) => skipped.extend(lines),
+                None => {
+                    let why = format!("the script has lines 1 to {count}");
+                    self.complaints.push(Complaint::new(&format!("skip={text}"), &why));
+                }
+            }
+        }
+        skipped
+    }
+
+    /// Records a step.
+    pub(super) fn write(&mut self, step: &StepSummary<'_>, details: StepDetails) {
+        self.stretch(step);
+        let (kind, node) = step.place();
+        let before = match node {
+            // Global events form their own sequence, which begins with the start event.
+            None => self.last_global.replace(step.index),
+            // No node observes a lost message, so it is not part of any node's history.
+            Some(_) if kind == RecordKind::Lost => None,
+            Some(node) => self.last_at[node.index()].replace(step.index).or(Some(0)),
+        };
+        if let Some(act) = step.act {
+            let act = &mut self.acts[act as usize];
+            act.event = Some(step.index);
+            if let Outcome::Void(why) | Outcome::Lost(why) = step.outcome {
+                act.void = Some(why);
+            }
+        }
+        let chained = self.records.last().map_or(0, |record| record.chain);
+        self.records.push(Record {
+            time: step.time,
+            kind,
+            node,
+            text: details.text,
+            cause: step.cause,
+            before,
+            message: step.flight,
+            sent: step.sent.to_vec(),
+            notes: details.notes,
+            chip: details.chip,
+            clock: details.clock,
+            act: step.act,
+            lines: step.lines,
+            breaks: Vec::new(),
+            chain: extend_chain(chained, &step.facts(details.states)),
+        });
+    }
+
+    fn stretch(&mut self, step: &StepSummary<'_>) {
+        for stretch in self.stretches.iter_mut().filter(|stretch| stretch.to.is_none()) {
+            if step.ends(&stretch.kind) {
+                stretch.to = Some(step.index);
+            }
+        }
+        if let Some(kind) = step.begins() {
+            self.stretches.push(Stretch { from: step.index, to: None, kind });
+        }
+    }
+
+    /// Updates the badge of `node`, and returns the badge if it changed.
+    pub(super) fn chip(
+        &mut self,
+        node: NodeId,
+        (badge, tone): (String, Tone),
+    ) -> Option<(String, Tone)> {
+        let old = std::mem::replace(&mut self.badges[node.index()], badge.clone());
+        (old != badge).then_some((badge, tone))
+    }
+
+    /// Builds the trace. Marks the events that violated a property, and sorts the story's parts by
+    /// event.
+    pub(super) fn build(mut self, details: FinalDetails, stage: Box<dyn Stage>) -> Trace {
+        for (number, verdict) in (0..).zip(&details.verdicts) {
+            if let Standing::Broken(event, _) = verdict.standing {
+                self.records[event as usize].breaks.push(number);
+            }
+        }
+        self.parts.retain(|part| part.at.is_some() || !part.text.is_empty());
+        for (place, part) in (0..).zip(&mut self.parts) {
+            part.place = place;
+        }
+        sort_by_key(&mut self.parts, |part| part.at.unwrap_or(u32::MAX));
+        let FinalDetails { letters, allowed, .. } = details;
+        let lost = letters.iter().filter(|message| matches!(message.ending, Ending::Lost(..)));
+        let costs = Costs { lost: lost.count() as u64, ..details.costs };
+        let links = links::links(&allowed, self.cast.len(), &letters);
+        let first = self.parts.iter().find_map(|part| part.at);
+        let opening = first.filter(|_| details.with_story).unwrap_or(0);
+        let entrances = entrances(&details.later, &self.records, &letters);
+        Trace {
+            pattern: details.pattern,
+            cast: self.cast,
+            links,
+            records: self.records,
+            letters,
+            titles: details.titles,
+            stretches: self.stretches,
+            dials: self.dials,
+            bars: self.bars.all,
+            beats: self.parts,
+            verdicts: details.verdicts,
+            acts: self.acts,
+            complaints: shortened(self.complaints),
+            algorithm: details.algorithm,
+            charts: details.charts,
+            tree: details.tree,
+            estimated: details.estimated,
+            costs,
+            metrics: details.metrics,
+            end: details.end,
+            opening,
+            entrances,
+            corrected: self.corrected,
+            symbols: self.symbols,
+            stage,
+            cache: Cache::new(details.keepers),
+            waits: self.waits,
+            statements: details.statements,
+            recorded: None,
+        }
+    }
+}
+
+/// Returns the event from which the story needs each node. That is the start, except for a node
+/// that joins `later`: it is needed from its first step or the first message sent to it.
+fn entrances(later: &[bool], records: &[Record], letters: &[Message]) -> Vec<u32> {
+    let mut all: Vec<u32> = later.iter().map(|later| if *later { u32::MAX } else { 0 }).collect();
+    let steps = (0..).zip(records).skip(1).filter_map(|(at, record)| Some((record.node?, at)));
+    let sent = letters.iter().map(|message| (message.name.to, message.sent_by.max(1)));
+    for (node, at) in steps.chain(sent) {
+        let from = &mut all[node.index()];
+        *from = at.min(*from);
+    }
+    all
+}
+
+/// Truncates a long list of complaints, and says how many were omitted.
+fn shortened(mut complaints: Vec<Complaint>) -> Vec<Complaint> {
+    const MOST: usize = 100;
+    if complaints.len() > MOST {
+        let more = complaints.len() - MOST;
+        complaints.truncate(MOST);
+        complaints.push(Complaint::new("…", &format!("{more} further parts cannot be used")));
+    }
+    complaints
+}

@@ -1,0 +1,72 @@
+//! Runs a prefix of a link and reports only its timers, fsyncs and sent messages.
+//!
+//! Building a counterexample's link takes hundreds of such runs, so they skip all text, metrics and
+//! verdicts.
+
+use super::begin;
+use super::measure::Plan;
+use super::step_summary::StepSummary;
+use crate::lesson::lesson::{EVENTS_MAX, Lesson};
+use crate::link::Link;
+use crate::run::trace::RecordKind;
+use crate::sim::fault::MessageName;
+use crate::sim::simulation::Envelope;
+use crate::sim::time::{NodeId, Time};
+
+/// The treatment of messages that the link does not mention.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Rest {
+    /// They are delivered normally.
+    Free,
+    /// They are held.
+    Held,
+}
+
+/// The summary of one event.
+#[derive(Copy, Clone, Debug)]
+pub struct Glimpse {
+    /// The time of the event.
+    pub time: Time,
+    /// The node and the kind of event, if a timer fired or an fsync completed.
+    pub own: Option<(NodeId, RecordKind)>,
+}
+
+/// A message that was sent.
+#[derive(Clone, Debug)]
+pub struct Letter {
+    /// The message's name.
+    pub name: MessageName,
+    /// The send time.
+    pub sent: Time,
+    /// The message's label.
+    pub label: String,
+}
+
+/// Runs `link`, which must skip the script, until `see` returns false. Returns the messages sent so
+/// far, without duplicates.
+pub fn glimpse<L: Lesson>(
+    link: &Link,
+    rest: Rest,
+    see: &mut dyn FnMut(Glimpse) -> bool,
+) -> Vec<Letter> {
+    let (values, _) = L::params().resolve(&link.params);
+    let lesson = L::new(&values);
+    let mut simulation = begin(&lesson, &values, EVENTS_MAX);
+    simulation.hold_rest(rest == Rest::Held);
+    Plan::new(&lesson, link).post(&mut simulation);
+    while let Ok(step) = simulation.step() {
+        let (kind, node) = StepSummary::of(&step).place();
+        let is_own = matches!(kind, RecordKind::Timer | RecordKind::Forced);
+        let own = node.filter(|_| is_own).map(|node| (node, kind));
+        if !see(Glimpse { time: step.time, own }) {
+            break;
+        }
+    }
+    let sent = simulation.flights().iter().filter(|flight| flight.copy_of.is_none());
+    let letter = |flight: &Envelope<L>| Letter {
+        name: flight.name,
+        sent: flight.sent,
+        label: flight.message.to_string(),
+    };
+    sent.map(letter).collect()
+}

@@ -1,0 +1,375 @@
+//! View state: parsing the view half of a link, selection, comparison and linked highlighting.
+
+use super::chapters::split_part;
+use super::experiments::SETUP;
+use super::{END, Kind, Session, notes, pointer};
+use crate::lesson::lesson::ACTS_MAX;
+use crate::lesson::{CommandSpec, Params, inspect};
+use crate::link::{Complaint, Link, intervention};
+use crate::run::Trace;
+use crate::run::cut::Cut;
+use crate::run::trace::Ending;
+use crate::sim::time::NodeId;
+use crate::view::Target;
+
+/// The highlight of an item, which is the same in every view.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Lit {
+    /// The item is selected, or is an end of the selected message.
+    Selected,
+    /// The item is hovered, or belongs to the hovered item.
+    Hovered,
+}
+
+/// The part of the page that is shown when it is embedded in an iframe.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub enum Embed {
+    /// Stage, caption and diagram.
+    Run,
+    /// Stage, caption and story.
+    Story,
+    /// Stage, caption and algorithm.
+    Code,
+    /// Stage, caption and charts.
+    Chart,
+}
+
+impl Embed {
+    /// Each variant with its keyword in links.
+    const WORDS: [(&str, Embed); 4] = [
+        ("1", Embed::Run),
+        ("story", Embed::Story),
+        ("code", Embed::Code),
+        ("chart", Embed::Chart),
+    ];
+
+    /// Returns its keyword in links.
+    pub fn word(self) -> &'static str {
+        let own = Embed::WORDS.iter().find(|(_, part)| *part == self);
+        own.map_or("1", |(word, _)| word)
+    }
+}
+
+/// A change that one step made to a node's card.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Change {
+    /// The name of the row.
+    pub name: String,
+    /// The old value, or `None` if the row was added.
+    pub was: Option<String>,
+    /// The new value, or `None` if the row was removed.
+    pub is: Option<String>,
+}
+
+/// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
+/// as typed.
+pub fn exactly(params: &Params, commands: &[CommandSpec], trace: &Trace, link: Link) -> Link {
+    let mut link = canonical_view(trace, link);
+    link.params = params.exactly(&link.params);
+    for text in link.acts.iter_mut().take(ACTS_MAX) {
+        *text = intervention::exactly(commands, &trace.cast, text);
+    }
+    link
+}
+
+/// Canonicalizes the view half of `link`.
+fn canonical_view(trace: &Trace, mut link: Link) -> Link {
+    let event = |text: &str| {
+        let number = text.trim_matches(|c: char| !c.is_ascii_digit());
+        (!text.contains(['-', '−'])).then(|| number.to_string())
+    };
+    let thing = |text: &str| Some(intervention::thing(&trace.cast, text));
+    let listed = |text: &str| Some(text.replace([' ', ';', '.'], ",").replace(",,", ","));
+    let is_thing = |text: &str| pointer::read(trace, text).is_some();
+    let repair = |said: &mut Option<String>,
+                  fits: &dyn Fn(&str) -> bool,
+                  repaired: &dyn Fn(&str) -> Option<String>| {
+        if let Some(text) = said.as_mut().filter(|text| !fits(text))
+            && let Some(other) = repaired(text).filter(|other| fits(other))
+        {
+            *text = other;
+        }
+    };
+    let is_moment = |text: &str| {
+        [END, SETUP].contains(&text) || text.parse::<u32>().is_ok() || split_part(text).is_some()
+    };
+    repair(&mut link.at, &is_moment, &event);
+    repair(&mut link.select, &is_thing, &thing);
+    repair(&mut link.with, &is_thing, &thing);
+    repair(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &listed);
+    link
+}
+
+impl Session {
+    /// Applies the view half of the link, and records a complaint for each invalid part.
+    pub(super) fn with_view_state(mut self) -> Session {
+        let last = self.trace.last();
+        self.link = canonical_view(&self.trace, self.link);
+        (self.cursor, self.from) = (self.opening(), self.opening());
+        (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
+        self.pending_parts = 0;
+        self.complaints.clear();
+        if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
+            let why = "this pattern has no exercise of this name";
+            self.complaints.push(Complaint::new(&format!("exercise={id}"), why));
+        }
+        let (notes, complaints) = notes::read(&self.link.notes, last);
+        self.notes = notes;
+        self.complaints.extend(complaints);
+        if self.link.at.as_deref() == Some(SETUP) {
+            // A link that is shared from here names the event, so it keeps its moment.
+            let setup = self.setup();
+            self.link.at = (setup != self.cursor).then(|| setup.to_string());
+        }
+        if let Some(text) = &self.link.at {
+            let part = format!("at={text}");
+            match text.parse::<u32>() {
+                Ok(at) if at <= last => self.cursor = at,
+                Ok(_) => {
+                    let why = format!("the last event is {last}; that one is shown");
+                    self.cursor = last;
+                    self.complaints.push(Complaint::new(&part, &why));
+                }
+                Err(_) if text == END => self.cursor = last,
+                Err(_) => match self.read_part(text) {
+                    Some(moment) => (self.cursor, self.pending_parts) = moment,
+                    None => {
+                        let why = "that is not the number of an event; the start is shown";
+                        self.complaints.push(Complaint::new(&part, why));
+                    }
+                },
+            }
+        }
+        let whole_page = self.embed().is_none();
+        let mut complain = |name: &str, text: &str, why: &str| {
+            self.complaints.push(Complaint::new(&format!("{name}={text}"), why));
+        };
+        if let Some(text) = &self.link.select {
+            self.selected = pointer::read(&self.trace, text);
+            if self.selected.is_none() {
+                let why = "there is no such node, event or message; nothing is selected";
+                complain("select", text, why);
+            }
+        }
+        if let Some(text) = &self.link.with {
+            match (pointer::read(&self.trace, text), self.selected) {
+                (Some(Target::Event(event)), _) => self.compared = Some(event),
+                (Some(Target::Node(other)), Some(Target::Node(_))) => self.beside = Some(other),
+                _ => complain("with", text, "there is no such event or node; nothing is compared"),
+            }
+        }
+        if let Some(text) = self.link.clocks.as_ref().filter(|text| *text != "1") {
+            complain("clocks", text, "it can only be 1; no clocks are shown");
+        }
+        if let Some(text) = self.link.embed.as_ref().filter(|_| whole_page) {
+            let why = "it can be 1, story, code or chart; the whole page is shown";
+            complain("embed", text, why);
+        }
+        if let Some(text) = &self.link.cut {
+            self.cut = Cut::read(&self.trace, text);
+            if self.cut.is_none() {
+                let why = "a cut is an event's number for every node; none is shown";
+                complain("cut", text, why);
+            }
+        }
+        self.seen = self.seen.max(self.cursor);
+        self
+    }
+
+    pub(super) fn selecting(mut self, target: Option<Target>) -> Session {
+        let same = self.selected == target;
+        self.selected = target;
+        self.link.select = target.map(|target| pointer::text(&self.trace, target));
+        self.complaints.retain(|complaint| !complaint.part.starts_with("select="));
+        match target {
+            Some(_) if same => self,
+            Some(Target::Event(_)) if self.beside.is_none() => self,
+            _ => self.comparing(None),
+        }
+    }
+
+    pub(super) fn comparing(mut self, event: Option<u32>) -> Session {
+        if event.is_some() && !matches!(self.selected, Some(Target::Event(_))) {
+            let here = Target::Event(self.cursor);
+            self = self.selecting(Some(here));
+        }
+        let last = self.trace.last();
+        self.compared = event.filter(|event| *event <= last);
+        self.beside = None;
+        let target = self.compared.map(Target::Event);
+        self.link.with = target.map(|target| pointer::text(&self.trace, target));
+        self.complaints.retain(|complaint| !complaint.part.starts_with("with="));
+        self
+    }
+
+    pub(super) fn comparing_nodes(self, node: NodeId, other: Option<NodeId>) -> Session {
+        let mut next = self.selecting(Some(Target::Node(node))).comparing(None);
+        next.beside = other.filter(|other| *other != node);
+        let target = next.beside.map(Target::Node);
+        next.link.with = target.map(|target| pointer::text(&next.trace, target));
+        next
+    }
+
+    pub(super) fn showing_clocks(mut self, written: bool) -> Session {
+        let written = written && !self.trace.counters().is_empty();
+        self.link.clocks = written.then(|| "1".to_string());
+        self.complaints.retain(|complaint| !complaint.part.starts_with("clocks="));
+        self
+    }
+
+    /// Whether the diagram shows logical clocks.
+    pub fn clocks(&self) -> bool {
+        self.link.clocks.as_deref() == Some("1") && !self.trace.counters().is_empty()
+    }
+
+    pub(super) fn cutting(mut self, cut: Option<Cut>) -> Session {
+        self.link.cut = cut.as_ref().map(Cut::text);
+        self.cut = cut;
+        self.complaints.retain(|complaint| !complaint.part.starts_with("cut="));
+        self
+    }
+
+    /// Selects the next item of this kind, wrapping around after the last.
+    pub(super) fn next(self, kind: Kind) -> Session {
+        let all: Vec<Target> = match kind {
+            Kind::Letter => {
+                self.trace.in_flight(self.cursor).map(|(id, _)| Target::Letter(id)).collect()
+            }
+            Kind::Node => (0..).map(NodeId).take(self.trace.cast.len()).map(Target::Node).collect(),
+        };
+        let now = all.iter().position(|target| Some(*target) == self.selected);
+        let next = now.map_or(0, |now| (now + 1) % all.len());
+        match all.get(next) {
+            Some(target) => self.selecting(Some(*target)),
+            None => self,
+        }
+    }
+
+    /// Returns the part to show if the page is embedded: the run and one panel beside it.
+    pub fn embed(&self) -> Option<Embed> {
+        let word = self.link.embed.as_deref()?;
+        Embed::WORDS.iter().find(|(known, _)| *known == word).map(|(_, part)| *part)
+    }
+
+    /// Whether the page is embedded in another page.
+    pub fn embedded(&self) -> bool {
+        self.embed().is_some()
+    }
+
+    /// Returns the highlight of `target`, so that every view highlights the same items.
+    pub fn lit(&self, target: Target) -> Option<Lit> {
+        let shows = |of: Option<Target>| of.is_some_and(|of| self.belongs(target, of));
+        let with = self.compared.map(Target::Event).or(self.beside.map(Target::Node));
+        if shows(self.selected) || with == Some(target) {
+            return Some(Lit::Selected);
+        }
+        shows(self.hovered).then_some(Lit::Hovered)
+    }
+
+    /// Whether `target` is `of` or belongs to it, as a message's ends do, or an event's node and
+    /// message.
+    fn belongs(&self, target: Target, of: Target) -> bool {
+        let letter = |letter: u32, event: u32| {
+            let letter = self.trace.letters.get(letter as usize);
+            letter.is_some_and(|letter| {
+                let end = match letter.ending {
+                    Ending::Arrived(event) | Ending::Lost(event, _) => Some(event),
+                    Ending::Open(_) => None,
+                };
+                letter.sent_by == event || end == Some(event)
+            })
+        };
+        match (of, target) {
+            _ if of == target => true,
+            (Target::Letter(id), Target::Event(event)) => letter(id, event),
+            (Target::Event(event), Target::Node(node)) => {
+                self.trace.record(event).node == Some(node)
+            }
+            (Target::Event(event), Target::Letter(id)) => {
+                self.trace.record(event).message == Some(id)
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the changes that the current event made to the card of `node`.
+    pub fn changes(&self, node: NodeId) -> Vec<Change> {
+        let Some(before) = self.cursor.checked_sub(1) else {
+            return Vec::new();
+        };
+        let stage = self.trace.stage();
+        let (old, new) = (stage.card(before, node), stage.card(self.cursor, node));
+        let (old, new) = (&old, &new);
+        let value = |rows: &[inspect::Row], name: &str| {
+            let row = rows.iter().find(|row| row.name == name);
+            row.map(|row| row.value.clone())
+        };
+        let names = inspect::changed(old, new).into_iter();
+        let mut changes: Vec<Change> = names
+            .flat_map(|name| {
+                let was = old.rows.iter().find(|row| row.name == name);
+                match (was, new.rows.iter().find(|row| row.name == name)) {
+                    (Some(old), Some(new)) if !new.cells.is_empty() => cell_changes(old, new),
+                    _ => vec![Change {
+                        name: name.to_string(),
+                        was: value(&old.rows, name),
+                        is: value(&new.rows, name),
+                    }],
+                }
+            })
+            .collect();
+        let gone = old.rows.iter().filter(|row| value(&new.rows, &row.name).is_none());
+        changes.extend(gone.map(|row| Change {
+            name: row.name.clone(),
+            was: Some(row.value.clone()),
+            is: None,
+        }));
+        changes
+    }
+
+    /// Describes the current event's changes to the card of `node` in a sentence.
+    pub fn change_words(&self, node: NodeId) -> String {
+        let one = |change: &Change| {
+            let name = &change.name;
+            match (&change.was, &change.is) {
+                (Some(was), Some(is)) if was != is => format!("{name} from {was} to {is}"),
+                (None, Some(is)) => format!("{name}: {is}"),
+                (Some(_), None) => format!("{name} (gone)"),
+                _ => name.clone(),
+            }
+        };
+        let changes: Vec<String> = self.changes(node).iter().map(one).collect();
+        match changes.as_slice() {
+            [] if self.cursor == 0 => "This is the start.".to_string(),
+            [] => format!("This step changed nothing at {}.", self.trace.name(node)),
+            [one] => format!("This step changed {one}."),
+            [all @ .., last] => format!("This step changed {} and {last}.", all.join(", ")),
+        }
+    }
+}
+
+/// Maximum number of changed cells in a row that are listed individually.
+const CELLS_LISTED_MAX: usize = 3;
+
+/// Returns the changed cells and marks of a row, or a single change for the whole row if there are
+/// many.
+fn cell_changes(old: &inspect::Row, new: &inspect::Row) -> Vec<Change> {
+    let beside = inspect::beside(&old.cells, &new.cells);
+    let changed: Vec<_> = beside.iter().filter(|one| one.changed()).collect();
+    let moved: Vec<_> = new.marks.iter().filter(|mark| mark.moved(&old.marks)).collect();
+    if changed.len() + moved.len() == 0 || changed.len() > CELLS_LISTED_MAX {
+        return vec![Change { name: new.name.clone(), was: None, is: None }];
+    }
+    let value = |cell: &inspect::Cell| cell.value.clone();
+    let cells = changed.into_iter().map(|one| Change {
+        name: format!("{} {}", new.name, one.label()),
+        was: one.was.map(value),
+        is: one.is.map(value),
+    });
+    let marks = moved.into_iter().take(CELLS_LISTED_MAX).map(|mark| Change {
+        name: mark.title(),
+        was: mark.among(&old.marks).map(|was| was.value.clone()),
+        is: Some(mark.value.clone()),
+    });
+    cells.chain(marks).collect()
+}

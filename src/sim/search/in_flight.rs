@@ -1,0 +1,58 @@
+//! In-flight messages of the model checkers, each shared by thousands of states.
+
+use super::hash;
+use crate::sim::sorted::SortedMap;
+use crate::sim::time::NodeId;
+use std::hash::{Hash, Hasher};
+use std::ops::Deref;
+use std::rc::Rc;
+
+/// An in-flight message as `(from, to, message)`, reference-counted and with a cached hash. The
+/// whole set of messages is copied and hashed on every send and delivery, so each unchanged message
+/// should cost only one word.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Letter<M: Eq> {
+    sent: Rc<(NodeId, NodeId, M)>,
+    hash: u32,
+}
+
+impl<M: Clone + Eq + Hash> Letter<M> {
+    /// Wraps a copy of `message` and computes its hash.
+    pub fn new(from: NodeId, to: NodeId, message: &M) -> Self {
+        let sent = Rc::new((from, to, message.clone()));
+        Letter { hash: hash(&sent) as u32, sent }
+    }
+
+    /// Whether sender, receiver and message all match.
+    pub fn is(&self, from: NodeId, to: NodeId, message: &M) -> bool {
+        self.0 == from && self.1 == to && self.2 == *message
+    }
+}
+
+impl<M: Eq> Deref for Letter<M> {
+    type Target = (NodeId, NodeId, M);
+
+    fn deref(&self) -> &Self::Target {
+        &self.sent
+    }
+}
+
+impl<M: Eq> Hash for Letter<M> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        state.write_u32(self.hash);
+    }
+}
+
+/// Adds one copy of `letter` to the multiset `mail`.
+pub fn add<L: Ord>(mail: &mut SortedMap<L, u8>, letter: L) {
+    let count = mail.entry(letter).or_insert(0);
+    *count = count.saturating_add(1);
+}
+
+/// Removes from the multiset `mail` one copy of the first message that satisfies `is_match`.
+pub fn take<L>(mail: &mut SortedMap<L, u8>, is_match: impl Fn(&L) -> bool) {
+    if let Some((_, count)) = mail.iter_mut().find(|(letter, _)| is_match(letter)) {
+        *count -= 1;
+    }
+    mail.retain(|_, count| *count > 0);
+}

@@ -1,0 +1,123 @@
+//! Per-node events: timers, forced writes, and the backlog of a paused node.
+
+use super::{Armed, Item, Journey, Priority, Simulation, Write};
+use crate::sim::protocol::Protocol;
+use crate::sim::random::{Tag, below};
+use crate::sim::time::{LocalTime, NodeId, Span};
+
+impl<P: Protocol> Simulation<'_, P> {
+    pub(super) fn arm(&mut self, node: NodeId, timer: P::Timer, least: Span, most: Span) {
+        self.disarm(node, timer);
+        let mut wait = least;
+        if most > least {
+            let mut rng = self.draw(Tag::Timer, node);
+            wait = Span(least.0 + below(&mut rng, most.0 - least.0 + 1));
+        }
+        let clock = &self.world.slot(node).clock;
+        let deadline = LocalTime(clock.stopwatch(self.now).0.saturating_add_unsigned(wait.0));
+        let at = clock.passes(deadline, self.now);
+        let key = Some(self.schedule(at, Priority::Protocol, Item::Timer { node, timer }));
+        let armed = Armed { key, start: self.now, deadline, cause: self.steps };
+        self.timers.insert((node, timer), armed);
+    }
+
+    pub(super) fn disarm(&mut self, node: NodeId, timer: P::Timer) {
+        if let Some(Armed { key: Some(key), .. }) = self.timers.remove(&(node, timer)) {
+            self.queue.remove(&key);
+        }
+    }
+
+    pub(super) fn defer(&mut self, node: NodeId, item: Item<P>) {
+        match &item {
+            Item::Message(id) => {
+                let flight = &mut self.flights[*id as usize];
+                flight.journey = Journey::Waiting;
+                flight.key = None;
+            }
+            Item::Timer { node, timer } => {
+                self.timers.get_mut(&(*node, *timer)).expect("armed").key = None;
+            }
+            Item::Forced(_) | Item::Intervention { .. } => {}
+        }
+        self.backlogs[node.index()].push(item);
+    }
+
+    pub(super) fn cancel_pending(&mut self, node: NodeId) {
+        let gone: Vec<P::Timer> =
+            self.timers.keys().filter(|key| key.0 == node).map(|key| key.1).collect();
+        for timer in gone {
+            self.disarm(node, timer);
+        }
+        self.take_writes(node);
+        self.requeue_backlog(node);
+    }
+
+    /// Requeues the backlog of a paused node at the current time, in its original order.
+    pub(super) fn requeue_backlog(&mut self, node: NodeId) {
+        for item in std::mem::take(&mut self.backlogs[node.index()]) {
+            let alive = self.world.is_up(node);
+            match &item {
+                Item::Timer { timer, .. } if !self.timers.contains_key(&(node, *timer)) => continue,
+                Item::Forced(_) if !alive => continue,
+                _ => {}
+            }
+            let key = self.schedule(self.now, Priority::Protocol, item.clone());
+            match item {
+                Item::Message(id) => {
+                    let flight = &mut self.flights[id as usize];
+                    flight.journey = Journey::Due(self.now);
+                    flight.key = Some(key);
+                }
+                Item::Timer { timer, .. } => {
+                    self.timers.get_mut(&(node, timer)).expect("armed").key = Some(key);
+                }
+                Item::Forced(_) | Item::Intervention { .. } => {}
+            }
+        }
+    }
+
+    pub(super) fn force(&mut self, node: NodeId, token: u64) {
+        // Always draw, so that a disk override does not shift the random stream.
+        let mut rng = self.draw(Tag::Force, node);
+        let usual = self.network.force.draw(&mut rng);
+        let write = Write { node, token, cause: self.steps, asked: self.now, usual };
+        self.schedule_write(write);
+    }
+
+    fn schedule_write(&mut self, write: Write) {
+        let takes = self.world.slot(write.node).disk.unwrap_or(write.usual);
+        let at = write.asked.after(takes).max(self.now);
+        self.schedule(at, Priority::Protocol, Item::Forced(write));
+    }
+
+    /// Removes a node's pending writes from the queue and returns them, oldest first.
+    fn take_writes(&mut self, node: NodeId) -> Vec<Item<P>> {
+        self.queue.take(|item| matches!(item, Item::Forced(write) if write.node == node))
+    }
+
+    /// Reschedules a node's pending writes after its disk latency has changed.
+    pub(super) fn reschedule_writes(&mut self, node: NodeId) {
+        for item in self.take_writes(node) {
+            let Item::Forced(write) = item else { unreachable!("only writes are taken back") };
+            self.schedule_write(write);
+        }
+    }
+
+    /// Reschedules a node's timers after its clock has changed. Their deadlines are in monotonic
+    /// local time.
+    pub(super) fn reschedule_timers(&mut self, node: NodeId) {
+        let mine: Vec<P::Timer> = self
+            .timers
+            .iter()
+            .filter(|(key, armed)| key.0 == node && armed.key.is_some())
+            .map(|(key, _)| key.1)
+            .collect();
+        for timer in mine {
+            let armed = self.timers[&(node, timer)].clone();
+            self.queue.remove(&armed.key.expect("filtered"));
+            let at = self.world.slot(node).clock.passes(armed.deadline, self.now);
+            let key = self.schedule(at, Priority::Protocol, Item::Timer { node, timer });
+            self.timers.insert((node, timer), Armed { key: Some(key), ..armed });
+        }
+    }
+}

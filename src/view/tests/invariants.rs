@@ -1,0 +1,194 @@
+//! Invariants of any drawing: coordinates are finite and in bounds, boxes do not overlap, and
+//! groups are labeled.
+
+use crate::view::diagram::tags::Space;
+use crate::view::labels::{Face, SMALL, text_width};
+use crate::view::shapes::{Anchor, Group, Motion, Point, Scene, Shape, Track};
+
+/// Checks all invariants. `place` identifies the case in failure messages.
+pub fn check(scene: &Scene, place: &str) {
+    finite(scene, place);
+    let mut spots = Vec::new();
+    for shape in &scene.shapes {
+        extent(shape, Point::default(), &mut spots);
+    }
+    for spot in &spots {
+        let inside = (-1.0..=scene.width + 1.0).contains(&spot.x)
+            && (-1.0..=scene.height + 1.0).contains(&spot.y);
+        assert!(inside, "{place}: {spot:?} is outside of {}×{}", scene.width, scene.height);
+    }
+    apart(&boxes(scene, "node"), place);
+    let texts: Vec<Space> =
+        ["chip", "flag", "clocked"].iter().flat_map(|class| boxes(scene, class)).collect();
+    apart(&texts, place);
+    for group in groups(&scene.shapes) {
+        if let Some(Motion { from, to, start, end }) = group.motion {
+            assert!(start <= end, "{place}: {group:?}");
+            for spot in [from, to] {
+                let inside = (-1.0..=scene.width + 1.0).contains(&spot.x)
+                    && (-1.0..=scene.height + 1.0).contains(&spot.y);
+                assert!(inside, "{place}: moves to {spot:?}");
+            }
+        }
+        // Layers and a crowd's focus card are only containers, so they need no label.
+        let holds = ["part", "focus"].contains(&&*group.class) || group.class.contains("focused");
+        let words = holds || group.label.is_some() || group.target.is_some();
+        assert!(words, "{place}: a group of which nothing is said: {:?}", group.class);
+    }
+}
+
+/// Checks that all coordinates are finite, and that the drawing has a label.
+pub fn finite(scene: &Scene, place: &str) {
+    assert!(scene.width.is_finite() && scene.height.is_finite(), "{place}");
+    assert!(!scene.label.is_empty(), "{place}");
+    let mut spots = Vec::new();
+    for shape in &scene.shapes {
+        extent(shape, Point::default(), &mut spots);
+    }
+    let good = |spot: &Point| spot.x.is_finite() && spot.y.is_finite();
+    assert!(spots.iter().all(good), "{place}");
+}
+
+fn apart(spaces: &[Space], place: &str) {
+    for (at, a) in spaces.iter().enumerate() {
+        for b in &spaces[at + 1..] {
+            assert!(!a.overlaps(b), "{place}: {a:?} and {b:?} overlap");
+        }
+    }
+}
+
+/// Returns the bounding boxes of nodes, or of the texts of chips and flags.
+fn boxes(scene: &Scene, class: &str) -> Vec<Space> {
+    let mut found = Vec::new();
+    for group in groups(&scene.shapes) {
+        if group.class.split(' ').next() != Some(class) {
+            continue;
+        }
+        for shape in &group.shapes {
+            match shape {
+                Shape::Rect { at, width, height, class, .. } if class == "node-box" => {
+                    let x = group.at.x + at.x + width / 2.0;
+                    let middle = Point::new(x, group.at.y + at.y + height / 2.0);
+                    found.push(Space::around(middle, *width, *height));
+                }
+                Shape::Text { at, anchor, text, .. } if class != "node" => {
+                    let width = text_width(text, SMALL, Face::Mono);
+                    let shift = match anchor {
+                        Anchor::Start => width / 2.0,
+                        Anchor::Middle => 0.0,
+                        Anchor::End => -width / 2.0,
+                    };
+                    let x = group.at.x + at.x + shift;
+                    let middle = Point::new(x, group.at.y + at.y - 4.2);
+                    found.push(Space::around(middle, width, SMALL));
+                }
+                _ => {}
+            }
+        }
+    }
+    found
+}
+
+/// Returns all groups, including nested ones.
+pub fn groups(shapes: &[Shape]) -> Vec<&Group> {
+    let mut found = Vec::new();
+    for shape in shapes {
+        if let Shape::Group(group) = shape {
+            found.push(group);
+            found.extend(groups(&group.shapes));
+        }
+    }
+    found
+}
+
+/// Returns the classes of a shape.
+pub fn class_of(shape: &Shape) -> &str {
+    match shape {
+        Shape::Line { class, .. }
+        | Shape::Path { class, .. }
+        | Shape::Circle { class, .. }
+        | Shape::Rect { class, .. }
+        | Shape::Text { class, .. } => class,
+        Shape::Dial(dial) => &dial.class,
+        Shape::Group(group) => &group.class,
+    }
+}
+
+/// Collects the extreme points of a shape.
+fn extent(shape: &Shape, origin: Point, spots: &mut Vec<Point>) {
+    let place = |at: &Point| Point::new(origin.x + at.x, origin.y + at.y);
+    match shape {
+        Shape::Line { from, to, .. } => spots.extend([place(from), place(to)]),
+        Shape::Path { d, .. } => spots.extend(path_places(d).iter().map(place)),
+        Shape::Circle { at, r, .. } => {
+            spots.push(place(&Point::new(at.x - r, at.y - r)));
+            spots.push(place(&Point::new(at.x + r, at.y + r)));
+        }
+        Shape::Rect { at, width, height, .. } => {
+            assert!(*width >= 0.0 && *height >= 0.0, "{shape:?}");
+            spots.push(place(at));
+            spots.push(place(&Point::new(at.x + width, at.y + height)));
+        }
+        Shape::Text { at, text, .. } => {
+            assert!(!text.is_empty() || class_of(shape).starts_with("node-"), "{shape:?}");
+            spots.push(place(at));
+        }
+        Shape::Dial(dial) if dial.track == Track::Line => {
+            spots.push(place(&dial.at));
+            spots.push(place(&Point::new(dial.at.x + dial.length(), dial.at.y)));
+        }
+        Shape::Dial(dial) => {
+            spots.push(place(&Point::new(dial.at.x - dial.r, dial.at.y - dial.r)));
+            spots.push(place(&Point::new(dial.at.x + dial.r, dial.at.y + dial.r)));
+        }
+        Shape::Group(group) => {
+            let origin = place(&group.at);
+            group.shapes.iter().for_each(|shape| extent(shape, origin, spots));
+        }
+    }
+}
+
+/// Returns the points of a path that uses the commands M, L, C, H, V, h, v, l and Z.
+fn path_places(d: &str) -> Vec<Point> {
+    let mut places = Vec::new();
+    let mut at = Point::default();
+    let mut rest = d;
+    while let Some(command) = rest.chars().next() {
+        let end = rest[1..].find(|c: char| c.is_ascii_alphabetic()).map_or(rest.len(), |k| k + 1);
+        let numbers: Vec<f64> = rest[1..end]
+            .replace('-', " -")
+            .split([' ', ','])
+            .filter(|part| !part.is_empty())
+            .map(|part| part.parse().unwrap_or_else(|_| panic!("{part:?} in {d}")))
+            .collect();
+        match (command, numbers.as_slice()) {
+            ('M' | 'L', [x, y]) => at = Point::new(*x, *y),
+            // A Bézier curve stays within the convex hull of its control points.
+            ('C', [a, b, c, d, x, y]) => {
+                places.extend([Point::new(*a, *b), Point::new(*c, *d)]);
+                at = Point::new(*x, *y);
+            }
+            ('l', [x, y]) => at = Point::new(at.x + x, at.y + y),
+            ('H', [x]) => at.x = *x,
+            ('h', [x]) => at.x += x,
+            ('V', [y]) => at.y = *y,
+            ('v', [y]) => at.y += y,
+            ('Z' | 'z', []) => {}
+            _ => panic!("{command} {numbers:?} in {d}"),
+        }
+        places.push(at);
+        rest = &rest[end..];
+    }
+    places
+}
+
+/// The texts directly in a group.
+pub fn texts(group: &Group) -> Vec<&str> {
+    let shapes = group.shapes.iter();
+    shapes
+        .filter_map(|shape| match shape {
+            Shape::Text { text, .. } => Some(text.as_str()),
+            _ => None,
+        })
+        .collect()
+}

@@ -16,7 +16,10 @@ pub fn text_of(bytes: &[u8]) -> String {
         String::from_utf16_lossy(&units)
     };
     // Without a byte order mark, detect UTF-16 by the zero byte in each Latin character.
-    let zero = |at: usize| bytes.iter().skip(at).step_by(2).take(8).all(|byte| *byte == 0);
+    let zero = |at: usize| {
+        let is_latin = |pair: &[u8; 2]| pair[at] == 0 && pair[1 - at] != 0;
+        bytes.as_chunks::<2>().0.iter().take(8).all(is_latin)
+    };
     match bytes {
         [0xff, 0xfe, rest @ ..] => wide(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] => wide(rest, u16::from_be_bytes),
@@ -27,9 +30,30 @@ pub fn text_of(bytes: &[u8]) -> String {
         [0, _, 0, _, ..] if zero(0) => wide(bytes, u16::from_be_bytes),
         _ => match std::str::from_utf8(bytes) {
             Ok(text) => text.to_string(),
-            Err(_) => bytes.iter().copied().map(decode_windows_1252).collect(),
+            Err(_) => decode_invalid_utf8(bytes),
         },
     }
+}
+
+/// Decodes UTF-8 with a few damaged bytes as UTF-8. In any other text, each line is UTF-8 if it is
+/// valid and Windows-1252 if not, because files from different programs may be concatenated.
+fn decode_invalid_utf8(bytes: &[u8]) -> String {
+    let (mut valid, mut invalid) = (0, 0);
+    for chunk in bytes.utf8_chunks() {
+        valid += chunk.valid().bytes().filter(|byte| *byte >= 0xc0).count();
+        invalid += usize::from(!chunk.invalid().is_empty());
+    }
+    if valid >= invalid {
+        return String::from_utf8_lossy(bytes).into_owned();
+    }
+    let mut text = String::with_capacity(bytes.len());
+    for line in bytes.split_inclusive(|byte| matches!(byte, b'\n' | b'\r')) {
+        match std::str::from_utf8(line) {
+            Ok(line) => text.push_str(line),
+            Err(_) => text.extend(line.iter().copied().map(decode_windows_1252)),
+        }
+    }
+    text
 }
 
 fn decode_windows_1252(byte: u8) -> char {
@@ -44,6 +68,12 @@ mod tests {
     use super::text_of;
 
     const TEXT: &str = "Zoë,“5 € – so”\n";
+
+    #[test]
+    fn a_bad_byte_affects_only_itself_or_its_line() {
+        assert_eq!(text_of(b"z\xc3\xbcrich \xff\n"), "zürich \u{fffd}\n");
+        assert_eq!(text_of(b"z\xc3\xbcrich\nZo\xeb, J\xf6rg\n"), "zürich\nZoë, Jörg\n");
+    }
 
     #[test]
     fn every_encoding_decodes_to_the_same_text() {

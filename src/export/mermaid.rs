@@ -86,6 +86,10 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
     for (id, actor) in drawing.ids.clone().iter().zip(&trace.cast) {
         drawing.put(&format!("    participant {id} as {}", escaped(&actor.name)));
     }
+    if trace.is_recorded() {
+        drawing.imported_events();
+        return drawing.out;
+    }
     let mut dropped_at = vec![Vec::new(); trace.records.len()];
     for message in &trace.letters {
         if let Ending::Lost(event, _) = message.ending
@@ -135,6 +139,25 @@ impl Drawing<'_> {
         }
     }
 
+    /// Writes the events of an imported log. Each has its own text, and may receive several
+    /// messages.
+    fn imported_events(&mut self) {
+        let trace = self.trace;
+        let mut arrivals = vec![Vec::new(); trace.records.len()];
+        for message in &trace.letters {
+            if let Ending::Arrived(event) | Ending::Lost(event, _) = message.ending {
+                arrivals[event as usize].push(message);
+            }
+        }
+        for (record, arrivals) in trace.records.iter().zip(arrivals).skip(1) {
+            arrivals.into_iter().for_each(|message| self.arrow(message));
+            let time =
+                if trace.is_timed() { format!("{}: ", record.time.exact()) } else { String::new() };
+            self.note(record.node, &(time + &record.text));
+            record.notes.iter().for_each(|note| self.note(Some(note.node), &note.text));
+        }
+    }
+
     fn arrow(&mut self, message: &Message) {
         let (line, head) = match message.look {
             Look::Request => ("-", ">>"),
@@ -157,7 +180,8 @@ impl Drawing<'_> {
         let (from, to) = (message.name.from.index(), message.name.to.index());
         let (from, to) = (&self.ids[from], &self.ids[to]);
         let label = escaped(&message.label);
-        let line = format!("    {from}{line}{head}{to}: {label} ({when}{copy})");
+        let when = if self.trace.is_timed() { format!(" ({when}{copy})") } else { String::new() };
+        let line = format!("    {from}{line}{head}{to}: {label}{when}");
         self.put(&line);
     }
 

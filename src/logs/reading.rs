@@ -265,7 +265,9 @@ const FILE_HOST: &str = "file name";
 const HOST_IS_FILE: &str = "Events that name no host are drawn on a lane named after their file.";
 
 fn stem(name: &str) -> &str {
-    name.rsplit_once('.').map_or(name, |(stem, _)| if stem.is_empty() { name } else { stem })
+    let start = name.rfind(['/', '\\']).map_or(0, |at| at + 1);
+    // Files such as `n1/app.log` and `n2/app.log` differ only in their folder.
+    name.rfind('.').filter(|dot| *dot > start).map_or(name, |dot| &name[..dot])
 }
 
 /// Returns the field that names an event's file.

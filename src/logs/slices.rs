@@ -1,6 +1,6 @@
 //! Yield points, which let the page read a large log in short time slices.
 
-pub(super) use crate::run::incremental::breath as yield_now;
+pub(super) use crate::run::yield_now;
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 

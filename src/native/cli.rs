@@ -3,7 +3,9 @@
 use crate::draw::Room;
 use clap::{ArgGroup, Parser};
 use clap_complete::Shell;
+use std::num::NonZeroUsize;
 use std::ops::Range;
+use std::path::PathBuf;
 
 const AFTER_HELP: &str = "\
 An invalid part of a link is not an error: the default is used, and the problem is reported in the
@@ -40,6 +42,23 @@ pub(super) struct Cli {
     /// Print the pseudocode with its line names; ● marks a rule, and ○ one that is off
     #[arg(long, group = "mode", help_heading = "Export")]
     pub(super) algorithm: bool,
+
+    /// Read your own log instead of a link; several files are merged, and - is standard input
+    #[arg(long, value_name = "FILE", num_args = 1.., help_heading = "Your own log")]
+    #[arg(conflicts_with_all = ["links", "scene", "room", "algorithm", "seeds", "variants"])]
+    #[arg(conflicts_with_all = ["sweep", "check", "grade", "serve", "pages", "completions"])]
+    pub(super) log: Vec<PathBuf>,
+    /// A regular expression for one event of the log, with the groups host and event
+    #[arg(long, value_name = "REGEX", requires = "log", help_heading = "Your own log")]
+    #[arg(allow_hyphen_values = true)]
+    pub(super) expression: Option<String>,
+    /// A regular expression for the separator between executions
+    #[arg(long, value_name = "REGEX", requires = "log", help_heading = "Your own log")]
+    #[arg(allow_hyphen_values = true)]
+    pub(super) separator: Option<String>,
+    /// The execution to print, from 1, if the log has several
+    #[arg(long, value_name = "NUMBER", requires = "log", help_heading = "Your own log")]
+    pub(super) execution: Option<NonZeroUsize>,
 
     /// Print one JSON line for each seed from A up to, but not including, B
     #[arg(long, group = "mode", value_name = "A..B", value_parser = seeds)]

@@ -2,6 +2,7 @@
 
 mod cli;
 mod grade;
+mod log;
 mod print;
 mod prove;
 mod serve;
@@ -55,6 +56,9 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         let mut script = Vec::new();
         clap_complete::generate(shell, &mut Cli::command(), "patternscope", &mut script);
         return out.write_all(&script).map_err(|e| e.to_string());
+    }
+    if !cli.log.is_empty() {
+        return log::print(cli, out);
     }
     let format = output_format(cli)?;
     let catalog = catalog();

@@ -17,7 +17,7 @@ use std::io::{self, Write};
 use std::ops::Range;
 
 /// The style sheet for drawings, shared with the page.
-const DRAWING_CSS: &str = include_str!("../../static/drawing.css");
+pub(super) const DRAWING_CSS: &str = include_str!("../../static/drawing.css");
 
 /// Number of seeds per batch. Dispatching one short run to a thread takes about as long as
 /// simulating it.

@@ -5,6 +5,7 @@
 
 use super::cache::Cache;
 use super::clocks::Dials;
+use super::lane_labels::abbreviations;
 use super::timers::Waits;
 use super::trace::{Actor, Message, Record, Stage, Stretch, Trace};
 use crate::lesson::algorithm::Algorithm;
@@ -46,6 +47,8 @@ pub struct Recorded {
 pub(crate) struct ImportedData {
     merges: Vec<(u32, u32)>,
     is_timed: bool,
+    /// Two shortened names for each host.
+    labels: Vec<[String; 2]>,
 }
 
 impl Recorded {
@@ -73,7 +76,8 @@ impl Recorded {
     pub fn trace(self) -> Trace {
         assert!(!self.records.is_empty(), "a run begins with its start");
         let nodes = self.cast.len();
-        let kept = ImportedData { merges: self.merges, is_timed: self.is_timed };
+        let labels = abbreviations(self.cast.iter().map(|actor| actor.name.as_str()));
+        let kept = ImportedData { merges: self.merges, is_timed: self.is_timed, labels };
         Trace {
             pattern: NAME,
             cast: self.cast,
@@ -109,6 +113,11 @@ impl Recorded {
 }
 
 impl Trace {
+    /// Returns shortened names of an imported host that still distinguish it, the longest first.
+    pub(crate) fn abbreviations(&self, node: NodeId) -> &[String] {
+        self.recorded.as_ref().map_or(&[], |imported| &imported.labels[node.index()])
+    }
+
     /// Whether the trace was imported from a log. Such a trace can be viewed, but takes no
     /// interventions.
     pub fn is_recorded(&self) -> bool {

@@ -8,6 +8,7 @@ pub mod digest;
 pub mod imported;
 mod incremental;
 pub mod intervals;
+mod lane_labels;
 mod legend;
 pub(crate) mod recorder;
 #[cfg(test)]
@@ -17,6 +18,7 @@ mod timers;
 pub mod trace;
 
 pub use cut::{Cut, Judged};
+pub(crate) use incremental::yield_now;
 pub use incremental::{Deriving, in_slices};
 #[cfg(test)]
 pub use recorder::watch;

@@ -2,35 +2,35 @@
 //! is a separate wasm chunk, loaded when its page is opened.
 //!
 //! ```text
-//! file, drop, paste ─▶ text ─▶ Input ─┬─────────────────────────▶ Log ─▶ Side: diagram, search
-//!                                     └─ Search ─▶ worker ─ Found ─▶┘
+//! files, paste ─▶ Loader: slice, slice, … ─▶ Log ─▶ Side: diagram, event list, search
+//!                   └─ Search ─▶ worker ─ Found ─┘
 //! ```
 
 mod columns;
+mod event_list;
 mod lists;
+mod loader;
 mod open_form;
+mod opening;
+mod preview;
 mod regex_search;
 pub mod save;
 mod side;
 
-use crate::browser::read_file;
 use crate::browser::set_title;
 use crate::context::AppContext;
 use crate::keys::{Listener, listen_first};
 use gloo_timers::callback::Timeout;
 use lists::{Compared, compared};
 use open_form::{Drops, Typed, intake};
+use opening::{Job, Selection};
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::logs::compare::{Difference, compare, flagged};
-use patternscope::logs::{
-    Columns, Execution, Expressions, Found, Input, Log, Meaning, Search, guessed, lines_of,
-    refusal, text_of,
-};
+use patternscope::logs::{Columns, Execution, Expressions, Found, Meaning, Source};
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::split_point;
 use patternscope::view::Target;
-use regex_search::RegexSearch;
 use side::Side;
 use std::rc::Rc;
 use web_sys::{File, HtmlSelectElement};
@@ -42,26 +42,27 @@ fn inside(context: &AppContext) -> Html {
 
 split_point!("your_log", pub fn draw(context: &AppContext) -> Html = inside);
 
-/// Number of opened logs that are kept.
-const LOGS_MAX: usize = 8;
-
-const GUESSED: &str = "The names in this log do not say what is the host and what the event, so \
-    that is a guess. Check it under “Columns”, where you can choose others.";
-
 /// A log that has been opened.
 struct Opened {
     name: String,
     executions: Vec<Rc<Execution>>,
-    /// The column mapping, and the text for parsing it again with another mapping.
-    table: Option<(Columns, Rc<str>)>,
+    columns: Option<Columns>,
+    /// The files, for reading them again with other columns.
+    sources: Vec<Source>,
 }
 
 /// Messages of the log viewer. A leading `usize` is the index of a side.
 pub enum Msg {
     /// Files were chosen or dropped.
     Files(Vec<File>),
-    /// A file has been read.
-    Read(String, Vec<u8>),
+    /// A file has been loaded: the number of its selection, its index, and its contents.
+    Read(u32, usize, Source),
+    /// Read the next slice of the log.
+    Slice,
+    /// The text in the paste field has changed. Holds its start.
+    Sample(String),
+    /// Fill in an expression that fits the log's first lines.
+    Suggest,
     /// A text was pasted and is to be shown.
     Pasted(String),
     /// An expression was edited.
@@ -90,14 +91,19 @@ pub enum Msg {
 pub struct LogViewer {
     catalog: Rc<Catalog>,
     typed: Expressions,
-    /// The text that was opened last, with its name.
-    last: Option<(String, Rc<str>)>,
+    /// The files that were opened last.
+    last: Vec<Source>,
+    /// The start of the last text, for the preview.
+    sample: AttrValue,
+    /// Whether the last text was refused, so that an expression is offered.
+    is_refused: bool,
+    selection: Selection,
     logs: Vec<Opened>,
     sides: Vec<Side>,
     difference: Option<Difference>,
     /// The side that was used last.
     used: usize,
-    search: Option<(RegexSearch, String, Search)>,
+    job: Option<Job>,
     status: String,
     _keys: Listener,
     _drops: Drops,
@@ -120,12 +126,15 @@ impl Component for LogViewer {
         LogViewer {
             catalog: ctx.props().catalog.clone(),
             typed: Expressions::default(),
-            last: None,
+            last: Vec::new(),
+            sample: AttrValue::default(),
+            is_refused: false,
+            selection: Selection::default(),
             logs: Vec::new(),
             sides: Vec::new(),
             difference: None,
             used: 0,
-            search: None,
+            job: None,
             status: String::new(),
             _keys: listen_first(handler),
             _drops: Drops::new(ctx.link().callback(Msg::Files)),
@@ -135,19 +144,21 @@ impl Component for LogViewer {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Files(files) => self.files(ctx, files),
-            Msg::Read(name, bytes) => self.open(ctx, name, text_of(&bytes).into()),
-            Msg::Pasted(text) => self.open(ctx, "Pasted log".to_string(), lines_of(text).into()),
+            Msg::Read(selection, index, source) => self.loaded(ctx, selection, index, source),
+            Msg::Pasted(text) => {
+                self.open(ctx, vec![Source::new("Pasted log".to_string(), text.into_bytes())]);
+            }
+            Msg::Slice => return self.slice(ctx),
+            Msg::Sample(text) => self.sample = text.into(),
+            Msg::Suggest => self.typed.event = patternscope::logs::suggest_expression(&self.sample),
             Msg::Typed(Typed::Event, text) => self.typed.event = text,
             Msg::Typed(Typed::Between, text) => self.typed.between = text,
-            Msg::Again => {
-                if let Some((name, text)) = self.last.clone() {
-                    self.open(ctx, name, text);
-                }
-            }
-            Msg::Column(meaning, place) => self.read_by(meaning, place),
+            Msg::Again => self.open(ctx, self.last.clone()),
+            Msg::Column(meaning, place) => self.read_by(ctx, meaning, place),
             Msg::Found(found) => {
-                let Some((_, name, search)) = self.search.take() else { return false };
-                self.show(name, found.and_then(|found| search.log(found)));
+                if let Some(job) = &mut self.job {
+                    job.loader.answer(found, ctx.link());
+                }
             }
             Msg::Show(side, place) => self.place(side, place),
             Msg::Do(side, action) => return self.act(side, action),
@@ -182,8 +193,12 @@ impl Component for LogViewer {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let is_open = !self.sides.is_empty();
-        let form = intake(link, &self.typed, self.last.is_some());
-        let class = (!self.status.is_empty()).then_some("notice warn");
+        let form = intake(link, self);
+        let class = (!self.status.is_empty()).then_some(if self.job.is_some() {
+            "notice"
+        } else {
+            "notice warn"
+        });
         let status = html! { <p {class} role="status" data-test="log-news">{ &self.status }</p> };
         html! {
             <main class="logs">
@@ -192,7 +207,7 @@ impl Component for LogViewer {
                     { status }
                     if is_open {
                         { self.choices(ctx) }
-                        if let Some((read, _)) = &self.logs[self.sides[0].place.0].table {
+                        if let Some(read) = &self.logs[self.sides[0].place.0].columns {
                             { columns::columns(link, read) }
                         }
                         <div class={if self.sides.len() > 1 { "beside" } else { "" }}>
@@ -201,7 +216,7 @@ impl Component for LogViewer {
                             }) }
                         </div>
                         { compared(link, &self.compared()) }
-                        <details class="card" data-test="log-more">
+                        <details class="card" data-test="log-more" open={self.is_refused}>
                             <summary>{ "Open another log" }</summary>{ form }
                         </details>
                     } else {
@@ -215,94 +230,6 @@ impl Component for LogViewer {
 }
 
 impl LogViewer {
-    /// Reads the files, rejecting oversized ones before reading them.
-    fn files(&mut self, ctx: &Context<Self>, files: Vec<File>) {
-        self.status = String::new();
-        for file in files {
-            let name = file.name();
-            if let Some(why) = refusal(&name, file.size() as u64) {
-                self.status = why;
-                continue;
-            }
-            let read = ctx.link().callback(move |bytes| Msg::Read(name.clone(), bytes));
-            read_file(&file, move |bytes| read.emit(bytes));
-        }
-    }
-
-    fn open(&mut self, ctx: &Context<Self>, name: String, text: Rc<str>) {
-        (self.search, self.last) = (None, Some((name.clone(), text.clone())));
-        if let Some(why) = refusal(&name, text.len() as u64) {
-            self.status = why;
-            return;
-        }
-        match Input::of(&text, &self.typed) {
-            Ok(Input::Log(log)) => self.show(name, Ok(log)),
-            Ok(Input::Search(search)) => {
-                let finder = RegexSearch::begin(&search, &ctx.link().callback(Msg::Found));
-                self.status = match finder {
-                    Some(_) => format!("Reading {name}…"),
-                    None => "This browser does not let the page search in a log.".to_string(),
-                };
-                self.search = finder.map(|finder| (finder, name, search));
-            }
-            Err(why) => match guessed(&text).filter(|_| self.typed.event.trim().is_empty()) {
-                Some(log) => {
-                    self.show(name, Ok(log));
-                    self.status = GUESSED.to_string();
-                }
-                None => self.refuse(&name, &why),
-            },
-        }
-    }
-
-    fn refuse(&mut self, name: &str, why: &str) {
-        self.status = format!("“{name}” is not shown. {why}");
-    }
-
-    /// Shows a parsed log in place of the current ones. It does not start a comparison.
-    fn show(&mut self, name: String, log: Result<Log, String>) {
-        match log {
-            Ok(Log { executions, columns }) => {
-                let executions = executions.into_iter().map(Rc::new).collect();
-                self.sides.clear();
-                if self.logs.len() == LOGS_MAX {
-                    self.logs.remove(0);
-                }
-                let name = self.unused(name);
-                let table = columns.zip(self.last.clone().map(|(_, text)| text));
-                self.logs.push(Opened { name, executions, table });
-                self.status = String::new();
-                self.place(0, Some((self.logs.len() - 1, 0)));
-            }
-            Err(why) => self.refuse(&name, &why),
-        }
-    }
-
-    /// Parses the current log again with `meaning` assigned to another column.
-    fn read_by(&mut self, meaning: Meaning, column: Option<usize>) {
-        let Some(place) = self.sides.first().map(|side| side.place) else { return };
-        let Opened { name, executions, table: Some((columns, text)) } = &mut self.logs[place.0]
-        else {
-            return;
-        };
-        columns.choose(meaning, column);
-        match columns.read(text) {
-            Ok(log) => {
-                *executions = log.executions.into_iter().map(Rc::new).collect();
-                self.status = String::new();
-                self.place(0, Some(place));
-            }
-            Err(why) => self.status = format!("“{name}” cannot be read by these columns. {why}"),
-        }
-    }
-
-    /// Returns `name`, numbered if it is taken. A file that is opened twice has probably changed.
-    fn unused(&self, name: String) -> String {
-        let is_free = |name: &String| self.logs.iter().all(|log| log.name != *name);
-        let numbered = (2..).map(|number| format!("{name} ({number})"));
-        std::iter::once(name.clone()).chain(numbered).find(is_free).unwrap_or(name)
-    }
-
     fn execution(&self, (log, execution): (usize, usize)) -> Option<Rc<Execution>> {
         self.logs.get(log)?.executions.get(execution).cloned()
     }

@@ -1,13 +1,16 @@
 //! The form for opening a log: a file or pasted text, and optional expressions to parse it.
 
+use super::preview::Preview;
 use super::{LogViewer, Msg};
 use crate::browser::window;
-use patternscope::logs::Expressions;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
+
+/// Number of bytes of a pasted text that the preview searches.
+const SAMPLE_MAX: usize = 64 * 1024;
 
 /// The expression field being edited.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -66,7 +69,12 @@ impl Drop for Drops {
 }
 
 /// The form for opening a log.
-pub fn intake(link: &Scope<LogViewer>, typed: &Expressions, has_text: bool) -> Html {
+pub fn intake(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
+    let LogViewer { typed, sample, is_refused, last, .. } = viewer;
+    let edited = link.callback(|event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+        Msg::Sample(text[..text.floor_char_boundary(SAMPLE_MAX)].to_string())
+    });
     let chosen = link.callback(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let files = field.files();
@@ -96,45 +104,57 @@ pub fn intake(link: &Scope<LogViewer>, typed: &Expressions, has_text: bool) -> H
     html! {
         <div class="taking">
             <p class="row">
-                <label class="button primary">{ "Choose a file" }
-                    <input class="hidden" type="file" data-test="log-file" onchange={chosen} />
+                <label class="button primary">{ "Choose files" }
+                    <input class="hidden" type="file" data-test="log-file" multiple=true
+                        onchange={chosen} />
                 </label>
-                <span>{ "or drop one anywhere on this page. It stays in your browser." }</span>
+                <span>{ "or drop them anywhere on this page. They stay in your browser." }</span>
                 <button class="button" data-test="log-example"
                     onclick={link.callback(|_: MouseEvent| Msg::Pasted(EXAMPLE.to_string()))}>
                     { "Show an example" }</button>
             </p>
             <label class="own">{ "Or paste the log" }
                 <textarea class="mono" rows="6" data-test="log-text" spellcheck="false"
+                    oninput={edited}
                     placeholder={"time,host,event,message\n09:00:00,shop,sends order 7,order-7"} />
             </label>
             <p class="row">
                 <button class="button" data-test="log-open" onclick={pasted}>
                     { "Show the diagram" }</button>
             </p>
-            <details>
+            <details open={*is_refused}>
                 <summary>{ "How to read it" }</summary>
                 <ul class="said">
                     <li>{ "A table has a line for each event. Its first line names the columns: \
                         host and event, and if you have them time, message and clock. Events with \
                         the same message are its sending and its receipts. A request ID, or the \
                         columns from and to, give arrows too." }</li>
-                    <li>{ "In a structured log every event is a JSON object. Its fields have the \
-                        same names." }</li>
-                    <li>{ "A ShiViz log may say its expression in the first line. For other logs, \
-                        type one here, with the groups event and host, and if you have them time, \
-                        clock and message." }</li>
-                    <li>{ "A run of this lab is read from its JSON document." }</li>
+                    <li>{ "JSON and logfmt logs use the same names for their fields." }</li>
+                    <li>{ "These are recognized too: OpenTelemetry, Jaeger and Zipkin traces, Jepsen \
+                        and Maelstrom histories, ShiViz and GoVector logs, docker compose logs, \
+                        syslog, and runs of this lab. Several files are merged." }</li>
+                    <li>{ "For any other text, type a regular expression with the groups event and \
+                        host, and if you have them time, clock and message." }</li>
                 </ul>
-                { field(Typed::Event, "ShiViz expression for an event", &typed.event,
+                { field(Typed::Event, "Expression for an event", &typed.event,
                     r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})", "log-expression") }
                 { field(Typed::Between, "Expression between two executions", &typed.between,
                     r"^=== (?<trace>.*) ===$", "log-between") }
-                if has_text {
-                    <button class="button" data-test="log-again"
-                        onclick={link.callback(|_: MouseEvent| Msg::Again)}>
-                        { "Read the last log again" }</button>
+                if !sample.trim().is_empty() {
+                    <Preview text={sample.clone()} typed={typed.clone()} />
                 }
+                <p class="row">
+                    if !sample.trim().is_empty() {
+                        <button class="button" data-test="log-suggest"
+                            onclick={link.callback(|_: MouseEvent| Msg::Suggest)}>
+                            { "Suggest an expression" }</button>
+                    }
+                    if !last.is_empty() {
+                        <button class="button" data-test="log-again"
+                            onclick={link.callback(|_: MouseEvent| Msg::Again)}>
+                            { "Read the last log again" }</button>
+                    }
+                </p>
             </details>
         </div>
     }

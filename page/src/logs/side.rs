@@ -1,6 +1,7 @@
 //! One side of the log viewer: an execution's diagram, with search and host filters.
 
 use super::Msg;
+use super::event_list::EventList;
 use super::lists::influences;
 use super::save::Logged;
 use crate::browser::window;
@@ -12,7 +13,7 @@ use crate::widgets::player::Player;
 use patternscope::lesson::many;
 use patternscope::logs::search::{found, next};
 use patternscope::logs::{Execution, Note};
-use patternscope::session::{NodeId, Session};
+use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::Target;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -21,7 +22,7 @@ use yew::prelude::*;
 
 /// Maximum number of hosts that get a button each. Larger logs are filtered by name.
 const BUTTONS_MAX: usize = 24;
-/// Number of notes shown before the rest are folded.
+/// Number of contradictions shown before the rest are folded. Other notes are never folded.
 const NOTES: usize = 4;
 
 const NO_ARROWS: &str = "No arrows are drawn, so an event seems to depend only on its own host. \
@@ -37,7 +38,7 @@ pub struct Side {
     player: Player,
     /// The search text, and the events that match it.
     pub words: String,
-    found: Vec<u32>,
+    found: Rc<[u32]>,
     /// The visible hosts, or `None` for as many as fit.
     lanes: Option<Rc<[NodeId]>>,
     /// Number of hosts that match the name filter, if one is set.
@@ -54,7 +55,7 @@ impl Side {
             session,
             player,
             words: String::new(),
-            found: vec![],
+            found: Rc::from([]),
             lanes: None,
             named: None,
         }
@@ -62,7 +63,7 @@ impl Side {
 
     /// Searches for `words`. Returns the first match from the cursor on, wrapping around.
     pub fn seek(&mut self, words: String) -> Option<u32> {
-        self.found = found(&self.execution, &words);
+        self.found = found(&self.execution, &words).into();
         self.words = words;
         let here = self.session.cursor;
         self.found.iter().find(|at| **at >= here).or(self.found.first()).copied()
@@ -130,8 +131,11 @@ impl Side {
                 }
                 <div class="row">{ self.search(link, at) }{ self.hosts(link, at) }</div>
                 { self.event(link, at) }
-                <div class="frame" style={format!("height:clamp(230px,{height}px,66vh)")}>
-                    <Diagram ..props />
+                <div class="log-panes" style={format!("--high:clamp(340px,{height}px,66vh)")}>
+                    <div class="frame"><Diagram ..props /></div>
+                    <EventList execution={self.execution.clone()} cursor={self.session.cursor}
+                        found={(!self.words.trim().is_empty()).then(|| self.found.clone())}
+                        go={link.callback(move |event| Msg::Do(at, Action::Go(event)))} />
                 </div>
                 if let Some(Target::Event(event)) = self.session.selected {
                     { influences(link, at, &self.execution, event) }
@@ -143,12 +147,10 @@ impl Side {
     /// Lists the log's contradictions and the lines that could not be used.
     fn notes(&self, link: &Scope<super::LogViewer>, at: usize) -> Html {
         let notes = &self.execution.notes;
-        let told = &self.execution.told;
         let one = |note: &Note| {
-            let event = told.iter().position(|told| told.line > 0 && told.line == note.line);
+            let event = note.event(&self.execution);
             let place = format!("Line {}", note.line);
-            let go =
-                event.map(|event| link.callback(move |_: MouseEvent| Msg::Look(at, event as u32)));
+            let go = event.map(|event| link.callback(move |_: MouseEvent| Msg::Look(at, event)));
             html! {
                 <li data-test={if note.is_wrong { "contradiction" } else { "remark" }}>
                     { match go {
@@ -172,11 +174,11 @@ impl Side {
                 <section class={classes!("notice", if wrong > 0 { "warn" } else { "info" })}
                     data-test="log-notes">
                     <h2>{ title }</h2>
-                    <ul>{ for notes.iter().take(NOTES).map(one) }</ul>
-                    if notes.len() > NOTES {
+                    <ul>{ for notes[..wrong.min(NOTES)].iter().chain(&notes[wrong..]).map(one) }</ul>
+                    if wrong > NOTES {
                         <details>
-                            <summary>{ format!("{} more", notes.len() - NOTES) }</summary>
-                            <ul>{ for notes.iter().skip(NOTES).map(one) }</ul>
+                            <summary>{ "Show more contradictions" }</summary>
+                            <ul>{ for notes[NOTES..wrong].iter().map(one) }</ul>
                         </details>
                     }
                 </section>

@@ -1,4 +1,4 @@
-//! What is taken from which column: by its name, by what stands in it, and by choice.
+//! Column meanings: by name, by contents and by choice.
 
 use super::find::{log, one};
 use super::{arrows, notes, sound};
@@ -27,8 +27,8 @@ fn a_request_is_followed_from_host_to_host_and_that_is_said() {
     sound(&execution);
     let hops = ["gateway 1 → orders 1", "orders 1 → payments 1", "payments 2 → orders 2"];
     assert_eq!(arrows(&execution), hops);
-    let told = notes(&execution);
-    assert!(told.len() == 1 && told[0].contains("That is a guess"), "{told:?}");
+    let reported = notes(&execution);
+    assert!(reported.len() == 1 && reported[0].contains("That is a guess"), "{reported:?}");
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn an_export_has_paths_for_names_and_a_dash_for_nothing() {
 }
 
 #[test]
-fn columns_of_unknown_names_are_told_apart_by_what_they_hold() {
+fn columns_of_unknown_names_are_identified_by_what_they_hold() {
     let table = "Bericht;;;\nNr;Zeit;Dienst;Meldung\n1;10:00:01;shop;fragt nach, ob es geht
 2;10:00:02;bank;bucht den Betrag\n3;10:00:03;shop;liefert aus";
     let objects =
@@ -97,11 +97,11 @@ fn objects_may_follow_a_banner() {
     let execution =
         one("> npm start\n{\"host\":\"a\",\"msg\":\"up\"}\n{\"host\":\"b\",\"msg\":\"up\"}");
     assert_eq!(hosts(&execution), ["a", "b"]);
-    assert_eq!(notes(&execution), ["1: this line is no JSON object, so it is left out."]);
+    assert_eq!(super::noted_lines(&execution), [1]);
 }
 
 #[test]
-fn the_reader_has_the_last_word() {
+fn chosen_columns_override_inferred_ones() {
     let mut columns = columns(REQUESTS);
     assert_eq!(columns.place(Meaning::Request), Some(3));
     columns.choose(Meaning::Request, None);

@@ -1,17 +1,17 @@
-//! Searches as the page's worker does, by a library in place of a browser's expressions.
+//! Reads test logs through the public entry points.
 
-use crate::logs::{Execution, Expressions, Found, Input, Log, Match, Part, Search};
-use regex::{Captures, Regex, RegexBuilder};
+use crate::logs::regex::find;
+use crate::logs::{Execution, Expressions, Input, Log, Reading, Source};
 
-/// The log in a text.
+/// Reads a text without guessing columns.
 pub fn log(text: &str, typed: &Expressions) -> Result<Log, String> {
     match Input::of(text, typed)? {
         Input::Log(log) => Ok(log),
-        Input::Search(search) => search.log(found(&search)),
+        Input::Search(search) => search.log(find(&search)?),
     }
 }
 
-/// The only execution of a text that says itself how it is read.
+/// Returns the only execution of a text whose format is detected.
 #[track_caller]
 pub fn one(text: &str) -> Execution {
     let log = log(text, &Expressions::default()).expect("a log");
@@ -19,51 +19,17 @@ pub fn one(text: &str) -> Execution {
     log.executions.into_iter().next().expect("one")
 }
 
-/// An expression of JavaScript, where a brace that counts nothing is a sign like any other.
-fn expression(text: &str) -> Regex {
-    let (mut out, mut signs) = (String::new(), text.chars().peekable());
-    while let Some(sign) = signs.next() {
-        match sign {
-            '\\' => {
-                out.push(sign);
-                out.extend(signs.next());
-            }
-            '{' if !signs.peek().is_some_and(char::is_ascii_digit) => out.push_str("\\{"),
-            _ => out.push(sign),
-        }
-    }
-    RegexBuilder::new(&out).multi_line(true).build().expect("an expression")
+/// Reads (name, contents) pairs as the page and the command line do.
+pub fn files<B: AsRef<[u8]>>(files: &[(&str, B)]) -> Result<Log, String> {
+    let sources =
+        files.iter().map(|(name, it)| Source::new(name.to_string(), it.as_ref().to_vec()));
+    Reading::new(sources.collect(), Expressions::default(), None).finish()
 }
 
-fn line_of(text: &str, at: usize) -> u32 {
-    text[..at].matches('\n').count() as u32
-}
-
-/// What the worker would find.
-pub fn found(search: &Search) -> Found {
-    let text = search.text.as_str();
-    let mut parts = vec![(String::new(), 0)];
-    let mut ends = Vec::new();
-    if !search.between.is_empty() {
-        for separator in expression(&search.between).captures_iter(text) {
-            let whole = separator.get(0).expect("a match");
-            let name = separator.name("trace").map_or(String::new(), |name| name.as_str().into());
-            ends.push(whole.start());
-            parts.push((name, whole.end()));
-        }
-    }
-    ends.push(text.len());
-    let event = expression(&search.event);
-    let part = |((name, start), end): ((String, usize), usize)| {
-        let line = search.line + line_of(text, start);
-        let one = |found: Captures<'_>| {
-            let whole = found.get(0).expect("a match");
-            let said = search.names.iter().map(|name| Some(found.name(name)?.as_str().to_string()));
-            let more = whole.as_str().matches('\n').count() as u32;
-            Match(line + line_of(&text[start..end], whole.start()), more, said.collect())
-        };
-        let matches = event.captures_iter(&text[start..end]).take(search.most).map(one).collect();
-        Part { name, line, matches, more: false }
-    };
-    Found { parts: parts.into_iter().zip(ends).map(part).collect() }
+/// Returns the first execution of one file.
+#[track_caller]
+pub fn open(contents: impl AsRef<[u8]>) -> Execution {
+    let execution = files(&[("test.log", contents)]).expect("a log").executions.remove(0);
+    super::sound(&execution);
+    execution
 }

@@ -1,4 +1,4 @@
-//! What this lab exports comes back as the same diagram.
+//! The lab's own exports are imported as the same diagram.
 
 use super::find::one;
 use super::sound;

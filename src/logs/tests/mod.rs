@@ -1,17 +1,33 @@
-//! Logs as people have them, and what is made of them.
+//! Tests of the log readers, and their shared helpers.
 
 mod columns;
 mod find;
+mod formats;
 mod lab;
+mod misreads;
 mod objects;
 mod odd;
+mod properties;
 mod shiviz;
 mod tables;
+mod times;
 
 use crate::logs::Execution;
 use crate::run::trace::Ending;
 
-/// The arrows of an execution: `alice 1 → bob 2`, by the place of an event at its host.
+/// Returns the events in order, as `host: text`.
+fn events(execution: &Execution) -> Vec<String> {
+    let trace = &execution.trace;
+    let records = trace.records.iter().filter_map(|it| Some((trace.name(it.node?), &it.text)));
+    records.map(|(host, text)| format!("{host}: {text}")).collect()
+}
+
+/// Returns the lines that the notes are about. 0 stands for the whole log.
+fn noted_lines(execution: &Execution) -> Vec<u32> {
+    execution.notes.iter().map(|note| note.line).collect()
+}
+
+/// Returns the arrows as `alice 1 → bob 2`, where a number is an event's position at its host.
 fn arrows(execution: &Execution) -> Vec<String> {
     let trace = &execution.trace;
     let mut counts = vec![0; trace.cast.len()];
@@ -33,14 +49,14 @@ fn arrows(execution: &Execution) -> Vec<String> {
     all
 }
 
-/// What is said of an execution: `12: …`, contradictions with a `!`.
+/// Returns the notes as `12: …`, with a `!` before contradictions.
 fn notes(execution: &Execution) -> Vec<String> {
     let notes = execution.notes.iter();
     let sign = |is_wrong: bool| if is_wrong { "! " } else { "" };
     notes.map(|note| format!("{}{}: {}", sign(note.is_wrong), note.line, note.text)).collect()
 }
 
-/// Every reason of an event is an earlier one, and times never go back.
+/// Asserts that causes precede their effects and that times never decrease.
 fn sound(execution: &Execution) {
     let trace = &execution.trace;
     assert_eq!(execution.told.len(), trace.records.len());

@@ -23,7 +23,7 @@ fn objects_are_events_however_they_are_put_together() {
 }
 
 #[test]
-fn libraries_put_their_words_into_objects() {
+fn nested_fields_are_recognized() {
     let text = r#"
 {"timestamp":"12:00:00.5Z","level":"INFO","fields":{"message":"begins"},"host":{"name":"a"}}
 {"timestamp":"12:00:00.7Z","level":"WARN","fields":{"message":"waits"},"host":{"name":"b"}}
@@ -38,16 +38,10 @@ fn libraries_put_their_words_into_objects() {
 }
 
 #[test]
-fn what_is_no_object_is_told() {
+fn what_is_no_object_is_reported() {
     let execution = one(&ORDERS.replace('\n', "\nstack trace: at main\n"));
     assert_eq!(arrows(&execution).len(), 1);
-    assert_eq!(
-        notes(&execution),
-        [
-            "2: this line is no JSON object, so it is left out.",
-            "4: this line is no JSON object, so it is left out."
-        ]
-    );
+    assert_eq!(super::noted_lines(&execution), [2, 4]);
     let why = log(&ORDERS.replace("host", "who"), &Expressions::default()).expect_err("no host");
-    assert!(why.contains("none says where") && why.contains("msg, time"), "{why}");
+    assert!(why.contains("time, who, msg"), "{why}");
 }

@@ -5,7 +5,7 @@ use super::{arrows, notes, sound};
 use crate::logs::{BYTES_MAX, EVENTS_MAX, Expressions, HOSTS_MAX, refusal};
 use std::fmt::Write;
 
-/// `a 1 b 2` as two lines of a log of ShiViz: what happens at `a`, which knows of `b` so much.
+/// Formats `a 1 b 2` as a ShiViz event at host `a` with that clock.
 fn line(text: &str) -> String {
     let words: Vec<&str> = text.split(' ').collect();
     let entries: Vec<String> =
@@ -19,15 +19,15 @@ fn check(events: &[&str], expected_arrows: &[&str], expected_notes: &[&str]) {
     sound(&execution);
     assert_eq!(execution.trace.last() as usize, events.len(), "every event is shown");
     assert_eq!(arrows(&execution), expected_arrows, "{events:?}");
-    let told = notes(&execution);
-    assert_eq!(told.len(), expected_notes.len(), "{told:#?}");
-    for (told, expected) in told.iter().zip(expected_notes) {
-        assert!(told.starts_with(expected), "{told:?} instead of {expected:?}");
+    let reported = notes(&execution);
+    assert_eq!(reported.len(), expected_notes.len(), "{reported:#?}");
+    for (reported, expected) in reported.iter().zip(expected_notes) {
+        assert!(reported.starts_with(expected), "{reported:?} instead of {expected:?}");
     }
 }
 
 #[test]
-fn where_clocks_contradict_each_other_it_is_told_and_the_rest_is_shown() {
+fn where_clocks_contradict_each_other_it_is_reported_and_the_rest_is_shown() {
     check(
         &["a 1", "b 1 a 1", "b 2"],
         &["a 1 → b 1"],
@@ -41,7 +41,7 @@ fn where_clocks_contradict_each_other_it_is_told_and_the_rest_is_shown() {
     check(
         &["a 1 b 1", "b 1 a 1"],
         &["a 1 → b 1"],
-        &["! 1: by their clocks, this line and line 3 each happened before"],
+        &["! 1: this line and line 3 each seem to happen before"],
     );
     check(
         &["a 1", "a 2", "b 1 a 2", "c 1 b 1 a 1"],
@@ -59,7 +59,7 @@ fn one_count_that_is_too_high_hides_no_message() {
         let note = format!("! 3: b cannot know {count} events of a yet, and in line 5 it knows 1.");
         check(&["a 1", &slip, "b 2 a 1", "a 2 b 2", "a 3 b 2", "b 3 a 3"], &arrows, &[&note]);
     }
-    // What may be true is believed, and the next clock is the one that is wrong.
+    // A possible count is accepted, and the next clock is reported instead.
     check(&["a 1", "a 2", "b 1 a 2", "b 2 a 1"], &["a 2 → b 1"], &["! 7: b knows 1 event of a"]);
 }
 
@@ -86,7 +86,7 @@ fn a_log_may_begin_late_have_gaps_and_end_early() {
     );
     check(&["a 1", "b 1 a 9"], &[], &["3: it knows of event 9 of a, whose log ends with event 1"]);
     check(&["a 1", "b 1 x 9"], &[], &["3: its clock counts events of x, but this log has none"]);
-    // What is known of an event that is missing is known of those before it.
+    // Knowing a missing event implies knowing the events before it.
     let execution = one(&["a 1", "a 4", "b 1 a 3"].map(line).concat());
     assert_eq!(
         execution.trace.chain(1, 3).or(execution.trace.chain(1, 2)).map(|it| it.len()),
@@ -98,18 +98,18 @@ fn a_log_may_begin_late_have_gaps_and_end_early() {
 fn a_last_event_without_its_clock_is_left_out() {
     let execution = one(&format!("{}cut off\nb {{\"a\":1, \"b", line("a 1")));
     assert_eq!(execution.trace.last(), 1);
-    assert_eq!(notes(&execution), ["3: this line and 1 more are no events, so they are left out."]);
+    assert_eq!(super::noted_lines(&execution), [0, 3, 4]);
 }
 
 #[test]
-fn a_clock_that_is_no_clock_is_told() {
+fn a_clock_that_is_no_clock_is_reported() {
     let execution = one(&format!("{}event\na {{broken}}\n", line("a 1")));
     assert_eq!((execution.trace.last(), notes(&execution).len()), (2, 1));
     assert!(notes(&execution)[0].starts_with("! 3: the clock “{broken}” cannot be read"));
 }
 
 #[test]
-fn circles_through_many_hosts_end() {
+fn cycles_through_many_hosts_end() {
     let mut text = String::new();
     for at in 0..300 {
         for host in 0..3 {
@@ -129,7 +129,7 @@ fn circles_through_many_hosts_end() {
 fn what_is_too_large_is_refused_with_a_sentence() {
     assert_eq!(refusal("a.log", BYTES_MAX), None);
     let why = refusal("a.log", 50 * 1024 * 1024).expect("refused");
-    assert!(why.starts_with("a.log has 50 MB, and this page reads up to 20 MB."), "{why}");
+    assert!(why.starts_with("a.log has 50 MB, but the limit is 20 MB."), "{why}");
     let table = |count: usize, host: fn(usize) -> usize| {
         let mut text = "host,event\n".to_string();
         for at in 0..count {
@@ -139,7 +139,11 @@ fn what_is_too_large_is_refused_with_a_sentence() {
     };
     let many = one(&table(EVENTS_MAX + 5, |at| at % 3));
     assert_eq!(many.trace.last() as usize, EVENTS_MAX);
-    assert!(notes(&many)[0].contains("the first 50000 are shown"), "{:?}", notes(&many));
+    assert!(
+        notes(&many)[0].contains("50,000 events are shown. Left out: 5 events"),
+        "{:?}",
+        notes(&many)
+    );
     let hosts = one(&table(HOSTS_MAX, |at| at));
     assert_eq!(hosts.trace.cast.len(), HOSTS_MAX);
     let why = log(&table(HOSTS_MAX + 1, |at| at), &Expressions::default()).expect_err("refused");

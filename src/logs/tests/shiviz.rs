@@ -21,7 +21,7 @@ alice {"alice":2}
 "#;
 
 #[test]
-fn who_tells_is_drawn_and_whom_that_one_knew_is_not() {
+fn only_direct_messages_get_arrows() {
     let execution = one(THREE);
     sound(&execution);
     assert_eq!(arrows(&execution), ["alice 1 → bob 1", "bob 2 → carol 1"]);
@@ -45,7 +45,7 @@ fn an_event_may_hear_from_several() {
 }
 
 #[test]
-fn a_log_says_itself_how_it_is_read() {
+fn a_log_can_carry_its_own_expression() {
     let events = "x {\"x\":1}\nstarts\ny {\"x\":1, \"y\":1}\nhears\n";
     for text in [
         events.to_string(),
@@ -62,7 +62,7 @@ fn a_log_says_itself_how_it_is_read() {
 }
 
 #[test]
-fn executions_are_taken_apart() {
+fn separators_split_executions() {
     let run = "starts\na {\"a\":1}\nhears\nb {\"a\":1, \"b\":1}\n";
     let names = |text: &str, between: &str| {
         let typed = Expressions { event: String::new(), between: between.to_string() };
@@ -79,7 +79,7 @@ fn executions_are_taken_apart() {
 }
 
 #[test]
-fn an_expression_that_does_not_fit_is_told() {
+fn an_expression_that_does_not_fit_is_reported() {
     let typed = |event: &str| Expressions { event: event.to_string(), between: String::new() };
     let why = |event: &str| log(THREE, &typed(event)).expect_err("no log");
     assert!(why("(?<host>.*)").contains("(?<event>…)"), "{}", why("(?<host>.*)"));
@@ -93,7 +93,7 @@ fn an_expression_that_does_not_fit_is_told() {
 type Stamped = (usize, [u64; 5]);
 
 /// An execution in which every event hears from up to two earlier ones.
-fn made_up(seed: u64) -> Vec<Stamped> {
+fn random_execution(seed: u64) -> Vec<Stamped> {
     let mut rng = Random::stream(seed, Tag::Test, [0; 3]);
     let (mut events, mut clocks) = (Vec::<Stamped>::new(), [[0; 5]; 5]);
     for count in 0..30 {
@@ -120,7 +120,7 @@ fn arrows_join_events_with_nothing_between_them() {
         format!("works\nh{host} {{{}}}\n", known.join(", "))
     };
     for seed in 0..100 {
-        let mut events = made_up(seed);
+        let mut events = random_execution(seed);
         let is_next = |(a, b): &(&Stamped, &Stamped)| {
             a.0 != b.0 && before(a, b) && !events.iter().any(|it| before(a, it) && before(it, b))
         };

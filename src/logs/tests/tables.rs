@@ -64,21 +64,27 @@ fn the_newest_event_may_be_first() {
 }
 
 #[test]
-fn a_clock_that_is_behind_is_told() {
+fn a_clock_that_is_behind_is_reported() {
     let execution = one(&ORDERS.replace("12:00:00.020", "11:59:59.990"));
     sound(&execution);
     assert_eq!(arrows(&execution), ["shop 1 → stock 1", "stock 2 → shop 2"]);
-    let told = notes(&execution);
-    assert!(told.len() == 1 && told[0].starts_with("3: stock received this 10"), "{told:?}");
+    let reported = notes(&execution);
+    assert!(
+        reported.len() == 1 && reported[0].starts_with("3: stock received this 10"),
+        "{reported:?}"
+    );
 }
 
 #[test]
-fn what_cannot_be_used_is_told() {
+fn what_cannot_be_used_is_reported() {
     let execution = one("time;host;event\n12:00;a;starts\nlater;a;waits\n12:01;;nobody\n12:02;b\n");
-    let told = notes(&execution);
-    assert!(told.iter().any(|it| it.starts_with("3: the time “later”")), "{told:?}");
-    assert!(told.iter().any(|it| it.starts_with("4: this line names no host")), "{told:?}");
-    assert!(told.iter().any(|it| it.starts_with("5: this line names no event")), "{told:?}");
+    let reported = notes(&execution);
+    assert!(reported.iter().any(|it| it.starts_with("3: the time “later”")), "{reported:?}");
+    assert!(reported.iter().any(|it| it.starts_with("4: this line names no host")), "{reported:?}");
+    assert!(
+        reported.iter().any(|it| it.starts_with("5: this line names no event")),
+        "{reported:?}"
+    );
     assert_eq!(execution.trace.cast.len(), 1);
     assert!(!execution.trace.is_timed());
     let empty = log("host,event\n", &Expressions::default()).expect_err("no event");
@@ -114,7 +120,7 @@ fn what_is_written_is_read_again() {
 }
 
 #[test]
-fn events_are_found_by_all_that_is_said_of_them() {
+fn search_covers_text_host_and_fields() {
     let execution =
         one(&ORDERS.replace("message\n", "message,level\n").replace("m1\n", "m1,WARN\n"));
     assert_eq!(found(&execution, "YES"), [3, 4]);

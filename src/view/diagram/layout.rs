@@ -229,6 +229,9 @@ impl<'t> Plot<'t> {
         let shown = node.0.is_multiple_of(every);
         let room = self.scale.left - 18.0;
         let name = lane_text(self.trace, self.options, node);
+        let is_too_wide = |text: &str| text_width(text, NAME_SIZE, Face::Sans) > room;
+        let shorter = self.trace.abbreviations(node).iter();
+        let name = shorter.fold(name, |name, next| if is_too_wide(name) { next } else { name });
         shown.then(|| fit(name, room, NAME_SIZE, Face::Sans))
     }
 }

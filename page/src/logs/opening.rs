@@ -1,0 +1,140 @@
+//! Opens logs in the viewer: loads the chosen files, reads them, and shows the result.
+
+use super::loader::Loader;
+use super::{LogViewer, Msg, Opened};
+use crate::browser::read_file;
+use patternscope::logs::{Expressions, Log, Meaning, Reading, Source, refusal};
+use std::rc::Rc;
+use web_sys::File;
+use yew::Context;
+
+/// Number of opened logs that are kept.
+const LOGS_MAX: usize = 8;
+
+/// The files that were chosen together, while the browser loads them.
+#[derive(Default)]
+pub struct Selection {
+    /// Counts the selections, so that a late file of an earlier one is ignored.
+    number: u32,
+    sources: Vec<Option<Source>>,
+}
+
+/// A log that is being read.
+pub struct Job {
+    pub loader: Loader,
+    name: String,
+    /// The log and execution to replace, if the log is read again with other columns.
+    replaces: Option<(usize, usize)>,
+}
+
+fn name_of<'n>(mut names: impl ExactSizeIterator<Item = &'n str>) -> String {
+    let (count, first) = (names.len(), names.next().unwrap_or_default());
+    if count > 1 { format!("{first} and {} more", count - 1) } else { first.to_string() }
+}
+
+impl LogViewer {
+    /// Loads the files, unless they are too large together.
+    pub(super) fn files(&mut self, ctx: &Context<Self>, files: Vec<File>) {
+        let names: Vec<String> = files.iter().map(File::name).collect();
+        let name = if names.len() == 1 { &names[0] } else { "The selection" };
+        if let Some(why) = refusal(name, files.iter().map(|file| file.size() as u64).sum()) {
+            self.status = why;
+            return;
+        }
+        let number = self.selection.number + 1;
+        self.selection = Selection { number, sources: vec![None; files.len()] };
+        for (index, (file, name)) in files.iter().zip(names).enumerate() {
+            let link = ctx.link().clone();
+            read_file(file, move |bytes| {
+                link.send_message(Msg::Read(number, index, Source::new(name, bytes)));
+            });
+        }
+    }
+
+    /// Stores a loaded file, and opens the selection once it is complete.
+    pub(super) fn loaded(&mut self, ctx: &Context<Self>, number: u32, index: usize, file: Source) {
+        if number != self.selection.number {
+            return;
+        }
+        self.selection.sources[index] = Some(file);
+        let missing = self.selection.sources.iter().filter(|it| it.is_none()).count();
+        if missing > 0 {
+            self.status = format!("Waiting for {missing} of the files. Folders cannot be read.");
+            return;
+        }
+        let sources = self.selection.sources.drain(..).flatten().collect();
+        self.open(ctx, sources);
+    }
+
+    pub(super) fn open(&mut self, ctx: &Context<Self>, sources: Vec<Source>) {
+        let name = name_of(sources.iter().map(Source::name));
+        self.sample = sources.first().and_then(Source::start).unwrap_or_default().into();
+        self.last.clone_from(&sources);
+        self.start(ctx, name, Reading::new(sources, self.typed.clone(), None), None);
+    }
+
+    /// Reads the current log again with `meaning` assigned to another column.
+    pub(super) fn read_by(&mut self, ctx: &Context<Self>, meaning: Meaning, column: Option<usize>) {
+        let Some(place) = self.sides.first().map(|side| side.place) else { return };
+        let Opened { name, sources, columns: Some(columns), .. } = &mut self.logs[place.0] else {
+            return;
+        };
+        columns.choose(meaning, column);
+        let columns = Some(columns.clone());
+        let reading = Reading::new(sources.clone(), Expressions::default(), columns);
+        let name = name.clone();
+        self.start(ctx, name, reading, Some(place));
+    }
+
+    fn start(
+        &mut self,
+        ctx: &Context<Self>,
+        name: String,
+        reading: Reading,
+        replaces: Option<(usize, usize)>,
+    ) {
+        self.status = format!("Reading {name}…");
+        self.job = Some(Job { loader: Loader::start(reading, ctx.link()), name, replaces });
+    }
+
+    /// Reads one slice, and returns whether the view has changed.
+    pub(super) fn slice(&mut self, ctx: &Context<Self>) -> bool {
+        let result = self.job.as_mut().and_then(|job| job.loader.slice(ctx.link()));
+        let Some(result) = result else { return false };
+        let Some(Job { name, replaces, .. }) = self.job.take() else { return false };
+        self.is_refused = result.is_err() && replaces.is_none() && !self.sample.trim().is_empty();
+        self.status = match (result, replaces) {
+            (Ok(log), _) => {
+                self.show(name, log, replaces);
+                String::new()
+            }
+            (Err(why), None) => format!("“{name}” is not shown. {why}"),
+            (Err(why), Some(_)) => format!("“{name}” cannot be read with these columns. {why}"),
+        };
+        true
+    }
+
+    /// Shows a log in place of the current ones. It does not start a comparison.
+    fn show(&mut self, name: String, log: Log, replaces: Option<(usize, usize)>) {
+        let executions: Vec<_> = log.executions.into_iter().map(Rc::new).collect();
+        self.sides.clear();
+        if let Some((index, execution)) = replaces {
+            let execution = execution.min(executions.len() - 1);
+            self.logs[index].executions = executions;
+            return self.place(0, Some((index, execution)));
+        }
+        if self.logs.len() == LOGS_MAX {
+            self.logs.remove(0);
+        }
+        let (name, sources) = (self.unused(name), self.last.clone());
+        self.logs.push(Opened { name, executions, columns: log.columns, sources });
+        self.place(0, Some((self.logs.len() - 1, 0)));
+    }
+
+    /// Returns `name`, numbered if it is taken. A file that is opened twice has probably changed.
+    fn unused(&self, name: String) -> String {
+        let is_free = |name: &String| self.logs.iter().all(|log| log.name != *name);
+        let numbered = (2..).map(|number| format!("{name} ({number})"));
+        std::iter::once(name.clone()).chain(numbered).find(is_free).unwrap_or(name)
+    }
+}

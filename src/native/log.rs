@@ -1,0 +1,124 @@
+//! `--log`: reads the user's own log as the page does, and prints it in one of the export formats.
+
+use super::cli::Cli;
+use super::print::DRAWING_CSS;
+use crate::export::mermaid::{caution, mermaid};
+use crate::lesson::many;
+use crate::link::Link;
+use crate::logs::{BYTES_MAX, Execution, Expressions, Log, Meaning, Reading, Source, write};
+use crate::view::{Axis, Sheet, SpacetimeOptions, spacetime, svg};
+use std::fmt::Write as _;
+use std::fs::File;
+use std::io::{self, Read, Write};
+use std::path::Path;
+
+/// The width of one event in the SVG, and the limits of the whole width.
+const EVENT_WIDTH: f64 = 28.0;
+const WIDTHS: (f64, f64) = (960.0, 8_000.0);
+
+/// Prints the log to `out`, and its notes to standard error.
+pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
+    let sources = cli.log.iter().map(|path| source(path)).collect::<Result<_, _>>()?;
+    let typed = Expressions {
+        event: cli.expression.clone().unwrap_or_default(),
+        between: cli.separator.clone().unwrap_or_default(),
+    };
+    let log = Reading::new(sources, typed, None).finish()?;
+    let number = cli.execution.map_or(1, usize::from);
+    let count = many(log.executions.len() as u64, "execution");
+    let execution = (log.executions.get(number - 1))
+        .ok_or_else(|| format!("there is no execution {number}; the log has {count}"))?;
+    if log.executions.len() > 1 {
+        warn(&format!(
+            "The log has {count}; this is number {number}. Use --execution for another."
+        ));
+    }
+    report(&log, execution);
+    let text = if cli.json {
+        write::json(execution)? + "\n"
+    } else if cli.shiviz {
+        write::shiviz(execution)?
+    } else if cli.svg {
+        diagram(execution)
+    } else if cli.mermaid {
+        let text = mermaid(&Link::of(execution.trace.pattern), &execution.trace);
+        caution(&text).inspect(|caution| warn(caution));
+        text
+    } else {
+        listing(execution)
+    };
+    out.write_all(text.as_bytes()).map_err(|why| why.to_string())
+}
+
+fn source(path: &Path) -> Result<Source, String> {
+    let read = || {
+        let file: Box<dyn Read> =
+            if path == "-" { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
+        let mut bytes = Vec::new();
+        file.take(BYTES_MAX + 1).read_to_end(&mut bytes).map(|_| bytes)
+    };
+    let name = path.display().to_string();
+    let bytes = read().map_err(|why| format!("{name}: {why}"))?;
+    if bytes.len() as u64 > BYTES_MAX {
+        return Err(format!(
+            "{name} is larger than {} MB; cut out the part that matters",
+            BYTES_MAX >> 20
+        ));
+    }
+    Ok(Source::new(name, bytes))
+}
+
+/// Replaces control characters, so that a log's text stays on its line and cannot drive a terminal.
+fn printable(text: &str) -> String {
+    text.replace(char::is_control, " ")
+}
+
+fn warn(text: &str) {
+    eprintln!("patternscope: {}", printable(text));
+}
+
+/// Prints the columns that were used, and the notes.
+fn report(log: &Log, execution: &Execution) {
+    if let Some(columns) = &log.columns {
+        let used = columns.all().filter(|(_, meaning)| *meaning != Meaning::Other);
+        let used =
+            used.map(|(name, it)| format!("“{name}” as the {}", format!("{it:?}").to_lowercase()));
+        warn(&format!("Columns: {}.", used.collect::<Vec<String>>().join(", ")));
+    }
+    for note in &execution.notes {
+        let line = if note.line > 0 { format!("line {}: ", note.line) } else { String::new() };
+        let kind = if note.is_wrong { "contradiction: " } else { "" };
+        warn(&format!("{kind}{line}{}", note.text));
+    }
+}
+
+fn diagram(execution: &Execution) -> String {
+    let trace = &execution.trace;
+    let width = (trace.records.len() as f64 * EVENT_WIDTH).clamp(WIDTHS.0, WIDTHS.1);
+    let options = SpacetimeOptions { axis: Axis::Steps, width, ..SpacetimeOptions::default() };
+    svg(&spacetime(trace, trace.last(), &options), Sheet::Diagram, DRAWING_CSS)
+}
+
+/// Lists the events in order, each with the events that sent it a message.
+fn listing(execution: &Execution) -> String {
+    let trace = &execution.trace;
+    let mut senders = vec![Vec::new(); trace.records.len()];
+    for message in &trace.letters {
+        if let crate::run::trace::Ending::Arrived(event) = message.ending {
+            senders[event as usize].push(message.sent_by);
+        }
+    }
+    let (hosts, events) = (many(trace.cast.len() as u64, "host"), many(trace.last(), "event"));
+    let mut text = format!("{hosts}, {events}, {}\n", many(trace.letters.len() as u64, "arrow"));
+    for (at, record) in trace.records.iter().enumerate().skip(1) {
+        let host = record.node.map_or("all", |node| trace.name(node));
+        let when = &execution.told[at].when;
+        let gap = if when.is_empty() { "" } else { "  " };
+        let mut line = format!("{at:>5}  {when}{gap}{host}: {}", record.text);
+        // Writing to a String cannot fail.
+        senders[at].iter().for_each(|sender| _ = write!(line, " ← {sender}"));
+        record.notes.iter().for_each(|note| _ = write!(line, " {}", note.text));
+        text += &(printable(&line) + "\n");
+    }
+    text
+}

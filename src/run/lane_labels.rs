@@ -1,0 +1,54 @@
+//! Shortens the host names of a log where they agree, so that their lanes stay distinguishable.
+
+use crate::sim::sorted::sort_by_key;
+
+/// Number of characters kept before and after a point at which names differ.
+const CONTEXT: (usize, usize) = (3, 6);
+/// Number of characters kept at the start of a name, in the longer label.
+const HEAD: usize = 8;
+/// Only this many characters of a name are compared.
+const LENGTH_MAX: usize = 300;
+
+/// Returns two labels for each name, the longer first: `checkout…aaaaa` and `…aaaaa`.
+pub(super) fn abbreviations<'n>(names: impl Iterator<Item = &'n str>) -> Vec<[String; 2]> {
+    let names: Vec<Vec<char>> = names.map(|it| it.chars().take(LENGTH_MAX).collect()).collect();
+    let mut order: Vec<usize> = (0..names.len()).collect();
+    sort_by_key(&mut order, |at| &names[*at]);
+    // The positions at which each name branches off from any other: its path in a trie.
+    let mut forks = vec![Vec::new(); names.len()];
+    for _ in 0..2 {
+        let mut open: Vec<usize> = Vec::new();
+        for pair in order.windows(2) {
+            let same = names[pair[0]].iter().zip(&names[pair[1]]).take_while(|(a, b)| a == b);
+            let common = same.count();
+            open.retain(|fork| *fork < common);
+            open.push(common);
+            forks[pair[1]].extend_from_slice(&open);
+        }
+        order.reverse();
+    }
+    names
+        .iter()
+        .zip(&forks)
+        .map(|(name, forks)| [HEAD, 0].map(|it| label(name, forks, it)))
+        .collect()
+}
+
+/// Keeps the first `head` characters and the words around the forks.
+fn label(name: &[char], forks: &[usize], head: usize) -> String {
+    let mut is_kept: Vec<bool> = (0..name.len()).map(|at| at < head || forks.is_empty()).collect();
+    for fork in forks.iter().copied() {
+        let before = name[..fork].iter().rev().take(CONTEXT.0).take_while(|c| c.is_alphanumeric());
+        let after = name.iter().skip(fork + 1).take(CONTEXT.1).take_while(|c| c.is_alphanumeric());
+        is_kept[fork - before.count()..name.len().min(fork + 1 + after.count())].fill(true);
+    }
+    let mut label = String::new();
+    for (c, is_kept) in name.iter().zip(is_kept) {
+        if is_kept {
+            label.push(*c);
+        } else if !label.ends_with('…') {
+            label.push('…');
+        }
+    }
+    label
+}

@@ -346,8 +346,8 @@ impl Reader<'_> {
         None
     }
 
-    /// Adds an arrow from each sender in `advanced` that no other sender has already seen (transitive
-    /// reduction).
+    /// Adds an arrow from each sender in `advanced` that no other sender has already seen
+    /// (transitive reduction).
     fn connect(
         &mut self,
         at: u32,

@@ -44,15 +44,18 @@ pub(super) async fn decode(bytes: &[u8], notes: &mut Notes) -> Result<String, St
         if line.contains('\u{fffd}') {
             notes.line(number, "this line has bytes that are not valid text. They are shown as �.");
         }
-        for (at, piece) in line.split('\x1b').enumerate() {
-            let code = piece.strip_prefix('[').filter(|_| at > 0);
-            let code =
-                code.map(|it| it.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';'));
-            let piece = code.and_then(|it| it.strip_prefix(['m', 'K'])).unwrap_or(piece);
-            clean.extend(piece.split('\0'));
-        }
+        clean.extend(without_colors(line).flat_map(|piece| piece.split('\0')));
     }
     Ok(clean)
+}
+
+/// Returns the pieces of `text` between its ANSI color codes.
+pub(super) fn without_colors(text: &str) -> impl Iterator<Item = &str> {
+    text.split('\x1b').enumerate().map(|(at, piece)| {
+        let code = piece.strip_prefix('[').filter(|_| at > 0);
+        let code = code.map(|it| it.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';'));
+        code.and_then(|it| it.strip_prefix(['m', 'K'])).unwrap_or(piece)
+    })
 }
 
 /// Whether control characters are scattered through the start of `text`. A crash leaves one long

@@ -63,7 +63,7 @@ impl Draft {
             return vec![self];
         }
         notes.general(format!(
-            "The {count} files seem to be different runs of the same hosts, so each is an execution."
+            "The {count} files seem to be different runs, so each is a separate execution."
         ));
         notes.append(self.notes, 0);
         let named = |(_, name): &(u32, String)| Draft { name: name.clone(), ..Draft::default() };

@@ -1,6 +1,7 @@
 //! One event as it is written in a log, before it is ordered or connected to others.
 
 use super::columns::{Meaning, unit_of};
+use super::decode::without_colors;
 use super::notes::Notes;
 use serde_json::Value;
 
@@ -44,8 +45,10 @@ impl Entry {
             }
             return;
         }
-        let mut value = whole[..whole.floor_char_boundary(TEXT_MAX)].to_string();
-        if value.len() < whole.len() {
+        // JSON strings can still hold color codes, as escapes.
+        let kept = &whole[..whole.floor_char_boundary(TEXT_MAX)];
+        let mut value: String = without_colors(kept).collect();
+        if kept.len() < whole.len() {
             notes.remark("long text", self.line, || {
                 format!("a text of {} bytes is cut to its first {TEXT_MAX}.", whole.len())
             });

@@ -97,6 +97,7 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
     yield_now().await;
     let hosts = Hosts::of(&entries)?;
     yield_now().await;
+    hosts.report_lookalikes(&entries, &mut notes);
     positions::name_components(&mut entries, &hosts, &mut notes);
     clocks::count_from_one(&mut entries, &hosts, &mut notes);
     let mut partial = clocks::read(&entries, &hosts, &mut notes).await;

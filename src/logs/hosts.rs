@@ -1,7 +1,8 @@
 //! Numbers the hosts of a log.
 
 use super::HOSTS_MAX;
-use super::entry::Entry;
+use super::entry::{Entry, short};
+use super::notes::Notes;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
 /// The hosts of a log, numbered in order of first appearance.
@@ -41,6 +42,20 @@ impl Hosts {
         let mut hosts = Hosts { named, numbers, of: Vec::new(), count };
         hosts.of = entries.iter().map(|it| hosts.find(entries, &it.host).unwrap_or(0)).collect();
         Ok(hosts)
+    }
+
+    /// Reports names that differ only in case, spaces or a final period, which may be typos.
+    pub(super) fn report_lookalikes(&self, entries: &[Entry], notes: &mut Notes) {
+        let key = |entry: &Entry| entry.host.trim_end_matches('.').to_lowercase().replace(' ', "");
+        let firsts = self.named.iter().map(|at| &entries[*at as usize]);
+        let mut keyed: Vec<(String, &Entry)> = firsts.map(|it| (key(it), it)).collect();
+        sort_by(&mut keyed, |a, b| (&a.0, a.1.line).cmp(&(&b.0, b.1.line)));
+        for pair in keyed.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
+            notes.remark("lookalike", pair[1].1.line, || {
+                let (one, other) = (short(&pair[1].1.host), short(&pair[0].1.host));
+                format!("“{one}” is spelled almost like “{other}”, but has its own lane.")
+            });
+        }
     }
 
     /// Returns the number of the host called `name`.

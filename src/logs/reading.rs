@@ -179,7 +179,7 @@ pub(super) struct Merger {
 }
 
 impl Merger {
-    /// Adds a file whose first line follows line `offset`. `file` is its name, if there are several.
+    /// Adds a file whose first line follows line `offset`. `file` is its name, unless it is alone.
     pub(super) async fn add(&mut self, parsed: Parsed, file: Option<&str>, offset: u32) {
         match parsed {
             Parsed::Table(mut table) => {

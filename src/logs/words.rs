@@ -10,7 +10,8 @@ const SENDS: &str = "send sends sending sent resend resends resending resent pub
     publishing published produce produces producing produced emit emits emitting emitted broadcast \
     broadcasts broadcasting forward forwards forwarding forwarded transmit transmits transmitted";
 const RECEIVES: &str = "receive receives receiving received receipt recv recvd rcv rcvd recieve \
-    recieves recieved deliver delivers delivering delivered consume consumes consuming consumed got";
+    recieves recieved deliver delivers delivering delivered consume consumes consuming \
+    consumed got";
 /// Words that negate a direction word after them. "t" is the end of "didn't".
 const NEGATIONS: &str = "not never no t cannot unable fail fails failed failure error without";
 /// Words that say that a message did not arrive.

@@ -11,6 +11,7 @@ mod cuts;
 mod denials;
 mod event_clock;
 mod exports;
+mod logs;
 mod nemesis;
 mod pasted;
 mod patterns;

@@ -130,9 +130,9 @@ pub fn intake(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                         the same message are its sending and its receipts. A request ID, or the \
                         columns from and to, give arrows too." }</li>
                     <li>{ "JSON and logfmt logs use the same names for their fields." }</li>
-                    <li>{ "These are recognized too: OpenTelemetry, Jaeger and Zipkin traces, Jepsen \
-                        and Maelstrom histories, ShiViz and GoVector logs, docker compose logs, \
-                        syslog, and runs of this lab. Several files are merged." }</li>
+                    <li>{ "These are recognized too: OpenTelemetry, Jaeger and Zipkin traces, \
+                        Jepsen and Maelstrom histories, ShiViz and GoVector logs, docker compose \
+                        logs, syslog, and runs of this lab. Several files are merged." }</li>
                     <li>{ "For any other text, type a regular expression with the groups event and \
                         host, and if you have them time, clock and message." }</li>
                 </ul>

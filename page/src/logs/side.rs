@@ -165,6 +165,7 @@ impl Side {
             }
         };
         let wrong = notes.iter().filter(|note| note.is_wrong).count();
+        let unfolded = notes[..wrong.min(NOTES)].iter().chain(&notes[wrong..]);
         let title = match wrong {
             0 => "About this log",
             _ => "This log contradicts itself",
@@ -174,7 +175,7 @@ impl Side {
                 <section class={classes!("notice", if wrong > 0 { "warn" } else { "info" })}
                     data-test="log-notes">
                     <h2>{ title }</h2>
-                    <ul>{ for notes[..wrong.min(NOTES)].iter().chain(&notes[wrong..]).map(one) }</ul>
+                    <ul>{ for unfolded.map(one) }</ul>
                     if wrong > NOTES {
                         <details>
                             <summary>{ "Show more contradictions" }</summary>

@@ -2,7 +2,7 @@
 
 use super::json::{LineCounter, Object, elements, validate, value_length};
 use super::traces::Traces;
-use super::{Parsed, document, history, mostly};
+use super::{Parsed, document, history, mostly, sample};
 use crate::logs::columns::are_known;
 use crate::logs::entry::short;
 use crate::logs::notes::Notes;
@@ -24,7 +24,11 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Result<Option<Parsed>
         inside.is_some_and(|it| it.trim_start().starts_with(['"', '}']))
     };
     let is_record = |line: &str| is_object(line) && !line.starts_with([' ', '\t']);
-    if !is_object(text) && !mostly(text, is_record) {
+    // A comment or a code fence may precede an indented document.
+    let mut starts = sample(text).match_indices('\n').take(3).map(|(at, _)| &text[at + 1..]);
+    let has_preamble =
+        starts.any(|it| it.starts_with(['{', '[']) && it[1..].starts_with('\n') && is_object(it));
+    if !is_object(text) && !has_preamble && !mostly(text, is_record) {
         return match text.trim().strip_prefix('[').map(str::trim) {
             Some("]") => Err("The JSON array is empty.".to_string()),
             _ => Ok(None),

@@ -183,7 +183,7 @@ async fn parents(spans: &[Span], notes: &mut Notes) -> Vec<Option<usize>> {
     let mut parents = Vec::with_capacity(spans.len());
     for (at, span) in spans.iter().enumerate() {
         checkpoint(at).await;
-        // In Zipkin, a server can share the ID of its client, and the children belong to the server.
+        // In Zipkin, a server can share its client's ID. The children then belong to the server.
         let first = with_key(span.key()).start;
         if span.kind >= Kind::Server && spans[first].kind <= Kind::Producer {
             parents.push(Some(first));

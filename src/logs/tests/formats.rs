@@ -35,7 +35,8 @@ pub const TWO_EVENTS: [&str; 7] = [
     "a-1  | {\"msg\":\"up now\",\"host\":\"x\"}\nb-1  | level=info msg=ready",
     "ts=2 host=b-1 msg=ready\nts=1 host=a-1 msg=\"up now\"",
     "Dec 31 23:59:59 a-1 app[7]: up now\nJan  1 00:00:01 b-1 app: ready",
-    "{\"n\":2,\"r\":{\"items\":[{\"host\":\"a-1\",\"msg\":\"up now\"},\n{\"host\":\"b-1\",\"msg\":\"ready\"}]}}",
+    "{\"n\":2,\"r\":{\"items\":[{\"host\":\"a-1\",\"msg\":\"up now\"},\n\
+     {\"host\":\"b-1\",\"msg\":\"ready\"}]}}",
     "[INFO] [u/a-1] {\"a-1\" : 1} up now\n[INFO] [u/b-1] {\"b-1\" : 1} ready",
 ];
 

@@ -37,7 +37,8 @@ fn errors_and_unreceived_messages_are_marked_and_survive_saving() {
 #[test]
 fn no_row_or_text_of_an_untidy_table_is_lost_in_silence() {
     let execution = open(
-        "time,host,event\n1s,a,x, but y\n4s,a,\"PUT\" fails\n5s,a,\"open\nhost,time,event\nb,2s,z\nb,,more\n",
+        "time,host,event\n1s,a,x, but y\n4s,a,\"PUT\" fails\n5s,a,\"open\n\
+         host,time,event\nb,2s,z\nb,,more\n",
     );
     assert_eq!(
         events(&execution),
@@ -47,6 +48,17 @@ fn no_row_or_text_of_an_untidy_table_is_lost_in_silence() {
     assert_eq!(events(&open("10:00:01,a,starts\n10:00:02,b,starts\n10:00:03,a,stops")).len(), 3);
     let long = open(format!("host,event\na,{}", "é".repeat(20_000)));
     assert!(long.trace.record(1).text.len() < 11_000 && noted_lines(&long) == [2]);
+}
+
+#[test]
+fn host_names_that_differ_only_in_case_are_reported() {
+    assert_eq!(noted_lines(&open("host,event\nash,x\nAsh,y")), [3]);
+}
+
+#[test]
+fn json_may_be_fenced_and_colored() {
+    let text = "```json\n[\n {\n \"host\": \"a\",\n \"msg\": \"\\u001b[32mup\"\n }\n]\n```";
+    assert_eq!(events(&open(text)), ["a: up"]);
 }
 
 #[test]

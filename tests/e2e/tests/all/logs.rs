@@ -75,7 +75,7 @@ fn a_table_of_unknown_names_is_shown_as_a_guess() {
     let page = open();
     page.type_keys("[data-test=log-text]", "Dienst;Meldung\na;fragt\nb;bucht\na;liefert\n");
     page.click("[data-test=log-open]");
-    page.wait_text("[data-test=log-news]", "that is a guess");
+    page.wait_text("[data-test=log-notes]", "That is a guess");
     page.wait_text("[data-test=log-columns]", "“Dienst” as the host, “Meldung” as the event");
     page.wait_text("[data-test=log-size]", "2 hosts, 3 events");
 }
@@ -171,11 +171,76 @@ fn the_page_is_for_everybody() {
         page.set_color_scheme(scheme);
         assert_eq!(page.axe(), Vec::<String>::new(), "{size:?}");
         page.click("[data-test=log-example]");
-        page.wait_text("[data-test=remark]", "by the clocks on the wall");
+        page.wait_text("[data-test=remark]", "their clocks differ");
         assert_eq!(page.axe(), Vec::<String>::new(), "{size:?}");
         page.wait_until(
             "nothing beside the page",
             "document.documentElement.scrollWidth <= innerWidth",
         );
     }
+}
+
+#[test]
+fn files_that_are_chosen_together_are_merged() {
+    let paths =
+        [file("a.log", "a {\"a\":1}\nsends\n"), file("b.log", "b {\"a\":1, \"b\":1}\nreceives\n")];
+    let page = open();
+    page.type_keys(
+        "[data-test=log-file]",
+        &format!("{}\n{}", paths[0].display(), paths[1].display()),
+    );
+    page.wait_text("[data-test=log-size]", "2 hosts, 2 events");
+    page.wait_count("[data-test=diagram] .letter", 1);
+    paths.iter().for_each(|path| fs::remove_file(path).expect("removed"));
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_event_list_follows_the_playhead_and_filters_by_mark() {
+    let rows = "a,works,\n".repeat(500);
+    let path = file("marks.csv", &format!("host,event,message\n{rows}a,sends,m1\nb,fails,\n"));
+    let page = open();
+    choose(&page, &path);
+    page.wait_text("[data-test=log-row][aria-current]", "works");
+    page.press(Key::End);
+    page.wait_text("[data-test=log-row][aria-current]", "fails");
+    assert!(page.count("[data-test=log-row]") < 100, "only the rows in view are rendered");
+    page.click("[data-test=log-unreceived]");
+    page.wait_count("[data-test=log-row]", 1);
+    page.wait_text("[data-test=log-event]", "Event 501");
+    page.click("[data-test=log-errors]");
+    page.wait_text("[data-test=log-event]", "Event 502");
+    fs::remove_file(path).expect("removed");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_refused_text_gets_an_expression_with_a_preview() {
+    let page = open();
+    page.type_keys("[data-test=log-text]", "10:00:01 [ash] starts\n10:00:02 [birch] stops\n");
+    page.click("[data-test=log-open]");
+    page.wait_text("[data-test=log-news]", "is not shown");
+    page.click("[data-test=log-suggest]");
+    page.wait_count("[data-test=log-preview] tbody tr", 2);
+    page.click("[data-test=log-again]");
+    page.wait_text("[data-test=log-size]", "2 hosts, 2 events");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn remarks_are_never_folded_and_similar_lane_names_differ() {
+    let rows =
+        ["aaaaa", "bbbbb"].map(|it| format!("1,checkout-service-7d9f8b-{it},x,y\n")).concat();
+    let path = file(
+        "notes.csv",
+        &format!("time,host,event\n{rows}{}time,host,event\n", "1,,x\n".repeat(60)),
+    );
+    let page = open();
+    choose(&page, &path);
+    page.wait_count("[data-test=log-notes] > ul [data-test=remark]", 5);
+    page.wait_until(
+        "a label with the part that differs",
+        "[...document.querySelectorAll('.lane-name')].some(it => it.textContent.endsWith('bbbbb'))",
+    );
+    fs::remove_file(path).expect("removed");
 }

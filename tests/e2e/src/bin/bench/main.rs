@@ -12,6 +12,7 @@
 mod cores;
 mod engine;
 mod figures;
+mod logs;
 mod memory;
 mod page;
 mod peers;

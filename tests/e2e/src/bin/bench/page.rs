@@ -42,6 +42,7 @@ pub fn measure(table: &Table, minutes: f64) {
     table.measure("jump in a 10,000-event run", || Ok(vec![jumping(page)]));
     table.measure("zoom and pan in 10,000 events", || Ok(looking(page)));
     table.measure("frames while measuring", || Ok(measuring(page).into()));
+    table.measure("opening a large log", || crate::logs::measure(page));
     table.measure("memory while playing", || memory::measure(page, minutes));
 }
 

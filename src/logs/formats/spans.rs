@@ -148,6 +148,11 @@ async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
                 *id = id.trim_start_matches('0').to_ascii_lowercase();
             }
         }
+        // Users search for the trace ID in its full length of 16 or 32 digits.
+        let missing = span.trace.len().next_multiple_of(16) - span.trace.len();
+        if missing < 8 && span.trace.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+            span.trace.insert_str(0, &"0".repeat(missing));
+        }
         if span.service.trim().is_empty() {
             span.service = "unknown".to_string();
             notes.line(span.line, "this span names no service, so it is on the lane “unknown”.");

@@ -22,6 +22,7 @@
 //! | Write a pattern | Implement [`sim::Protocol`] and [`lesson::Lesson`], and [`draw`] a scene |
 //! | Prove a guarantee | [`check`] runs the model checker within bounds |
 //! | Grade a solution | [`exercise`] has goals, budgets and the grader |
+//! | Set a worksheet | [`worksheet`] reads and writes their files, links and hand-ins |
 //! | Read a real system's log | [`logs`] turns it into a trace |
 //!
 //! [`patterns::quorum`] is the smallest complete pattern.
@@ -57,9 +58,12 @@ pub mod logs;
 #[doc(hidden)]
 pub mod native;
 pub mod patterns;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod property;
 pub mod run;
 #[doc(hidden)]
 pub mod session;
 pub mod sim;
 mod split;
 pub mod view;
+pub mod worksheet;

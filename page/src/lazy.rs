@@ -43,6 +43,8 @@ pub enum Part {
     Exercises(Panel),
     /// The exercise that is being solved.
     Solve(Panel),
+    /// The controls of an embedded assignment.
+    Assignment(Panel),
     /// Parameters, network settings and interventions.
     Settings(Panel),
     /// The guarantees and their verdicts.
@@ -69,8 +71,12 @@ pub enum Part {
     Progress(Rc<Session>),
     /// Content that is only printed.
     Print(Panel),
-    /// The share dialog.
-    Share(Panel),
+    /// The share dialog, with the callback that opens the editor.
+    Share(Panel, Callback<()>),
+    /// The editor of notes and exercises, with the callback that closes it.
+    Editor(Panel, Callback<()>),
+    /// The goals of a custom exercise.
+    Goals(Panel),
     /// The log viewer, which is a separate chunk (page/src/logs).
     Log(AppContext),
     /// The log viewer's export buttons.
@@ -112,13 +118,14 @@ pub fn Lazy(Props { part }: &Props) -> Html {
             }
         });
     }
-    // The stage has no room for a placeholder, so it floats above the page.
+    // The placeholder for the stage's menu floats above the page, because the stage has no space
+    // for it.
     let class = classes!("later", matches!(part, Part::Toolbar(..)).then_some("coming"));
     match (*state, part) {
         (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
         // The user has not asked for these, so they need no placeholder.
         (_, Part::Print(_) | Part::Progress(_)) => html! {},
-        (_, Part::Share(_)) => html! {
+        (_, Part::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },
         (LoadState::Loading, _) => html! {

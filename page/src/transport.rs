@@ -53,7 +53,8 @@ pub fn transport(panel: &Panel) -> Html {
                 <a class="button small" href={whole(session)} target="_blank" rel="noopener"
                     data-test="whole-page">{ "Open in patternscope" }</a>
             } else if session.exercise.is_none() {
-                // On a phone, the story's own button may be in another tab.
+                // Repeat the story's Next button here, because on a phone the story may be in a
+                // hidden tab.
                 { onward(panel, "next-part") }
             }
         </footer>
@@ -116,7 +117,8 @@ struct MarksProps {
     last: u32,
 }
 
-/// A component of its own, because the marks rarely change while a run plays.
+/// The marks on the scrubber. They are a separate component because they rarely change during
+/// playback.
 #[component]
 fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
     let mark = |&(at, class): &(u32, &'static str)| {
@@ -129,7 +131,8 @@ fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
 fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let trace = &session.trace;
     let known = session.until().unwrap_or(trace.last());
-    let beats: Vec<u32> = trace.beats.iter().filter_map(|told| told.at).collect();
+    let parts = trace.beats.iter().filter_map(|told| told.at).filter(|_| !session.hides_story());
+    let beats: Vec<u32> = parts.chain(session.notes().iter().map(|note| note.at)).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
         // Do not reveal violations that the reader has not reached.

@@ -17,8 +17,7 @@ use maud::{Markup, PreEscaped, html};
 /// The headline of the home page.
 pub const HEADLINE: &str = "Run distributed systems, and see what breaks them";
 /// The sentence below the headline.
-pub const PROMISE: &str = "Learn eight design patterns by crashing servers, losing messages, and \
-    watching what happens.";
+pub const PROMISE: &str = super::assemble::PROMISE;
 /// The number of chapters in every story.
 pub(super) const CHAPTERS: usize = 3;
 
@@ -44,8 +43,8 @@ impl Entry {
         Link::parse(&format!("{}?{}", self.pattern, self.first_chapter))
     }
 
-    /// Returns the index of the chapter that `link` is in. The second chapter of every story is
-    /// the pattern's default run.
+    /// Returns the index of the chapter that `link` belongs to. A link to the default run always
+    /// belongs to the second chapter.
     pub(super) fn chapter(&self, link: &Link) -> usize {
         let sorted = |mut link: Link| {
             sort_by_key(&mut link.params, |(name, _)| name.clone());

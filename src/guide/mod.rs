@@ -1,15 +1,21 @@
 //! The guide: the home page, closing pages, interview questions, a pattern chooser, comparisons and
 //! the glossary.
 //!
+//! The text files are parsed into sections, which are rendered as markup. Tests run the links in
+//! them to verify their claims.
+//!
 //! ```text
 //! texts/*.txt ─read─▶ sections ─┬─▶ markup ─▶ the lab, and static pages that need no engine
 //!                               └─▶ links ──▶ tests/guide checks each claim against its run
 //! ```
 //!
+//! The texts about one pattern are in the `guide` folder of that pattern.
+//!
 //! The `page` crate displays this markup, and the command line writes it to static files
 //! (`--pages`). Search engines, link previews and browsers without WebAssembly therefore get the
 //! same content.
 
+mod assemble;
 pub mod closing;
 pub mod home;
 pub mod pages;
@@ -22,9 +28,9 @@ pub mod write;
 use read::{Section, sections};
 
 /// The text of the home page.
-pub const HOME: &str = include_str!("texts/home.txt");
+pub const HOME: &str = assemble::HOME;
 /// The text of the page "Which pattern when?".
-pub const WHICH: &str = include_str!("texts/which.txt");
+pub const WHICH: &str = assemble::WHICH;
 /// The text of the comparison pages.
 pub const COMPARISONS: &str = include_str!("texts/comparisons.txt");
 /// The ids of the comparisons, listed separately so that looking up a page by name does not pull in
@@ -43,21 +49,8 @@ pub const GLOSSARY: &str = include_str!("texts/glossary.txt");
 /// The sources for statements about real systems.
 const SOURCES: &str = include_str!("texts/documents.txt");
 
-macro_rules! closings {
-    ($($name:literal),*) => { &[$(($name, include_str!(concat!("texts/", $name, ".txt")))),*] };
-}
-
 /// The text of each pattern's closing page, by pattern name, in the order of the learning path.
-pub const CLOSINGS: &[(&str, &str)] = closings![
-    "vector-clock",
-    "version-vector",
-    "failure-detector",
-    "lease",
-    "quorum",
-    "state-machine-replication",
-    "two-phase-commit",
-    "federated-query"
-];
+pub const CLOSINGS: &[(&str, &str)] = assemble::CLOSINGS;
 
 /// Returns the sections of the closing page of `pattern`, or none if it has no text.
 pub fn closing(pattern: &str) -> Vec<Section<'static>> {
@@ -156,8 +149,8 @@ impl Page {
                  possible. The engine checks your solution, and a link hands it in."
             }
             Page::Mark => {
-                "Paste the links that your students sent you. Each run is made again, and you get \
-                 a table. The list never leaves your browser."
+                "Paste the links that your students sent you. Each run is replayed, and you get one \
+                 row per student for your gradebook. The list never leaves your browser."
             }
             Page::Log => {
                 "See a log of your own system in the same diagram: what influenced an event, and \

@@ -1,8 +1,9 @@
 //! The cards of a closing page: one picture and one takeaway for each chapter.
 //!
-//! `texts/recap.txt` has a section for each pattern and a line for each chapter: the id of the part
-//! to show, a title and a text. A chapter without a line shows its last part in that part's words.
+//! A pattern's `guide/recap.txt` has a line for each chapter: the id of the story part to show, a
+//! title and a text. A chapter without a line uses the title and text of its last part.
 
+use super::assemble::RECAPS;
 use super::pictures;
 use super::read::{Item, sections};
 use super::write::Place;
@@ -12,13 +13,16 @@ use crate::link::Link;
 use crate::session::Session;
 use maud::{Markup, html};
 
-/// The part to show and the takeaway for every chapter.
-pub(super) const RECAP: &str = include_str!("texts/recap.txt");
+/// Returns the part to show and the takeaway for each chapter of `pattern`.
+pub(super) fn lines(pattern: &str) -> Vec<Item<'static>> {
+    let text = RECAPS.iter().find(|(name, _)| *name == pattern).map_or("", |(_, text)| text);
+    sections(text).pop().map(|section| section.items).unwrap_or_default()
+}
 
 /// The summary of a chapter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recap {
-    /// The link to the part that shows it best.
+    /// The link to the story part that the card shows.
     pub link: Link,
     /// The chapter's title.
     chapter: &'static str,
@@ -30,8 +34,7 @@ pub struct Recap {
 pub fn recaps(catalog: &Catalog, pattern: &str) -> Vec<Recap> {
     let storyboard = catalog.get(pattern).and_then(|lesson| lesson.storyboard());
     let chapters = storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
-    let section = sections(RECAP).into_iter().find(|section| section.id == pattern);
-    let lines = section.map(|section| section.items).unwrap_or_default();
+    let lines = lines(pattern);
     let recaps =
         chapters.iter().enumerate().map(|(index, it)| recap(pattern, it, lines.get(index)));
     recaps.flatten().collect()
@@ -46,7 +49,8 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
         Some(line) => (line.part(1), line.part(2).to_string()),
         None => (part.title, part.pieces().map(|(piece, _)| piece).collect()),
     };
-    // An event number without a suffix selects the last part at that event.
+    // A bare event number selects the last story part at that event. An earlier part needs a suffix
+    // with its position, as in `12.1`.
     let at = if parts.get(index + 1).is_some_and(|next| next.event == part.event) {
         let number = parts[..=index].iter().filter(|other| other.event == part.event).count();
         format!("{}.{number}", part.event)

@@ -4,10 +4,10 @@
 //! A statement starts in lowercase and has no period, like the reason for a violation. It must be
 //! true for every run in which it is shown, whatever the settings.
 
-use super::lesson::AnyLesson;
+pub use super::erased::violation_by_title;
 use super::metric::figure;
 use super::text::capital;
-use crate::run::trace::Verdict;
+use crate::run::verdict::Verdict;
 
 /// A pattern's statements about its guarantees and metrics.
 #[derive(Copy, Clone, Debug, Default)]
@@ -26,9 +26,9 @@ pub struct Statement {
 
 /// Declares the outcomes of the guarantee with this name.
 ///
-/// `happened` describes a violation, or for a "sometimes" property the state that is reached.
-/// `absent` says that this has not happened. It must read well with "yet" appended, unless the
-/// guarantee is judged only at the end of a run.
+/// `happened` describes a violation or, for a "sometimes" property, the state that is reached.
+/// `absent` is its negation. The word "yet" may be appended to `absent`, unless the guarantee is
+/// checked only at the end of a run.
 pub const fn statement(
     guarantee: &'static str,
     happened: &'static str,
@@ -65,12 +65,12 @@ pub const fn quantity(metric: &'static str, unit: Unit, template: &'static str) 
 }
 
 impl Quantity {
-    /// Sets the whole verdict for a value of 0 where the goal needs more.
+    /// Sets the text that replaces the verdict if the metric is 0 and the goal requires more.
     pub const fn if_zero(self, text: &'static str) -> Quantity {
         Quantity { zero: Some(text), ..self }
     }
 
-    /// Sets the whole verdict for a run in which the metric has no value.
+    /// Sets the text that replaces the verdict if the metric has no value.
     pub const fn if_unmeasured(self, text: &'static str) -> Quantity {
         Quantity { unmeasured: Some(text), ..self }
     }
@@ -85,13 +85,25 @@ impl Quantity {
 
     /// Returns the statement that the metric has this value.
     pub(crate) fn describe(&self, value: f64) -> String {
-        let amount = self.amount(value);
+        self.template.replace("{}", &self.with_noun(value))
+    }
+
+    /// Returns the statement that the metric has a bound. `qualifier` is "at least", for example.
+    pub(crate) fn describe_bound(&self, qualifier: &str, bound: f64) -> String {
         let amount = match self.unit {
+            Unit::Count(_, many) if bound == 0.0 && qualifier != "at least" => format!("no {many}"),
+            _ => format!("{qualifier} {}", self.with_noun(bound)),
+        };
+        self.template.replace("{}", &amount)
+    }
+
+    fn with_noun(&self, value: f64) -> String {
+        let amount = self.amount(value);
+        match self.unit {
             Unit::Count(one, _) if value == 1.0 => format!("{amount} {one}"),
             Unit::Count(_, many) => format!("{amount} {many}"),
             Unit::Millis | Unit::Dollars => amount,
-        };
-        self.template.replace("{}", &amount)
+        }
     }
 
     /// Formats a value without its noun. Times are not rounded to three digits, because a near miss
@@ -151,12 +163,6 @@ impl Statements {
     pub(crate) fn quantity(&self, metric: &str) -> Option<&'static Quantity> {
         self.metrics.iter().find(|it| it.metric == metric)
     }
-}
-
-/// Returns the violation of the guarantee with this title, by which measurements identify it.
-pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
-    let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
-    lesson.statements().violation(phrase.map_or(title, |phrase| phrase.id), title)
 }
 
 #[cfg(test)]

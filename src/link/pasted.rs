@@ -15,7 +15,7 @@ use super::{decode, parts};
 const PUNCTUATION_MAX: usize = 8;
 
 /// Returns the link in `text`, in the form `pattern?part&part`.
-pub(super) fn extract_link(text: &str) -> String {
+pub(crate) fn extract_link(text: &str) -> String {
     let mut text: String = text.trim().chars().filter(|c| !is_invisible(*c)).collect();
     if text.contains('\n') {
         text = without_quote_markers(&text);
@@ -189,7 +189,8 @@ fn extent(text: &str) -> String {
         let names = next.trim_end_matches(ends_sentence).contains('.');
         let goes_on = out.ends_with(['&', '=', '~'])
             || next.contains(['&', '=', '~'])
-            // Software wraps lines at about 72 characters; manual breaks come earlier.
+            // Treat a break after a long line as automatic wrapping, which happens at about 72
+            // characters. Manual breaks come earlier.
             || broken && line >= 60 && (is_last || names)
             || broken && out.ends_with(['?', '#', '%', '/'])
             || !broken && names_node(&out, next)

@@ -1,8 +1,10 @@
 //! Test helpers for all patterns: run a link or an experiment, and inspect the result.
 
+pub(crate) mod listing;
 pub(crate) mod rules;
 #[path = "../../tests/support/mod.rs"]
 pub(crate) mod support;
+pub(crate) mod wording;
 
 use crate::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};
 use crate::link::Link;
@@ -32,9 +34,9 @@ pub(crate) fn experiment<L: Lesson>(id: &str) -> &'static str {
     Entry::<L>::new().experiment(id).unwrap_or_else(|| panic!("no experiment is called {id}")).link
 }
 
-/// Calls `see` with every moment of a run, typed for `L`.
-pub(crate) fn moments<L: Lesson>(query: &str, see: impl FnMut(&Moment<'_, L>)) {
-    watch::<L>(&Link::parse(&format!("{}?{query}", L::about().name)), see);
+/// Calls `visit` with every moment of a run, typed for `L`.
+pub(crate) fn moments<L: Lesson>(query: &str, visit: impl FnMut(&Moment<'_, L>)) {
+    watch::<L>(&Link::parse(&format!("{}?{query}", L::about().name)), visit);
 }
 
 /// Returns every note of a run, with its time and node.

@@ -2,6 +2,7 @@
 
 mod cache;
 mod causality;
+mod charts;
 pub mod clocks;
 pub mod cut;
 pub mod digest;
@@ -10,12 +11,14 @@ mod incremental;
 pub mod intervals;
 mod lane_labels;
 mod legend;
+pub mod limits;
 pub(crate) mod recorder;
 #[cfg(test)]
 pub(crate) mod replay_tests;
 pub mod statistics;
 mod timers;
 pub mod trace;
+pub(crate) mod verdict;
 
 pub use cut::{Cut, Judged};
 pub(crate) use incremental::yield_now;

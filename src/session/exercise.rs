@@ -1,8 +1,9 @@
 //! The session's exercise: allowed interventions, the current attempt, and whether it is solved.
 
-use super::Session;
 use super::progress::Progress;
-use crate::exercise::{Allowed, Attempt, Exercise, Words};
+use super::{NodeId, Session};
+use crate::exercise::altered::goal_without_record;
+use crate::exercise::{Allowed, Attempt, Exercise, Words, assignment};
 use crate::lesson::{Catalog, Param, Value};
 use crate::link::Link;
 use crate::run::trace::{RecordKind, Source};
@@ -48,10 +49,13 @@ impl Session {
             && self.solved_with().is_some()
     }
 
-    /// Returns the exercise's key in [`Progress`]. An exercise described by a link has none.
+    /// Returns the exercise's key in [`Progress`]. An exercise described by a link has none, and a
+    /// student's variant counts as the exercise itself.
     fn progress_name(&self) -> Option<String> {
         let exercise = self.exercise.as_ref().filter(|it| !it.is_own())?;
-        Some(format!("{}.{}", self.link.pattern, exercise.id))
+        let id = exercise.id.as_str();
+        let name = assignment::student_of(id).map_or(id, |_| assignment::base_name(id));
+        Some(format!("{}.{name}", self.link.pattern))
     }
 
     fn solved_with(&self) -> Option<u32> {
@@ -75,10 +79,17 @@ impl Session {
         Some(values.get(param.name))
     }
 
-    /// Returns the number with which a command's form is filled in. In a built-in exercise that is
-    /// the `least` one, because the `usual` one may be the answer.
+    /// Returns the initial value of a number field in a command's form. In a built-in exercise it
+    /// is `least`, because `usual` may be the answer.
     pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
         if self.progress_name().is_some() { least } else { usual }
+    }
+
+    /// Like [`suggested_number`](Self::suggested_number), but no more than `node` would accept
+    /// with the command `verb` at the current event.
+    pub fn suggested_number_at(&self, node: NodeId, verb: &str, (least, usual): (i64, i64)) -> i64 {
+        let largest = self.trace.stage().largest_number(self.cursor, node, verb);
+        self.suggested_number(least, largest.map_or(usual, |it| usual.min(it).max(least)))
     }
 
     /// Returns the reason why the exercise forbids changing this session into `next`. If the
@@ -89,7 +100,17 @@ impl Session {
             let attempt = session.attempt()?;
             attempt.spent.refused.into_iter().next()
         };
-        refused(next).filter(|_| refused(self).is_none())
+        // Check the locked settings of a custom exercise against this session's exercise. The
+        // exercise of `next` starts from the already changed settings, so it would not notice the
+        // change.
+        let changes_lock = || {
+            let exercise = self.exercise.as_ref().filter(|it| it.is_own())?;
+            let (params, commands) = (&next.declared.params, &next.declared.commands);
+            let words = Words { params, commands, cast: &next.trace.cast };
+            let is_repair = self.trace.complaints.len() > next.trace.complaints.len();
+            exercise.spent(&next.link, &words).refused.into_iter().next().filter(|_| !is_repair)
+        };
+        refused(next).or_else(changes_lock).filter(|_| refused(self).is_none())
     }
 
     /// Whether to offer an intervention with this verb. An exercise may have locked it.
@@ -126,8 +147,8 @@ impl Session {
     pub(super) fn starting_link(&self) -> Option<Link> {
         let exercise = self.exercise.as_ref()?;
         let (params, acts, skips) = (Vec::new(), Vec::new(), Vec::new());
-        let at = None;
-        Some(exercise.run(&Link { params, acts, skips, at, ..self.link.clone() }))
+        let (at, goal) = (None, goal_without_record(&self.link));
+        Some(exercise.run(&Link { params, acts, skips, at, goal, ..self.link.clone() }))
     }
 
     /// Undoes all changes in the exercise, and rewinds to its opening.
@@ -140,19 +161,20 @@ impl Session {
 
     /// Returns the event that this link shows if it has no `at`.
     ///
-    /// An untouched exercise opens after its setup. A hand-in does not, so stored hand-ins keep
-    /// their moment. Neither does a link with notes, which may stand at earlier events.
+    /// An unmodified exercise opens after its setup. A hand-in does not skip the setup, so that
+    /// stored hand-ins open where they always did. Nor does a link with notes, which may be at
+    /// earlier events.
     pub(super) fn opening(&self) -> u32 {
         let is_untouched = |exercise: &&Exercise| {
             self.link.same_experiment(&exercise.start) && self.link.notes.is_empty()
         };
         let setup = self.exercise.as_deref().filter(is_untouched).map(|it| self.end_of_setup(it));
-        setup.unwrap_or(0).max(self.trace.opening)
+        setup.unwrap_or(0).max(if self.hides_story() { 0 } else { self.trace.opening })
     }
 
-    /// Returns the last event of the given interventions, and of the messages and disk writes that
-    /// they cause. If the learner may inject faults, the given commands are there to be interfered
-    /// with, so the setup ends before the first of them.
+    /// Returns the last event of the exercise's setup: its given interventions, and the messages
+    /// and disk writes that they cause. If the learner may inject faults, the setup ends before the
+    /// first given command, so that a fault can still affect that command.
     fn end_of_setup(&self, exercise: &Exercise) -> u32 {
         let trace = &self.trace;
         let is_fault = |allowed: &Allowed| {

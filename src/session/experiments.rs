@@ -1,4 +1,5 @@
-//! Experiments: prepared runs that open at their own setup and do not repeat the story.
+//! Experiments (`Preset`): prepared runs that open just before their first intervention, and omit
+//! the story parts that the default run already has.
 
 use super::Session;
 use crate::lesson::{AnyLesson, Preset};
@@ -24,8 +25,8 @@ pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Prese
     lesson.presets().iter().filter(|preset| !preset.link.is_empty()).find(is_asked)
 }
 
-/// Returns the first event that is a request or a fault of the link, or an earlier one that breaks
-/// a guarantee. Without such an intervention, the result is `None`.
+/// Returns the event of the link's first command or fault, or of the first violation if that is
+/// earlier. Returns `None` if the link has no such intervention.
 fn first_own_event(trace: &Trace) -> Option<u32> {
     let own = trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
     let is_seen = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
@@ -49,7 +50,7 @@ pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
             (original.name, &original.text, right(original)) == (part.name, &part.text, right(part))
         })
     };
-    // A part at the event that answers a question gives the reason for that answer.
+    // Keep a repeated part if its event decides a question, because its text explains the answer.
     let own = trace.beats.iter().filter(|part| !is_repeat(part));
     let answers: Vec<u32> = own.filter_map(answer).map(|(_, event)| event).collect();
     trace.beats.retain(|part| !is_repeat(part) || part.at.is_some_and(|at| answers.contains(&at)));
@@ -72,8 +73,8 @@ impl Session {
         })
     }
 
-    /// Returns the last event before the first request or fault of the link. A link without any
-    /// begins before its first part. Either way, no broken guarantee is skipped.
+    /// Returns the event at which an experiment opens: just before the link's first command or
+    /// fault or, without one, just before the first story part. It is never past a violation.
     pub(super) fn setup(&self) -> u32 {
         let trace = &self.trace;
         let first_part = trace.beats.iter().filter_map(|part| part.at).chain(first_break(trace));
@@ -92,9 +93,31 @@ mod tests {
         Session::open(&catalog(), link).expect("a known pattern")
     }
 
+    /// Checks the parts of an experiment against those of its `whole` run and of the `story`.
+    /// Returns the number of parts that it leaves out.
+    fn assert_tells_what_is_new(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
+        let (kept, link) = (&experiment.trace.beats, &experiment.link);
+        let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
+        let option = |part: &NarratedPart| answer(part).map(|(option, _)| option);
+        let mut dropped = 0;
+        for (part, at) in whole.beats.iter().filter_map(|part| Some((part, part.at?))) {
+            let original = story.beats.iter().find(|it| it.name == part.name && it.at.is_some());
+            let is_new =
+                original.is_none_or(|it| it.text != part.text || option(it) != option(part));
+            if kept.iter().any(|it| it.name == part.name) {
+                let explains = kept.iter().filter_map(answer).any(|(_, event)| event == at);
+                assert!(is_new || explains, "{link} repeats {}", part.name);
+            } else {
+                assert!(!is_new || at <= experiment.setup(), "{link} omits {}", part.name);
+                dropped += 1;
+            }
+        }
+        dropped
+    }
+
     #[test]
     fn suggested_experiments_open_before_anything_breaks_and_end_with_their_result() {
-        let mut skipped = 0;
+        let (mut skipped, mut dropped) = (0, 0);
         for lesson in catalog().iter() {
             let (name, story) = (lesson.about().name, lesson.run(&Link::of(lesson.about().name)));
             for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
@@ -111,11 +134,10 @@ mod tests {
 
                 let stored = open(Link { at: None, ..preset.opening(name) });
                 assert_eq!(stored.cursor, stored.trace.opening, "a stored link keeps its moment");
-                let mut again = lesson.run(&stored.link);
-                drop_repeats(&mut again, &story);
-                assert_eq!(stored.trace.beats.len(), again.beats.len(), "{id}");
+                dropped += assert_tells_what_is_new(&stored, &lesson.run(&stored.link), &story);
             }
         }
+        assert!(dropped > 24, "{dropped} parts");
         assert!(skipped > 100, "{skipped} events");
     }
 

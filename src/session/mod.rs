@@ -1,9 +1,8 @@
 //! The lab's UI state: one immutable value, and a reducer that applies actions to it.
 //!
-//! ```text
-//! Session ── update(Action) ─▶ Session        a pure function
-//!    └── link ─▶ trace                        only the experiment half of the link affects the run
-//! ```
+//! The value is `Session`, and the reducer is the pure function `Session::update`. A session holds
+//! a link and the trace simulated from it. Only the link's experiment half affects the trace; its
+//! view half holds the cursor and the selection.
 
 mod action;
 pub mod alternatives;
@@ -11,6 +10,7 @@ pub mod blame;
 mod causality;
 mod chapters;
 pub mod columns;
+pub mod draft;
 mod exercise;
 mod experiments;
 mod hint;
@@ -34,6 +34,7 @@ pub mod tour;
 pub mod variants;
 pub mod verdict;
 mod view_state;
+mod worksheet;
 
 use crate::exercise::Exercise;
 use crate::guide;
@@ -215,7 +216,8 @@ impl Session {
         if experiment.is_some() && storyboard.is_some() {
             experiments::drop_repeats(&mut trace, &lesson.run(&Link::of(&link.pattern)));
         }
-        let is_prepared = chapter.is_some() || experiment.is_some();
+        let hides_story = link.notes.iter().any(|text| text == notes::NO_STORY);
+        let is_prepared = chapter.is_some() || experiment.is_some() || hides_story;
         let session = Session {
             declared: Rc::new(Declared {
                 about: lesson.about(),
@@ -227,7 +229,8 @@ impl Session {
             }),
             cursor: 0,
             from: 0,
-            // The outcome of the reader's own intervention is shown at once.
+            // Reveal the whole run if it has the reader's own interventions, so that their outcome
+            // is visible.
             seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
             playing: false,
             speed: pace.speed(&trace),
@@ -377,7 +380,7 @@ impl Session {
 
     /// Whether the story's closing page is shown instead of an event.
     pub fn is_closed(&self) -> bool {
-        self.story.is_none() && self.link.at.as_deref() == Some(END)
+        self.story.is_none() && self.link.at.as_deref() == Some(END) && !self.hides_story()
     }
 
     fn toggled(mut self) -> Session {
@@ -410,9 +413,15 @@ impl Session {
         self
     }
 
-    /// Returns the event of the next story part (`by` is 1) or the previous one (−1).
+    /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the story
+    /// is hidden, the notes take the place of its parts.
     fn adjacent_part(&self, by: i32) -> u32 {
-        let mut places = self.trace.beats.iter().filter_map(|part| part.at);
+        let places: Vec<u32> = if self.hides_story() {
+            self.notes.iter().map(|note| note.at).collect()
+        } else {
+            self.trace.beats.iter().filter_map(|part| part.at).collect()
+        };
+        let mut places = places.into_iter();
         if by > 0 {
             places.find(|at| *at > self.cursor).unwrap_or(self.trace.last())
         } else {

@@ -36,6 +36,9 @@ pub struct Progress {
     /// The furthest part reached in each story that has chapters.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     bookmarks: Vec<Bookmark>,
+    /// The chapters that were read to their end, each as a pattern and an index.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    chapters: Vec<(String, usize)>,
 }
 
 /// The furthest part reached in a story with chapters.
@@ -90,6 +93,7 @@ impl Default for Progress {
             answers: Vec::new(),
             exercises: Vec::new(),
             bookmarks: Vec::new(),
+            chapters: Vec::new(),
         }
     }
 }
@@ -131,6 +135,12 @@ impl Progress {
         self.bookmarks.iter().find(|bookmark| bookmark.pattern == pattern)
     }
 
+    /// Whether the saved `text` lists the chapter of `pattern` with this index as read to its end.
+    /// It searches the text, so that a first visit does not have to load the parser.
+    pub fn lists_chapter(text: &str, pattern: &str, chapter: usize) -> bool {
+        text.contains(&format!("[\"{pattern}\",{chapter}]"))
+    }
+
     /// Records the current part of `session`, if it shows a chapter or a pattern's default run.
     pub fn read_to(&mut self, session: &Session) {
         let (pattern, page) = (session.declared.about.name, session.page());
@@ -144,6 +154,12 @@ impl Progress {
                 self.bookmarks.retain(|bookmark| bookmark.pattern != pattern);
                 let (pattern, link) = (pattern.to_string(), link.to_string());
                 self.bookmarks.push(Bookmark { pattern, part: part as u32, of: of as u32, link });
+            }
+            if let Some((index, _)) = session.chapter().filter(|_| session.ends_chapter())
+                && part <= known + 1
+                && !self.chapters.contains(&(pattern.to_string(), index))
+            {
+                self.chapters.push((pattern.to_string(), index));
             }
         } else if is_default && page.number > 0 {
             self.came(pattern, (page.number as u32, page.of as u32), session.is_closed());
@@ -174,7 +190,7 @@ impl Progress {
     /// one never asked, one that went badly recently, and the least recently asked one.
     pub fn next(&self, all: &[String]) -> Option<usize> {
         let place = |answer: &Answer| all.iter().position(|known| *known == answer.question);
-        // The indexes of the questions already asked, most recent first.
+        // The index of each question already asked and whether it went well, most recent first.
         let known: Vec<(usize, bool)> =
             self.answers.iter().filter_map(|it| Some((place(it)?, it.well))).collect();
         let badly = |latest: usize| known.iter().skip(latest).rfind(|(_, well)| !well);
@@ -209,6 +225,21 @@ mod tests {
         }
     }
 
+    #[test]
+    fn a_skipped_chapter_does_not_count_as_read() {
+        let mut progress = Progress::default();
+        let chapters = |progress: &Progress| {
+            [0, 1, 2].map(|it| Progress::lists_chapter(&progress.text(), "quorum", it))
+        };
+        read(&mut progress, "quorum?at=26");
+        assert_eq!(chapters(&progress), [false; 3], "a link to the last part");
+        for at in ["0", "2", "10", "12", "19", "20.1", "20", "24", "26"] {
+            read(&mut progress, &format!("quorum?at={at}"));
+        }
+        assert_eq!(chapters(&progress), [false, true, false]);
+        assert_eq!(Progress::read(&progress.text()), Some(progress));
+    }
+
     fn read(progress: &mut Progress, link: &str) {
         let session = Session::open(&crate::patterns::catalog(), Link::parse(link));
         progress.read_to(&session.expect("a known pattern"));
@@ -224,7 +255,7 @@ mod tests {
         assert_eq!((&progress.stories, &progress.answers), (&before.stories, &before.answers));
         let again = Progress::read(&progress.text()).expect("what was written");
         let bookmark = again.bookmark("quorum").expect("a bookmark");
-        assert_eq!((bookmark.part, bookmark.of, &*bookmark.link), (6, 18, "/quorum?at=2"));
+        assert_eq!((bookmark.part, bookmark.of, &*bookmark.link), (6, 20, "/quorum?at=2"));
         read(&mut progress, "quorum?at=end");
         assert!(progress.story("quorum").is_some_and(|story| story.done));
     }

@@ -3,11 +3,12 @@
 use super::chapters::split_part;
 use super::experiments::SETUP;
 use super::{END, Kind, Session, notes, pointer};
-use crate::lesson::lesson::ACTS_MAX;
+use crate::exercise::assignment;
 use crate::lesson::{CommandSpec, Params, inspect};
 use crate::link::{Complaint, Link, intervention};
 use crate::run::Trace;
 use crate::run::cut::Cut;
+use crate::run::limits::ACTS_MAX;
 use crate::run::trace::Ending;
 use crate::sim::time::NodeId;
 use crate::view::Target;
@@ -110,14 +111,17 @@ impl Session {
         self.pending_parts = 0;
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
-            let why = "this pattern has no exercise of this name";
+            let bad_id = assignment::student_of(id).map(assignment::normalize_id);
+            let bad_id = bad_id.and_then(Result::err);
+            let why = bad_id.as_deref().unwrap_or("this pattern has no exercise of this name");
             self.complaints.push(Complaint::new(&format!("exercise={id}"), why));
         }
         let (notes, complaints) = notes::read(&self.link.notes, last);
         self.notes = notes;
         self.complaints.extend(complaints);
         if self.link.at.as_deref() == Some(SETUP) {
-            // A link that is shared from here names the event, so it keeps its moment.
+            // Replace `at=setup` by the event number, so that a link shared from here always opens
+            // at that event.
             let setup = self.setup();
             self.link.at = (setup != self.cursor).then(|| setup.to_string());
         }
@@ -126,7 +130,7 @@ impl Session {
             match text.parse::<u32>() {
                 Ok(at) if at <= last => self.cursor = at,
                 Ok(_) => {
-                    let why = format!("the last event is {last}; that one is shown");
+                    let why = format!("the last event is {last}, so it is shown instead");
                     self.cursor = last;
                     self.complaints.push(Complaint::new(&part, &why));
                 }
@@ -159,16 +163,16 @@ impl Session {
             }
         }
         if let Some(text) = self.link.clocks.as_ref().filter(|text| *text != "1") {
-            complain("clocks", text, "it can only be 1; no clocks are shown");
+            complain("clocks", text, "it must be 1; no clocks are shown");
         }
         if let Some(text) = self.link.embed.as_ref().filter(|_| whole_page) {
-            let why = "it can be 1, story, code or chart; the whole page is shown";
+            let why = "it must be 1, story, code or chart; the whole page is shown";
             complain("embed", text, why);
         }
         if let Some(text) = &self.link.cut {
             self.cut = Cut::read(&self.trace, text);
             if self.cut.is_none() {
-                let why = "a cut is an event's number for every node; none is shown";
+                let why = "a cut needs one event number for each node; no cut is shown";
                 complain("cut", text, why);
             }
         }
@@ -266,8 +270,8 @@ impl Session {
         shows(self.hovered).then_some(Lit::Hovered)
     }
 
-    /// Whether `target` is `of` or belongs to it, as a message's ends do, or an event's node and
-    /// message.
+    /// Whether `target` is highlighted along with `of`: it is `of` itself, the send or end event of
+    /// the message `of`, or the node or message of the event `of`.
     fn belongs(&self, target: Target, of: Target) -> bool {
         let letter = |letter: u32, event: u32| {
             let letter = self.trace.letters.get(letter as usize);

@@ -59,8 +59,10 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         Lines::NONE
     }
 
-    /// Returns a hash of a node's state. The digests in shared links depend on it, so a state whose
-    /// layout changes must keep the hash of the old layout.
+    /// Returns a hash of a node's state. The digests in shared links depend on it.
+    ///
+    /// The default uses `Hash`, which changes when the state gains a field. To keep stored links
+    /// valid, override it with a hash of a fixed list of fields. The model checker does not use it.
     fn fingerprint(node: &Self::Node) -> u64 {
         hash(node)
     }
@@ -84,8 +86,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     }
 
     /// Whether `message`, in flight to `to`, may still restore `property`, which does not hold in
-    /// `world`. A violation is reported only once no such message is left: money that a message
-    /// carries is not missing. Applies to invariants over the whole world.
+    /// `world`. A violation is reported only once no such message is left. For example, money in
+    /// transit is not missing. Applies to invariants over the whole world.
     fn may_restore(
         &self,
         _world: &World<Self>,

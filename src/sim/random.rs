@@ -60,7 +60,8 @@ impl Random {
     /// Returns a uniformly random integer from `0` to `sides − 1`, or `0` if `sides < 2`.
     pub fn roll(&mut self, sides: u32) -> u32 {
         match self {
-            // Rolls with only one outcome are recorded too, so they must be consumed.
+            // Match this arm first: a recording includes rolls with `sides < 2`, so replay must
+            // consume them.
             Random::Recorded(rolls) => rolls.next().unwrap_or(0),
             _ if sides < 2 => 0,
             Random::Seeded(pcg) => below(pcg, u64::from(sides)) as u32,
@@ -85,7 +86,7 @@ pub enum Tag {
 }
 
 /// SplitMix64's finalizer (Steele, Lea, Flood 2014).
-fn mix(mut z: u64) -> u64 {
+pub(crate) fn mix(mut z: u64) -> u64 {
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     z ^ (z >> 31)

@@ -1,4 +1,4 @@
-//! The native command, as built: what it prints, and how it refuses.
+//! Tests the output and the errors of the native command.
 
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -6,7 +6,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};
 
-/// The command of this build, with these arguments.
+/// Runs the built command with these arguments.
 fn command(args: &[&str]) -> Output {
     let program = env!("CARGO_BIN_EXE_patternscope");
     Command::new(program).args(args).output().expect("the command of this build runs")
@@ -63,7 +63,7 @@ fn the_command_prints_one_json_document() {
     assert!(json["metrics"].as_object().is_some_and(|metrics| !metrics.is_empty()));
 }
 
-/// Programs find a guarantee by its id, and those of the first version by the name it had then.
+/// Programs find a guarantee by its id, or by its name in the first release.
 #[test]
 fn exports_name_every_guarantee_as_ever() {
     for lesson in patternscope::patterns::catalog().iter() {
@@ -88,7 +88,7 @@ fn exports_name_every_guarantee_as_ever() {
     assert_eq!((&first["id"], &first["name"]), (&"fresh".into(), &RELEASED.into()));
 }
 
-/// How the first version called that guarantee.
+/// The guarantee's name in the first release.
 const RELEASED: &str = "A read sees the last confirmed write";
 
 #[test]
@@ -138,12 +138,19 @@ fn the_command_prints_a_line_per_seed() {
     }
 }
 
+/// Returns the label under which the run of `link` shows a metric.
+fn label(link: &str, metric: &str) -> &'static str {
+    let trace = catalog().run(&Link::parse(link)).expect("a pattern");
+    trace.metrics.iter().find(|it| it.name == metric).expect("a metric").label
+}
+
 #[test]
 fn the_command_compares_the_values_of_a_parameter() {
     let text = out(&command(&["--variants", "w", "quorum?n=4&w=1"]));
-    let (differs, same) = text.split_once("The same under all of them").expect("two parts");
+    let (differs, same) = text.split_once("The same for all values").expect("two parts");
     assert!(differs.starts_with("/quorum?n=4&w=1\n") && differs.contains("1*"), "{text}");
-    let latency = differs.lines().find(|line| line.starts_with("Write latency")).expect("a line");
+    let name = label("quorum", "write_latency_ms");
+    let latency = differs.lines().find(|line| line.starts_with(name)).expect("a line");
     let figures: Vec<f64> = latency.split_whitespace().filter_map(|it| it.parse().ok()).collect();
     assert!(figures.len() == 3 && figures[0] < figures[2], "more answers take longer: {latency}");
     assert!(latency.ends_with('–'), "one of four is down: {latency}");
@@ -154,7 +161,8 @@ fn the_command_compares_the_values_of_a_parameter() {
 fn the_command_prints_what_a_pattern_declares_to_be_measured() {
     let text = out(&command(&["--sweep", "duration", "lease"]));
     assert!(text.contains("one coordinator: /lease?workload=crash\n"), "{text}");
-    let table = text.split_once("No holder after a crash, ms\n").expect("a table").1;
+    let heading = format!("{}\n", label("lease?workload=crash", "unavailable_ms"));
+    let table = text.split_once(&heading).expect("a table").1;
     let row = table.lines().find(|line| line.trim_start().starts_with("5s")).expect("a row");
     assert_eq!(row.matches(" = ").count(), 1, "theory is known for one of two lines: {row}");
     assert!(row.contains('(') && row.contains('–'), "an interval: {row}");
@@ -165,9 +173,9 @@ fn the_command_prints_what_a_pattern_declares_to_be_measured() {
 #[test]
 fn the_command_tries_every_order() {
     let proved = out(&command(&["--check", "1", "quorum"]));
-    assert!(proved.contains("\nHolds in every one of "), "{proved}");
+    assert!(proved.contains("\nHolds in all "), "{proved}");
     let broken = out(&command(&["--check", "wait-for-w", "quorum"]));
-    assert!(broken.contains(" at the least: ") && broken.contains("   1  "), "{broken}");
+    assert!(broken.contains(" breaks after ") && broken.contains("   1  "), "{broken}");
     let link = broken.lines().last().and_then(|line| line.split_once(": ")).expect("a link").1;
     assert!(out(&command(&[link])).contains("✗"), "{link}");
     let all = out(&command(&["--check", "all", "quorum"]));
@@ -189,16 +197,16 @@ fn without_a_pattern_every_check_of_every_pattern_is_tried() {
     assert_eq!(told, declared.collect::<Vec<String>>());
 }
 
-/// Raft's story has no node that stands by, and so not this guarantee.
+/// Raft's default story has no standby node, so it lacks this guarantee.
 #[test]
 fn a_check_calls_its_guarantee_by_its_title_and_says_what_is_given() {
     let told = out(&command(&["--check", "copy-first", "raft"]));
     let link = Link::parse("state-machine-replication?standby=1");
     let title = catalog().run(&link).expect("a pattern").title_of("copied");
     assert!(title != "copied" && told.contains(&format!("“{title}” breaks")), "{told}");
-    assert!(!told.contains("given"), "{told}");
+    assert!(!told.contains("fixed"), "{told}");
     let told = out(&command(&["--check", "ask-first", "raft"]));
-    assert!(told.contains("It begins with 12 moves given."), "{told}");
+    assert!(told.contains(" 12 moves fixed"), "{told}");
 }
 
 #[test]
@@ -208,38 +216,41 @@ fn many_seeds_come_in_order_and_once_each() {
     assert!(text.lines().map(seed).eq((5..75).map(Some)), "{text}");
 }
 
-/// The system itself takes no argument of more than 128 KB.
+/// The operating system limits an argument to 128 KB.
 #[test]
 fn the_command_refuses_what_is_too_long_for_a_link() {
     let link = format!("quorum?do={}", "1ms.heal~".repeat(14_000));
     let output = command(&[&link]);
     let said = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(!output.status.success() && output.stdout.is_empty());
-    assert!(said.contains("a link may have at most 120 KB; this one has 124 KB"), "{said}");
+    assert!(said.contains("120 KB") && said.contains("124 KB"), "{said}");
 }
 
-/// Errors go to standard error, with a status that says so, and nothing to standard output.
+/// Errors go to standard error with a failure status, and standard output stays empty.
 #[test]
 fn the_command_refuses_in_a_sentence() {
     for (args, says) in [
         (
             &["nowhere?n=3"][..],
-            "there is no pattern “nowhere”; known are: vector-clock, two-phase-",
+            "there is no pattern “nowhere”; choose one of: vector-clock, two-phase-",
         ),
-        (&["quroum?n=3"], "there is no pattern “quroum”; did you mean quorum?; known are: vector-"),
-        (&[""], "there is no pattern “”; known are: vector-clock, two-phase-commit, quorum"),
-        (&[], "there is no link"),
+        (
+            &["quroum?n=3"],
+            "there is no pattern “quroum” (did you mean quorum?); choose one of: vector-",
+        ),
+        (&[""], "there is no pattern “”; choose one of: vector-clock, two-phase-commit, quorum"),
+        (&[], "no link was given"),
         (&["--sing", "quorum"], "unexpected argument '--sing'"),
         (&["--json", "--svg", "quorum"], "'--json' cannot be used with '--svg'"),
         (&["--room", "narrow", "quorum"], "--room needs --scene"),
-        (&["quorum", "quorum"], "only one link is taken; quote it"),
+        (&["quorum", "quorum"], "expected one link"),
         (&["--seeds", "9..3", "quorum"], "--seeds needs a range such as 1..1000, not “9..3”"),
         (&["--seeds", "3", "quorum"], "--seeds needs a range"),
         (&["--seeds", "quorum"], "--seeds needs a range"),
         (&["quorum", "--seeds"], "--seeds needs a range"),
-        (&["--variants", "colour", "quorum"], "not “colour”; known are: n, r, w, "),
+        (&["--variants", "colour", "quorum"], "not “colour”; choose one of: n, r, w, "),
         (&["--sweep", "colour", "lease"], "not “colour”; this pattern declares: duration"),
-        (&["--sweep", "duration", "lease?nodes=3"], "give it the name of the pattern alone"),
+        (&["--sweep", "duration", "lease?nodes=3"], "give only the name of the pattern"),
         (&["--check", "everything", "lease"], "--check needs a number or the name of a rule, not"),
         (&["lease", "--sweep"], "--sweep needs the name of a sweep"),
         (&["quorum", "--variants"], "--variants needs a parameter with more than one value"),

@@ -3,8 +3,11 @@
 use crate::algorithm::tree::TreePanel;
 use crate::algorithm::without::Without;
 use crate::diagram::findings::findings;
+use crate::exercise::editor::Editor;
+use crate::exercise::goals::goals;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
+use crate::exercise::student;
 use crate::help;
 use crate::home::Read;
 use crate::lazy::Part;
@@ -39,6 +42,7 @@ fn inside(part: &Part) -> Html {
         }
         Part::Closing(panel) => html! { <Closing ..panel.clone() /> },
         Part::Exercises(panel) => of_pattern(panel),
+        Part::Assignment(panel) => html! { <student::Embedded ..panel.clone() /> },
         Part::Solve(panel) => html! { <Solve ..panel.clone() /> },
         Part::Settings(panel) => set(panel),
         Part::Guarantees(panel) => guarantees(panel),
@@ -55,7 +59,11 @@ fn inside(part: &Part) -> Html {
         Part::Keys => help::map(),
         Part::Progress(session) => html! { <SaveProgress session={session.clone()} /> },
         Part::Print(panel) => html! { <Print ..panel.clone() /> },
-        Part::Share(panel) => html! { <Share ..panel.clone() /> },
+        Part::Share(panel, prepare) => html! { <Share panel={panel.clone()} {prepare} /> },
+        Part::Editor(panel, close) => html! {
+            <Editor key={panel.session.trace.pattern} panel={panel.clone()} {close} />
+        },
+        Part::Goals(panel) => goals(panel),
         Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
         Part::Log(_) => Html::default(),
     }

@@ -1,5 +1,7 @@
 //! Renders one frame of a film: the caption, the stage and the diagram, as a single SVG.
 //!
+//! There is a layout for each frame size, chat and slide:
+//!
 //! ```text
 //! chat   caption          slide   caption │ stage
 //!        ─────────                        │
@@ -54,7 +56,7 @@ struct Layout {
     /// The caption's left, top, width and bottom.
     words: [f64; 4],
     /// Font sizes of the title and the text.
-    letters: [f64; 2],
+    font_sizes: [f64; 2],
     /// Left, top, width and height.
     stage: [f64; 4],
     diagram: [f64; 4],
@@ -73,13 +75,13 @@ impl Size {
         match self {
             Size::Chat => Layout {
                 words: [16.0, 10.0, 608.0, 154.0],
-                letters: [21.0, 17.0],
+                font_sizes: [21.0, 17.0],
                 stage: [0.0, 158.0, 640.0, 306.0],
                 diagram: [0.0, 464.0, 640.0, 176.0],
             },
             Size::Slide => Layout {
                 words: [32.0, 36.0, 338.0, 690.0],
-                letters: [30.0, 22.0],
+                font_sizes: [30.0, 22.0],
                 stage: [400.0, 0.0, 880.0, 450.0],
                 diagram: [400.0, 450.0, 880.0, 270.0],
             },
@@ -112,13 +114,13 @@ impl Renderer {
         let (width, height) = size.pixels();
         canvas.set_width(width);
         canvas.set_height(height);
-        // Every frame is read back.
+        // Tell the browser that the pixels of every frame are read back.
         let options = Object::new();
         Reflect::set(&options, &"willReadFrequently".into(), &true.into())?;
         let context = canvas.get_context_with_context_options("2d", &options)?;
         let context = context.ok_or(JsValue::NULL)?.unchecked_into::<CanvasRenderingContext2d>();
         let layout = size.layout();
-        let [title, text] = layout.letters;
+        let [title, text] = layout.font_sizes;
         let css = drawing_css();
         let fonts = css.split_once("--sans:").and_then(|(_, rest)| rest.split(';').next());
         let fonts = fonts.unwrap_or("sans-serif").trim().to_string();
@@ -181,8 +183,8 @@ impl Renderer {
         self.context.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0)
     }
 
-    /// Returns pixels in every theme color, since samples can miss colors that are rare or come
-    /// late.
+    /// Returns synthetic pixels in every theme color, for building the palette. Sampled frames
+    /// alone can miss colors that are rare or appear late.
     pub fn inks(&self) -> Vec<u8> {
         const OFTEN: usize = 1_000;
         let colors = self.words.split('#').skip(1).filter_map(|rest| rest.get(..6));
@@ -211,10 +213,10 @@ impl Renderer {
         }
         let (area, scale) = (scene.room.area(), scene.room.scale_in(wide, high));
         let (x, y) = ((wide - area.width * scale) / 2.0, (high - area.height * scale) / 2.0);
-        let ground = self.css.split_once("--bg:")?.1.split(';').next()?.trim();
+        let background = self.css.split_once("--bg:")?.1.split(';').next()?.trim();
         Some(format!(
             "<g transform=\"translate({left} {top})\">\
-             <rect width=\"{wide}\" height=\"{high}\" fill=\"{ground}\"/>\
+             <rect width=\"{wide}\" height=\"{high}\" fill=\"{background}\"/>\
              <g transform=\"translate({x:.0} {y:.0}) scale({scale:.3})\">{}</g></g>",
             stage::to_svg(&scene, &self.css)
         ))
@@ -235,7 +237,7 @@ impl Renderer {
 
     fn diagram(&self, shot: Frame) -> String {
         let [left, top, _, high] = self.size.layout().diagram;
-        // Later events would give answers away.
+        // Hide later events, which would give answers away.
         let until = Some(self.diagram.until.unwrap_or(shot.event).max(shot.event));
         let options = SpacetimeOptions { until, ..self.diagram.clone() };
         let scene = spacetime(&self.session.trace, shot.event, &options);
@@ -253,7 +255,7 @@ impl Renderer {
     /// Returns the background with the caption on it.
     fn words(&self, caption: &Caption) -> Scene {
         let layout = self.size.layout();
-        let ([left, top, wide, foot], [title, text]) = (layout.words, layout.letters);
+        let ([left, top, wide, foot], [title, text]) = (layout.words, layout.font_sizes);
         let (width, height) = self.size.pixels();
         let mut scene = Scene { width: width.into(), height: height.into(), ..Scene::default() };
         let mut y = top;

@@ -1,5 +1,8 @@
 //! Parses interventions such as `12ms.crash.E`, `6ms.write.A.penicillin` and `18ms.drop.A-B.3`.
 //!
+//! An intervention is a time, a verb and arguments, separated by dots. Below, X and A to E are node
+//! codes.
+//!
 //! ```text
 //! <time>.crash.X      .crash.X.k (in the middle of a step, after k more messages)
 //!        restart.X    pause.X    resume.X    heal
@@ -13,14 +16,13 @@
 
 mod lenient;
 
-pub use crate::lesson::text::{fate_words, fault_words, words};
+pub use crate::compat::intervention::*;
 pub use lenient::thing;
-pub(crate) use lenient::{holds_text, loose_time};
+pub(crate) use lenient::{VERBS, holds_text, loose_time};
 
 use super::spelling::{did_you_mean, is_invisible};
-use crate::lesson::lesson::Lesson;
-use crate::run::trace::Actor;
-use crate::sim::fault::{Fault, Intervention, MessageFault, MessageName};
+use crate::link::actor::Actor;
+use crate::sim::fault::{Fault, MessageFault, MessageName};
 use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
 
 /// The type of a command's argument.
@@ -32,9 +34,9 @@ pub enum ArgKind {
     Number(i64, i64, i64),
     /// A node of this kind.
     Node(&'static str),
-    /// A row of the target node's card: a prefix of the row's name, and an example of the rest. The
-    /// form offers the rows with that prefix, and a link gives the rest of the name. This must be
-    /// the last argument, because it may contain dots.
+    /// A row of the target node's card. The fields are a prefix of the row's name and an example of
+    /// the remainder. The form offers the rows that have the prefix, and a link contains only the
+    /// remainder. This must be the last argument, because it may contain dots.
     Row(&'static str, &'static str),
 }
 
@@ -73,32 +75,6 @@ pub enum Arg {
 
 const LONGEST_WORD: usize = 40;
 
-/// Parses one intervention. The error is a message for the user, and does not repeat `text`.
-pub fn parse<L: Lesson>(
-    lesson: &L,
-    cast: &[Actor],
-    text: &str,
-) -> Result<(Time, Intervention<L>), String> {
-    understand(lesson, cast, text).map(|(time, act, _)| (time, act))
-}
-
-/// Like `parse`, but also returns a warning if `text` is ambiguous.
-pub fn understand<L: Lesson>(
-    lesson: &L,
-    cast: &[Actor],
-    text: &str,
-) -> Result<(Time, Intervention<L>, Option<String>), String> {
-    let Parsed { time, read, doubt, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
-    let act = match read {
-        Read::Command(node, verb, args) => {
-            Intervention::Command(node, lesson.command(verb, &args)?)
-        }
-        Read::Fault(fault) => Intervention::Fault(fault),
-        Read::Fate(message, fate) => Intervention::Fate(message, fate),
-    };
-    Ok((time, act, doubt))
-}
-
 /// Returns `text` in canonical form. Text that is already canonical or cannot be parsed is
 /// unchanged.
 pub fn exactly(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
@@ -112,16 +88,20 @@ pub fn exactly(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
     time + rest
 }
 
-struct Parsed {
-    time: Time,
-    read: Read,
+pub(crate) struct Parsed {
+    pub(crate) time: Time,
+    pub(crate) read: Read,
     /// The canonical text, if the input had to be rewritten.
     exact: Option<String>,
-    doubt: Option<String>,
+    pub(crate) doubt: Option<String>,
 }
 
 /// Parses `text` strictly, and falls back to lenient parsing only if that fails.
-fn parse_with_fallback(specs: Specs<'_>, cast: &[Actor], text: &str) -> Result<Parsed, String> {
+pub(crate) fn parse_with_fallback(
+    specs: Specs<'_>,
+    cast: &[Actor],
+    text: &str,
+) -> Result<Parsed, String> {
     let why = match read(specs, cast, text) {
         Ok((time, read)) => return Ok(Parsed { time, read, exact: None, doubt: None }),
         Err(why) => why,
@@ -132,7 +112,7 @@ fn parse_with_fallback(specs: Specs<'_>, cast: &[Actor], text: &str) -> Result<P
 }
 
 /// A parsed intervention without the pattern's types. Only the pattern can build a command from it.
-enum Read {
+pub(crate) enum Read {
     Command(NodeId, &'static str, Vec<Arg>),
     Fault(Fault),
     Fate(MessageName, MessageFault),
@@ -219,7 +199,7 @@ impl Reader<'_> {
         let Some((code, sends)) = rest.split_once('.') else {
             return Ok(Fault::Crash(self.node(rest)?));
         };
-        let sends = sends.parse().map_err(|_| "after how many messages must be a number")?;
+        let sends = sends.parse().map_err(|_| "the message count must be a number")?;
         Ok(Fault::CrashAfter(self.node(code)?, sends))
     }
 
@@ -237,13 +217,14 @@ impl Reader<'_> {
     }
 
     fn one_way(&self, rest: &str) -> Result<Vec<(NodeId, NodeId)>, String> {
-        let (from, to) = rest.split_once('-').ok_or("a cut is written A,B-C: from A and B to C")?;
+        let (from, to) =
+            rest.split_once('-').ok_or("write a cut as A,B-C, meaning from A and B to C")?;
         let (from, to) = (self.nodes(from)?, self.nodes(to)?);
         Ok(from.iter().flat_map(|a| to.iter().map(|b| (*a, *b))).collect())
     }
 
     fn clock(&self, rest: &str) -> Result<Fault, String> {
-        let form = "a clock is set like clock.A.-1.5s,120%: offset, rate";
+        let form = "give a node, an offset and a rate, as in clock.A.-1.5s,120%";
         let (code, setting) = rest.split_once('.').ok_or(form)?;
         let (offset, rate) = setting.split_once(',').ok_or(form)?;
         let (sign, size) = match offset.strip_prefix('-') {
@@ -258,12 +239,12 @@ impl Reader<'_> {
         let ppm = u32::try_from(ppm)
             .ok()
             .filter(|ppm| (TRUE_RATE_PPM / 10..=TRUE_RATE_PPM * 10).contains(ppm));
-        let ppm = ppm.ok_or("a clock's rate is between 10% and 1000%")?;
+        let ppm = ppm.ok_or("a clock's rate must be between 10% and 1000%")?;
         Ok(Fault::Clock(self.node(code)?, sign * us, ppm))
     }
 
     fn disk(&self, rest: &str) -> Result<Fault, String> {
-        let form = "a disk is set like disk.A.500ms, how long a forced write takes, or \
+        let form = "give a node and the duration of a forced write, as in disk.A.500ms or \
                     disk.A.normal";
         let (code, setting) = rest.split_once('.').ok_or(form)?;
         let span = match setting {
@@ -274,7 +255,7 @@ impl Reader<'_> {
     }
 
     fn name(&self, ends: &str, ordinal: &str) -> Result<MessageName, String> {
-        let form = "a message is named like A-B.3: the third from A to B";
+        let form = "name a message as in A-B.3, the third message from A to B";
         let (from, to) = ends.split_once('-').ok_or(form)?;
         let ordinal = ordinal.parse().ok().filter(|k| (1..=1_000_000).contains(k)).ok_or(form)?;
         Ok(MessageName { from: self.node(from)?, to: self.node(to)?, ordinal })
@@ -289,7 +270,7 @@ impl Reader<'_> {
         let mut parts = rest.splitn(3, '.');
         let mut part = || parts.next().unwrap_or("");
         let name = self.name(part(), part())?;
-        let us = parse_us(part()).ok_or("it does not say by how much, such as 8ms")?;
+        let us = parse_us(part()).ok_or("the length of the delay is missing, such as 8ms")?;
         Ok(Read::Fate(name, MessageFault::Delay(Span(us))))
     }
 
@@ -298,15 +279,15 @@ impl Reader<'_> {
         let code = parts.next().unwrap_or("");
         let node = self.node(code)?;
         if self.cast[node.index()].kind != spec.to {
-            return Err(format!("“{}” is for a {}", spec.verb, spec.to));
+            return Err(format!("“{}” applies only to a {}", spec.verb, spec.to));
         }
         let mut args = Vec::new();
         for arg in spec.args {
-            let text = parts.next().ok_or_else(|| format!("it does not say the {}", arg.label))?;
+            let text = parts.next().ok_or_else(|| format!("the {} is missing", arg.label))?;
             args.push(self.arg(arg, text)?);
         }
         match parts.next() {
-            Some(_) => Err("there is something more at its end".to_string()),
+            Some(_) => Err("it has too many arguments".to_string()),
             None => Ok((node, args)),
         }
     }
@@ -327,7 +308,7 @@ impl Reader<'_> {
             ArgKind::Node(kind) => {
                 let node = self.node(text)?;
                 let fits = self.cast[node.index()].kind == kind;
-                fits.then_some(Arg::Node(node)).ok_or_else(|| format!("{text} is no {kind}"))
+                fits.then_some(Arg::Node(node)).ok_or_else(|| format!("{text} is not a {kind}"))
             }
         }
     }
@@ -336,7 +317,7 @@ impl Reader<'_> {
         let known: Vec<&str> = specs.iter().map(|spec| spec.verb).collect();
         let suggestion = did_you_mean(verb, known.iter().chain(lenient::VERBS).copied());
         format!(
-            "nobody knows how to “{}”{suggestion}; this pattern knows {}, and everywhere there are \
+            "unknown action “{}”{suggestion}; this pattern has {}, and every pattern has \
              {}",
             brief(verb),
             known.join(", "),

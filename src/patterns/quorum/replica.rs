@@ -10,6 +10,7 @@ use super::history::History;
 use super::message::{Command, Message, Note, Timer};
 use super::record::{Copy, Version, clinic, letter};
 use super::{Conflict, Handoff, Quorum, guarantees};
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
     Context, Input, Lines, LocalTime, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
@@ -63,6 +64,10 @@ impl Protocol for Quorum {
         Clinic { copy, issued, stamped, numbered, ..Clinic::default() }
     }
 
+    fn fingerprint(node: &Clinic) -> u64 {
+        fingerprint(node)
+    }
+
     fn switched_off(&self) -> Lines {
         switched_off(self)
     }
@@ -85,9 +90,9 @@ impl Protocol for Quorum {
         history.record(now, who, note);
     }
 
-    /// Timestamps order versions, with two exceptions. A writer that has queried a read quorum
-    /// knows every confirmed version and uses counters, which clock skew cannot affect. Siblings
-    /// are ordered by causal history.
+    /// Whether timestamps order versions. They do not if a writer first queries a read quorum: it
+    /// then knows every confirmed version and uses counters, which clock skew cannot affect. Nor do
+    /// they with siblings, which are ordered by causal history.
     fn goes_by_clocks(&self) -> bool {
         self.uses_timestamps()
     }
@@ -242,7 +247,8 @@ impl Quorum {
             changed
         };
         if changed {
-            // Disabling this line has no effect until a crash.
+            // Only highlight the line here. Switching it off has an effect only when the clinic
+            // crashes.
             io.line(Line::SaveFirst);
         }
     }

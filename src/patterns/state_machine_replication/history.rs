@@ -9,7 +9,7 @@ use super::machine::{Request, Turn};
 use super::message::{Note, Why};
 use super::rules::Refusal;
 use super::text::broken;
-use super::voters::{Rare, Voters};
+use super::voters::Voters;
 use crate::patterns::kit::history::Shown;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::time::TRUE_RATE_PPM;
@@ -54,20 +54,20 @@ pub struct History {
     supporters: Shown<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
     /// The leader that a higher term has just deposed, and the term that it led.
     deposed: Shown<Option<(NodeId, u32)>>,
-    /// A copy of `deposed` that counts in equality and hashing, set only once a node that has voted
-    /// is removed. The model checker examines depositions only from then on, and must distinguish
-    /// those states.
+    /// A copy of `deposed` that, unlike the original, is part of equality and hashing. It is set
+    /// only after a voter has been removed. From then on the model checker checks whether a leader
+    /// is deposed, so it must not merge states that differ in this.
     deposed_after_removal: Option<(NodeId, u32)>,
     /// The leader that has just changed the configuration.
     changed_voters: Shown<Option<NodeId>>,
     /// Whether a crash in the middle of a step was armed. Such a crash can happen at any time.
     fuse: Shown<bool>,
     /// The slowest and fastest rate of each clock that was ever set, in parts per million.
-    rates: Rare<SortedMap<NodeId, (u32, u32)>>,
+    rates: SortedMap<NodeId, (u32, u32)>,
     /// Reads served from a lease, each with the node that served it.
     alone: Shown<SortedSet<(OpId, NodeId)>>,
-    /// The last vote refused for an earlier vote or a stale log, with its term, by candidate and
-    /// voter.
+    /// The last refusal for each (candidate, voter) pair, with its term. Only refusals because the
+    /// voter had already voted or had a more up-to-date log are recorded.
     refusals: Shown<SortedMap<(NodeId, NodeId), (u32, Refusal)>>,
     /// Nodes that have installed a leader's snapshot since they last started.
     installed: Shown<SortedSet<NodeId>>,
@@ -191,7 +191,7 @@ impl History {
             Fault::CrashAfter(..) => self.fuse = Shown(true),
             Fault::Clock(who, _, rate) => {
                 let (slowest, fastest) =
-                    self.rates.0.entry(*who).or_insert((TRUE_RATE_PPM, TRUE_RATE_PPM));
+                    self.rates.entry(*who).or_insert((TRUE_RATE_PPM, TRUE_RATE_PPM));
                 (*slowest, *fastest) = ((*slowest).min(*rate), (*fastest).max(*rate));
             }
             _ => {}
@@ -233,7 +233,7 @@ impl History {
     /// Returns the slowest and fastest rate that these nodes' clocks ever had, in parts per
     /// million.
     pub(super) fn rates(&self, of: impl Iterator<Item = NodeId>) -> (u32, u32) {
-        let rates = of.filter_map(|id| self.rates.0.get(&id));
+        let rates = of.filter_map(|id| self.rates.get(&id));
         rates.fold((TRUE_RATE_PPM, TRUE_RATE_PPM), |(least, most), (slowest, fastest)| {
             (least.min(*slowest), most.max(*fastest))
         })

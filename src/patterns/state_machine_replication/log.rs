@@ -1,5 +1,7 @@
 //! The replicated log: entries with terms, following a prefix that is compacted into a snapshot.
 //!
+//! In this example, the snapshot covers entries 1 to 3. `base` is the position of the last of them.
+//!
 //! ```text
 //! index      1   2   3 │ 4   5   6   7
 //! term       1   1   2 │ 2   3   3   3
@@ -61,8 +63,8 @@ pub struct Entry {
 /// A log. It always has a last position, and the position before its first entry always has a term.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
-    base: Position,
-    entries: Vec<Entry>,
+    pub(super) base: Position,
+    pub(super) entries: Vec<Entry>,
     /// Cached index of the last configuration entry, or 0 if there is none.
     last_voters: Shown<u32>,
 }

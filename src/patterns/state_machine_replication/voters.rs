@@ -1,10 +1,7 @@
 //! Cluster configurations: the set of voters, changes to it, and a leader's pending changes.
 //!
-//! ```text
-//! log   1  2  {A B C}  4  5  {A B C D}  7
-//!             │              └ in effect, committed or not
-//!             └ in effect again if the later entry is truncated
-//! ```
+//! A configuration is a log entry. The latest one in a log is in effect, whether or not it is
+//! committed. If that entry is truncated, the previous configuration takes effect again.
 
 use super::rules::majority;
 use crate::sim::{LocalTime, NodeId};
@@ -12,7 +9,7 @@ use std::hash::{Hash, Hasher};
 
 /// A configuration: the set of voters, as a bit set over the first 16 node ids.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Voters(u16);
+pub struct Voters(pub(super) u16);
 
 /// A single-server membership change.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -65,8 +62,10 @@ impl Voters {
     }
 }
 
-/// Wraps state that few runs use. Its default value adds nothing to a hash, so adding such a field
-/// leaves the digests of all other runs unchanged.
+/// Wraps state that few runs use. Its default value adds nothing to a hash.
+///
+/// It remains because released fields have this type. New fields do not need it: digests cover only
+/// the fields that `fingerprint.rs` lists.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rare<T>(pub T);
 

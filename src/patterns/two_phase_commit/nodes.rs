@@ -13,6 +13,7 @@ use super::participant::Bank;
 use super::record::{Changes, Log, Task};
 use super::replicas::Backup;
 use super::{TwoPhaseCommit, Variant, guarantees, text, transit};
+use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
     Context, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
@@ -112,6 +113,10 @@ impl Protocol for TwoPhaseCommit {
         }
     }
 
+    fn fingerprint(node: &Node) -> u64 {
+        fingerprint(node)
+    }
+
     fn switched_off(&self) -> Lines {
         switched_off(self)
     }
@@ -128,8 +133,9 @@ impl Protocol for TwoPhaseCommit {
         history.record(now, who, note);
     }
 
-    /// A protocol with every rule enabled must never depend on a single message, so its violations
-    /// are reported immediately.
+    /// Whether `message` may still restore a violated guarantee, because it is the only record of a
+    /// change. A protocol with every rule enabled must not depend on a single message, so this
+    /// returns false for it, and its violations are reported immediately.
     fn may_restore(
         &self,
         world: &World<Self>,

@@ -80,8 +80,13 @@ const PROBLEM: Chapter = Chapter {
             "lost-like",
             6,
             "The count after the exchange",
-            "Both servers keep the count that was written last, so the like from [[User B]] is \
-             [[overwritten]]. Two users liked the post, but the count says 1.",
+            "Both servers keep the count written last, so the like from [[User B]] is \
+             [[overwritten]] and the count says 1. Timestamps cannot show that neither server knew \
+             of the other’s like.",
+        )
+        .detailed(
+            "Timestamps can also be wrong. If one server’s time is an hour ahead, its old count \
+             replaces every newer count for an hour.",
         )
         .about(INSET),
     ],
@@ -145,11 +150,11 @@ const PATTERN: Chapter = Chapter {
         .cued(&[COMPARE])
         .detailed(
             "This clock counts only changes to the post, so it is also called a version vector. A \
-             classic vector clock counts every event, including sends and receives. Here, that \
-             clock is [2,\u{a0}0] on the message and [2,\u{a0}2] at Server 2 afterward. Both \
-             kinds are compared in the same way, without any time of day: an event came first if \
-             its clock is smaller in some entry and larger in none. So it does not matter that \
-             the servers’ own clocks disagree.",
+             classic vector clock counts every event, including sends and receives. With it, \
+             Server 1 would count the like and the send: [2, 0]. Server 2 would take that 2, and \
+             count its own like and the receive: [2, 2]. Both kinds are compared in the same way, \
+             without any time of day: an event came first if its clock is smaller in some entry \
+             and larger in none. So it does not matter if the servers disagree about the time.",
         ),
         Part::new(
             "maximum",
@@ -164,9 +169,9 @@ const PATTERN: Chapter = Chapter {
             "catch-up",
             7,
             "A copy travels back",
-            "[[Server 1]] has [1,\u{a0}0] and receives [1,\u{a0}1]. The received copy has \
-             everything that Server 1 has, plus one more like. It is [[newer]], so Server 1 \
-             catches up.",
+            "[[Server 1]] has [1,\u{a0}0] and receives [1,\u{a0}1], which is larger in one entry \
+             and smaller in none. That rule identifies the [[newer]] copy without timestamps, so \
+             it works even when servers disagree about the time.",
         )
         .about(INSET),
         Part::new(
@@ -176,6 +181,13 @@ const PATTERN: Chapter = Chapter {
             "[[Server 2]] receives [1,\u{a0}1], which it already has. The clocks are [[equal]], so \
              nothing is counted twice. Both phones show [[2 likes]], and no user had to wait for \
              the other server.",
+        )
+        .detailed(
+            "The price of vector clocks is size: every message carries one entry for each server. \
+             Removed likes are counted separately: if an entry dropped from 2 to 1, merging with \
+             an old copy would bring the 2 back. For the same reason, a server that loses its disk \
+             must count in a new entry. If it started again at 0, the others would ignore its next \
+             likes.",
         )
         .about(INSET),
     ],

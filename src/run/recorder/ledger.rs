@@ -1,7 +1,7 @@
 //! Counts the costs of a run, event by event.
 
 use super::step_summary::StepSummary;
-use crate::lesson::lesson::Lesson;
+use crate::lesson::Lesson;
 use crate::lesson::metric::{Costs, Milestone};
 use crate::lesson::story::Moment;
 use crate::sim::protocol::{Effect, OpId};
@@ -58,7 +58,7 @@ impl Ledger {
                 self.asked.entry(op).or_insert(step.index);
             }
             Milestone::Completes(op) => {
-                // An operation that completes in the step that requested it has no separate start.
+                // An operation without a recorded start was requested in this same step.
                 let asked = self.asked.get(&op).copied().unwrap_or(step.index);
                 self.costs.operations += 1;
                 self.costs.message_delays += self.hops(step, asked);

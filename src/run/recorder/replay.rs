@@ -4,13 +4,13 @@
 //! states are cached, and the older one is advanced in place, without a copy.
 
 use crate::draw::{Item, Room, Scene};
+use crate::lesson::Lesson;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
-use crate::lesson::lesson::Lesson;
 use crate::lesson::outline::Outline;
-use crate::lesson::shot::{Direction, Shot};
 use crate::lesson::story::Moment;
 use crate::lesson::tree::{Detail, Tree};
+use crate::lesson::{Direction, Shot};
 use crate::run::trace::{Stage, Trace};
 use crate::sim::random::Random;
 use crate::sim::search::hash;
@@ -56,11 +56,11 @@ impl<L: Lesson> Replay<L> {
         self.log.push((event, step.time, step.applied.rolls.clone()));
     }
 
-    /// Calls `see` with the state after event `at`.
-    fn after<T>(&self, at: u32, see: impl FnOnce(&World<L>) -> T) -> T {
+    /// Calls `read` with the state after event `at`.
+    fn after<T>(&self, at: u32, read: impl FnOnce(&World<L>) -> T) -> T {
         let mut recent = self.recent.borrow_mut();
         self.seek(&mut recent, at as usize);
-        see(&recent[recent.len() - 1].1)
+        read(&recent[recent.len() - 1].1)
     }
 
     /// Makes the state after event `at` the last entry of the cache.
@@ -107,7 +107,8 @@ impl<L: Lesson> Replay<L> {
         direction: &Direction,
         draw: impl FnOnce(&Shot<'_, L>) -> T,
     ) -> T {
-        // Copies, because a scene may look at other moments while it is drawn.
+        // Clone the states out of the cache, because a scene may query other events while it is
+        // drawn.
         let before = &self.after(at.saturating_sub(1), World::clone);
         let world = &self.after(at, World::clone);
         let (notes, payloads) = (self.notes.as_slice(), self.payloads.as_slice());
@@ -182,6 +183,10 @@ impl<L: Lesson> Stage for Replay<L> {
 
     fn lasting(&self, at: u32, node: NodeId) -> Vec<Lasting> {
         self.after(at, |world| self.lesson.lasting(world, node))
+    }
+
+    fn largest_number(&self, at: u32, node: NodeId, verb: &str) -> Option<i64> {
+        self.after(at, |world| self.lesson.largest_number(world, node, verb))
     }
 
     fn statuses(&self, at: u32) -> Vec<Status> {

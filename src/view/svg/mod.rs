@@ -44,10 +44,10 @@ pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
     let css = simplify_selectors(&resolved(css));
     let mut writer = SvgWriter { cascade: Cascade::new(&css), out: String::new() };
     let root = writer.cascade.intern(None, "svg", "drawing");
-    let ground = writer.cascade.intern(Some(root), "g", sheet.word());
-    let paper = writer.cascade.intern(Some(ground), "rect", "paper");
+    let sheet_group = writer.cascade.intern(Some(root), "g", sheet.word());
+    let paper = writer.cascade.intern(Some(sheet_group), "rect", "paper");
     let [root, style, paper] =
-        [root, ground, paper].map(|at| Style(&writer.cascade.style(at).attributes));
+        [root, sheet_group, paper].map(|at| Style(&writer.cascade.style(at).attributes));
     // Writing to a String cannot fail.
     let _ = write!(
         writer.out,
@@ -58,7 +58,7 @@ pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
         Escaped(&scene.label),
         sheet.word(),
     );
-    scene.shapes.iter().for_each(|shape| writer.draw(shape, ground));
+    scene.shapes.iter().for_each(|shape| writer.draw(shape, sheet_group));
     writer.out.push_str("</g>\n</svg>\n");
     writer.out
 }
@@ -125,22 +125,22 @@ impl SvgWriter<'_> {
                 writeln!(out, "<text {place} class=\"{class}\"{style}>{text}</text>")
             }
             Shape::Dial(dial) if dial.track == Track::Line => {
-                let [x, y, length, elapsed] =
+                let [x, y, length, offset] =
                     [dial.at.x, dial.at.y, dial.length(), dial.gone(dial.now)].map(Number);
                 writeln!(
                     out,
                     "<path d=\"M{x} {y}h{length}\" class=\"{class}\" \
-                     stroke-dasharray=\"{length} {length}\" stroke-dashoffset=\"{elapsed}\"{style}/>"
+                     stroke-dasharray=\"{length} {length}\" stroke-dashoffset=\"{offset}\"{style}/>"
                 )
             }
             Shape::Dial(dial) => {
-                let [x, y, r, length, elapsed] =
+                let [x, y, r, length, offset] =
                     [dial.at.x, dial.at.y, dial.r, dial.length(), dial.gone(dial.now)].map(Number);
                 writeln!(
                     out,
                     "<circle cx=\"{x}\" cy=\"{y}\" r=\"{r}\" class=\"{class}\" \
                      transform=\"rotate(-90 {x} {y})\" stroke-dasharray=\"{length} {length}\" \
-                     stroke-dashoffset=\"{elapsed}\"{style}/>"
+                     stroke-dashoffset=\"{offset}\"{style}/>"
                 )
             }
             Shape::Group(group) => {

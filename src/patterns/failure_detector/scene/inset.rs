@@ -1,4 +1,5 @@
-//! The inset: how the monitor judges the silence of one service.
+//! The inset that shows how the monitor evaluates one service's silence: as the distribution of its
+//! gaps, or as bars that grow toward a timeout or threshold.
 
 use super::fleet::Fleet;
 use super::layout::BRIEF;
@@ -11,7 +12,7 @@ use crate::patterns::failure_detector::message::{Learning, Level, Note, name};
 use crate::patterns::failure_detector::text::odds;
 use crate::sim::Span;
 
-/// The failover thresholds that are compared with the run's own.
+/// A low and a high failover threshold, drawn beside the configured one for comparison.
 pub(super) const OTHER_THRESHOLDS: (f64, f64) = (3.0, 16.0);
 /// Above this φ, the odds are too large to write out.
 const ODDS_PHI_MAX: f64 = 9.5;
@@ -28,9 +29,13 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
         None => (None, (vec!["Not being watched".to_string()], Color::Bad)),
         Some(view) => match expected_silence(fleet, row, view) {
             Some(back) => {
-                title = format!("When {service} is declared dead");
-                let words = format!("Its pause causes a {} silence", seconds(back));
-                (Some(thresholds(fleet, view, back, plot)), (vec![words], Color::Request))
+                title = "Silence that each threshold allows".to_string();
+                let back_after = seconds(back);
+                let wordings = vec![
+                    format!("Next heartbeat: after {back_after}"),
+                    format!("Back after {back_after}"),
+                ];
+                (Some(thresholds(fleet, view, back, plot)), (wordings, Color::Request))
             }
             None if fleet.detector.model.is_graded() => {
                 (Some(curve::curve(fleet, view, plot)), by_phi(fleet, view))
@@ -196,7 +201,7 @@ fn thresholds(fleet: &Fleet<'_>, view: &View<'_>, back: Span, plot: Rect) -> Ite
     for (row, phi) in (0_u8..).zip([OTHER_THRESHOLDS.0, own, OTHER_THRESHOLDS.1]) {
         let (y, limit) = (plot.y + 13.0 + 25.0 * f64::from(row), limit(phi));
         let (result, color) =
-            if limit < back { ("false alarm", Color::Bad) } else { ("no failover", Color::Answer) };
+            if limit < back { ("too short", Color::Bad) } else { ("enough", Color::Answer) };
         let name = caption(Point::new(plot.x, y), format!("φ = {}", threshold(phi)));
         let name = if row == 1 { name.bold().fill(Color::Ink) } else { name };
         item = item

@@ -1,4 +1,5 @@
-//! The panel below the gateway, which explains the picture at one part of a chapter.
+//! The remark panel below the gateway: a short explanation or comparison that a chapter requests
+//! with a cue.
 
 use super::fleet::Fleet;
 use super::inset::{OTHER_THRESHOLDS, bar};
@@ -12,7 +13,7 @@ use crate::patterns::failure_detector::message::{Note, name};
 use crate::patterns::failure_detector::text::odds;
 use crate::sim::{Span, Status};
 
-/// The timeout that is compared with the run's own.
+/// A long timeout, drawn beside the configured one for comparison.
 const LONG_TIMEOUT: Span = Span(5_000_000);
 
 pub(super) struct Remark {
@@ -62,13 +63,13 @@ pub(super) fn cued(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Remark> {
         let lines = vec![
             (Bullet::Guessed, "a guessed gap, to start with".to_string()),
             (Bullet::Measured, "a measured gap".to_string()),
-            (Bullet::Limit, "failover time, which follows the curve".to_string()),
+            (Bullet::Limit, "a silence this long causes a failover".to_string()),
         ];
         ("No fixed timeout: the monitor learns", Body::Lines(lines), None)
     } else if has(cue::SCALE) {
-        ("How many gaps last this long?", scale(fleet, view), None)
+        ("The rarer the silence, the higher φ", scale(fleet, view), None)
     } else if has(cue::WIDENED) {
-        ("Silence allowed before a failover", before_and_now(fleet, view), None)
+        ("Silence allowed before a failover", failover_time_bars(fleet, view), None)
     } else if has(cue::OUTAGE) {
         let back = format!("Fail back: clients return to {}", name(subject.id));
         let lines = vec![
@@ -76,6 +77,12 @@ pub(super) fn cued(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Remark> {
             (Bullet::Sign(Sign::Cross, Color::Warn), "The long gap stays out of the curve".into()),
         ];
         ("After the outage", Body::Lines(lines), None)
+    } else if has(cue::PREVIEW) {
+        let lines = vec![
+            (Bullet::Sign(Sign::Bolt, Color::Bad), "Service 2 will crash".to_string()),
+            (Bullet::Sign(Sign::Pause, Color::Warn), "Service 3 will only pause".to_string()),
+        ];
+        ("Next: two services will fall silent", Body::Lines(lines), None)
     } else if has(cue::VERDICTS) {
         ("Different causes, the same verdict", verdicts(fleet), None)
     } else if has(cue::THRESHOLDS) {
@@ -89,18 +96,20 @@ pub(super) fn cued(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Remark> {
     Some(Remark { title: title.to_string(), body, brief })
 }
 
-/// Returns the silences at which φ is 1 and 2, and 3 once the alert has been raised.
+/// Returns one line each for φ = 1 and φ = 2, and for φ = 3 during an alarm. Each line states the
+/// silence at which that level is reached.
 fn scale(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     let line = |level: u8| {
         let phi = f64::from(level);
         let span = seconds(fleet.detector.crossing(&view.watch.gaps, phi));
-        (Bullet::Plain, format!("{span}: 1 gap in {}, so φ = {level}", odds(phi)))
+        (Bullet::Plain, format!("φ = {level}: only 1 gap in {} is over {span}", odds(phi)))
     };
     Body::Lines((1..=if view.alarm().is_some() { 3 } else { 2 }).map(line).collect())
 }
 
-/// Returns the failover time without and with the newest gap.
-fn before_and_now(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
+/// Returns two bars that show the silence needed for a failover: "before" the newest gap was added
+/// to the sampling window, and "now".
+fn failover_time_bars(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     let (detector, gaps, mut earlier) = (fleet.detector, &view.watch.gaps, Gaps::default());
     for gap in gaps.iter().take(gaps.iter().len().saturating_sub(1)) {
         earlier.push(gap, detector.window);
@@ -109,7 +118,8 @@ fn before_and_now(fleet: &Fleet<'_>, view: &View<'_>) -> Body {
     Body::Bars([("before".into(), limit(&earlier)), ("now".into(), limit(gaps))], Color::Request)
 }
 
-/// Returns the silence after which each service that is not working was suspected.
+/// Returns one line for each service (up to three) that is not working, with the silence after
+/// which it was suspected.
 fn verdicts(fleet: &Fleet<'_>) -> Body {
     let verdict = |row: &Row<'_>| {
         let (state, color, sign) = row.outage?;
@@ -120,24 +130,22 @@ fn verdicts(fleet: &Fleet<'_>) -> Body {
         let words = format!("{} ({state}): dead after {}", name(row.id), seconds(silence));
         Some((Bullet::Sign(sign, color), words))
     };
-    let mut lines: Vec<_> = fleet.rows.iter().filter_map(verdict).take(2).collect();
-    let lost = "“Start” cannot reach a crashed machine".to_string();
-    lines.push((Bullet::Sign(Sign::Cross, Color::Bad), lost));
-    Body::Lines(lines)
+    Body::Lines(fleet.rows.iter().filter_map(verdict).take(3).collect())
 }
 
-/// Compares the wait of a crashed service's clients with their wait at a higher threshold.
+/// Returns a remark that compares how long a crashed service's clients waited with how long they
+/// would wait at a higher threshold.
 fn cost_of_waiting(fleet: &Fleet<'_>) -> Option<Remark> {
     let row = fleet.rows.iter().find(|row| fleet.shot.status(row.id) == Status::Down)?;
     let (gaps, own) = (&row.view.as_ref()?.watch.gaps, fleet.detector.threshold());
     let limit = |phi: f64| fleet.detector.crossing(gaps, phi).0;
     let wait = |phi: f64| {
         let span = Span((row.waited.0 + limit(phi)).saturating_sub(limit(own)));
-        (format!("φ = {}", threshold(phi)), span)
+        (format!("with φ = {}", threshold(phi)), span)
     };
     let (service, bars) = (name(row.id), [own, OTHER_THRESHOLDS.1].map(wait));
-    let brief = format!("At {}, clients of {service} wait {}", bars[1].0, seconds(bars[1].1));
-    let title = format!("The cost: clients of the crashed {service} wait");
+    let brief = format!("Clients of {service} wait {} {}", seconds(bars[1].1), bars[1].0);
+    let title = format!("How long the clients of {service} wait");
     Some(Remark { title, body: Body::Bars(bars, Color::Warn), brief: Some(brief) })
 }
 

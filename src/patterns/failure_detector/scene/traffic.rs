@@ -107,7 +107,7 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         Some(_) => (Color::Bad, "failing"),
         None => (Color::Answer, "served"),
     };
-    // Unanswered requests break before their destination.
+    // If requests go unanswered, stop them short of their destination.
     let reach = track.length() - if row.waiting.is_some() { 16.0 } else { 0.0 };
     let share = reach.max(0.0) / track.length();
     let mut dots = String::new();
@@ -126,12 +126,15 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         .backdrop()
 }
 
+/// The shortest wait for the standby that is shown. Clients would not notice a shorter one.
+const NOTICEABLE: Span = Span(100_000);
+
 /// Returns how long the clients have been waiting, or had to wait for the standby.
 fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     let (words, span, color) = match row.waiting {
         Some(span) if layout.is_narrow() => ("waits", span, Color::Bad),
         Some(span) => ("no answer", span, Color::Bad),
-        None if row.site == Site::Standby && row.waited > Span(0) => {
+        None if row.site == Site::Standby && row.waited >= NOTICEABLE => {
             ("waited", row.waited, Color::Soft)
         }
         None => return None,
@@ -151,7 +154,7 @@ fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     let center = Point::new((CLIENT_X + 17.0 + layout.gateway.x) / 2.0, service.y);
     let plate = |bounds: Rect| Shape::rect(bounds, 6.0).tinted(color).stroke(color, 1.0);
     let time = match row.waiting {
-        Some(_) if has_just_begun => "from now".to_string(),
+        Some(_) if has_just_begun => "any more".to_string(),
         Some(_) => format!("for {time}"),
         None => time,
     };

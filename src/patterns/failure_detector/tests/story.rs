@@ -104,7 +104,8 @@ fn the_story_says_what_phi_is() {
     }
     assert_eq!([0.5, 1.0, 3.5, 8.0].map(text::odds), ["3", "10", "3,160", "100,000,000"]);
     let trace = run("");
-    assert!(trace.charts[0].title.contains("φ = 3: only 1 gap in 1,000"));
+    assert_eq!(trace.charts[0].title, text::chart::PHI);
+    assert!(text::chart::PHI.contains(&text::odds(3.0)));
 }
 
 /// After the story ends, the monitor crashes, and then a service crashes unnoticed. The last part
@@ -248,7 +249,8 @@ fn no_text_is_too_long() {
             }
         }
         for record in trace.records {
-            // A monitor that was paused has many messages to read at once.
+            // Check only the first three notes, because a monitor that was paused handles many
+            // messages in one step.
             let notes = record.notes.iter().take(3).map(|note| note.text.as_str());
             let all: Vec<&str> = [record.text.as_str()].into_iter().chain(notes).collect();
             check("event", &all.join(" "), 240);

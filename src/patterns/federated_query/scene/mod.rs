@@ -1,5 +1,6 @@
-//! The scene: the manager's screen, the engine with its plan, the sources with their replicas, and
-//! an inset with the time of each sub-query or with a live price against its copy.
+//! Draws the scene: the manager's screen, the engine with its plan, the sources with their
+//! replicas, and an inset. The inset shows either each sub-query's latency, or a live price beside
+//! its copy.
 
 mod bars;
 mod chart;
@@ -41,6 +42,8 @@ pub(super) mod cue {
     pub(crate) const LEGEND: &str = "legend";
     /// Puts a heading above the labels of the sub-queries.
     pub(crate) const WANTED: &str = "wanted";
+    /// Shows the number of rows in the table of holdings.
+    pub(crate) const ROWS: &str = "rows";
 }
 
 /// The item key of the inset, which is the same for all its variants.
@@ -64,22 +67,22 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
         .iter()
         .any(|(it, sent)| it.is_under_way() && matches!(sent.message, Message::Ask { .. }));
     let work = Work::of(shot).filter(|it| it.answer.is_none() || !is_asking);
-    let set = SceneContext { lesson, shot, layout, flights, work };
-    let shown = Shown::of(&set);
+    let ctx = SceneContext { lesson, shot, layout, flights, work };
+    let shown = Shown::of(&ctx);
     let mut scene = Scene::new(room);
-    traffic::add_tracks(&set, &mut scene);
-    scene.add(screen::screen(&set, shown.as_ref()));
-    let speech = manager::speech(&set, shown.as_ref());
-    scene.items.extend(manager::items(&set, speech.as_ref()));
-    scene.add(engine::engine(&set));
-    scene.items.extend(sources::items(&set));
-    scene.add(set.inset(speech.as_ref()));
-    traffic::add_outcomes(&set, &mut scene);
-    screen::add_stale_tags(&set, shown.as_ref(), &mut scene);
-    scene.items.extend(legend::items(&set));
-    traffic::add_messages(&set, &mut scene);
-    let verdict = result::verdict(&set, shown.as_ref());
-    scene.summary = set.summary(shown.as_ref(), &verdict.0);
+    traffic::add_tracks(&ctx, &mut scene);
+    scene.add(screen::screen(&ctx, shown.as_ref()));
+    let speech = manager::speech(&ctx, shown.as_ref());
+    scene.items.extend(manager::items(&ctx, speech.as_ref()));
+    scene.add(engine::engine(&ctx));
+    scene.items.extend(sources::items(&ctx));
+    scene.add(ctx.inset(speech.as_ref()));
+    traffic::add_outcomes(&ctx, &mut scene);
+    screen::add_stale_tags(&ctx, shown.as_ref(), &mut scene);
+    scene.items.extend(legend::items(&ctx));
+    traffic::add_messages(&ctx, &mut scene);
+    let verdict = result::verdict(&ctx, shown.as_ref());
+    scene.summary = ctx.summary(shown.as_ref(), &verdict.0);
     scene.verdict = Some(verdict);
     Some(scene)
 }

@@ -1,11 +1,13 @@
 //! Tests of the story, its questions, and the effects of switching off a rule.
 
 use super::{figure, narrated, part_event, run, run_experiment};
+use crate::lesson::text::command_issued;
 use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, ONCE, SAID};
-use crate::patterns::federated_query::message::Note;
+use crate::patterns::federated_query::message::{Command, Note};
 use crate::patterns::federated_query::text::{self, broken};
+use crate::patterns::testing::wording::common_prefix;
 use crate::patterns::testing::{assert_no_violations, breaks, notes, standing};
 use crate::run::trace::{Standing, Trace};
 use crate::sim::NodeId;
@@ -290,12 +292,13 @@ fn command_captions_describe_their_effect() {
         let of = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
         text_of(&trace, (0..=trace.last()).find(of).expect("the note is emitted"))
     };
-    assert_eq!(said("no-own-prices"), "Feed B replica is asked for new prices.");
-    assert_eq!(said("asks"), "The portfolio manager sends the query.");
+    assert_eq!(said("no-own-prices"), text::asked("Feed B replica", false, &Command::Tick(5)));
+    assert_eq!(said("asks"), text::asked("Portfolio manager", false, &Command::Ask));
     let all: Vec<&str> = trace.records.iter().map(|record| record.text.as_str()).collect();
-    assert!(all.contains(&"All prices on Feed B fall by 8%."), "{all:?}");
-    let void =
-        |text: &&&str| text.starts_with("Portfolio manager is asked: send the query. It has");
+    assert!(all.contains(&text::asked("Feed B", true, &Command::Tick(-8)).as_str()), "{all:?}");
+    let manager = trace.name(trace.node("M").expect("the manager"));
+    let [one, other] = ["a", "b"].map(|why| command_issued(manager, &Command::Ask, Some(why)));
+    let void = |text: &&&str| text.starts_with(common_prefix(&one, &other));
     assert_eq!(all.iter().filter(void).count(), 1, "{all:?}");
 }
 

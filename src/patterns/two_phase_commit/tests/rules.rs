@@ -84,8 +84,9 @@ fn a_decision_is_acknowledged_when_it_is_durable_and_only_that_one() {
     }
 }
 
-/// A node is only asked to commit what it has prepared, so one that does not know the transfer has
-/// forgotten a promise. Its silence keeps the transaction open at the coordinator.
+/// A node is only asked to commit transfers that it has prepared. If it does not know the transfer,
+/// it has lost its PREPARED record and must not acknowledge, so that the coordinator keeps the
+/// transaction open.
 #[test]
 fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
     for protocol in ["basic", "presumed-abort", "cooperative", "three-phase"] {
@@ -256,7 +257,7 @@ fn bar(trace: &Trace, words: &str) -> Option<(u64, Option<u64>)> {
 fn a_precommitted_node_is_not_in_doubt() {
     let trace = run("protocol=three-phase&latency=constant");
     assert_eq!(bar(&trace, "in doubt"), Some((25_000, Some(55_000))));
-    assert_eq!(bar(&trace, "ready to commit"), Some((55_000, Some(95_000))));
+    assert_eq!(bar(&trace, words::READY), Some((55_000, Some(95_000))));
     assert_eq!(metric(&trace, "in_doubt_ms"), Some(60.0));
     assert_eq!(metric(&trace, "longest_doubt_ms"), Some(30.0));
     let ready = trace.records.partition_point(|record| record.time.0 <= 70_000) as u32 - 1;

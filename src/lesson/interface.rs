@@ -1,11 +1,14 @@
-//! The [`Lesson`] trait that each pattern implements, and its type-erased form, [`AnyLesson`].
+//! The [`Lesson`] trait that each pattern implements.
 
+use super::about::About;
 use super::algorithm::Algorithm;
 use super::chart::{Chart, Distribution};
 use super::inspect::{Card, Lasting, Symbol, Tone};
-use super::metric::{Costs, Measured, Metric, Milestone, Theory};
+use super::look::Look;
+use super::metric::{Costs, Metric, Milestone, Theory};
 use super::outline::Outline;
-use super::phrase::{Phrase, Phrases, find};
+use super::phrase::{Phrase, Phrases};
+use super::preset::Preset;
 use super::shot::Shot;
 use super::statement::Statements;
 use super::story::{Beat, Cue, Moment};
@@ -15,103 +18,14 @@ use super::sweep::Sweep;
 use super::tree::{Detail, Tree};
 use crate::check::{Check, Checking};
 use crate::draw::{Item, Room, Scene};
-use crate::link::Link;
 use crate::link::intervention::{Arg, CommandSpec};
 use crate::link::params::{Params, Values};
-use crate::run::Deriving;
-use crate::run::trace::{Look, Trace};
 use crate::sim::network::Network;
 use crate::sim::protocol::Protocol;
-use crate::sim::simulation::{Envelope, Limits};
+use crate::sim::simulation::Envelope;
 use crate::sim::time::{NodeId, Span, Time};
 use crate::sim::vector::VectorClock;
 use crate::sim::world::{Event, World};
-use std::marker::PhantomData;
-
-/// A pattern's metadata.
-#[derive(Copy, Clone, Debug)]
-pub struct About {
-    /// The name in links, such as `two-phase-commit`.
-    pub name: &'static str,
-    /// The displayed title, such as "Quorum reads & writes".
-    pub title: &'static str,
-    /// The scenario in two words, such as "Healthcare records".
-    pub scenario: &'static str,
-    /// The idea in two or three sentences.
-    pub idea: &'static str,
-    /// The simplifications that the model makes.
-    pub omitted: &'static str,
-    /// Advantages and limitations.
-    pub trade_offs: &'static [TradeOff],
-    /// The pattern's literature.
-    pub sources: &'static [Citation],
-}
-
-/// An advantage or a limitation of a pattern.
-#[derive(Copy, Clone, Debug)]
-pub struct TradeOff {
-    /// A one-sentence description.
-    pub text: &'static str,
-    /// Whether this is an advantage.
-    pub good: bool,
-    /// The number of the claim that demonstrates it.
-    pub claim: u8,
-}
-
-/// A reference to a publication.
-#[derive(Copy, Clone, Debug)]
-pub struct Citation {
-    /// The authors.
-    pub authors: &'static str,
-    /// The title.
-    pub title: &'static str,
-    /// The year of publication.
-    pub year: u16,
-}
-
-/// The purpose of an experiment.
-#[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Shows {
-    /// It demonstrates the claim with this number, from 1.
-    Claim(u8),
-    /// It shows what fails when a rule is left out.
-    Mistake,
-}
-
-/// An experiment: a predefined link with a title.
-#[derive(Copy, Clone, Debug)]
-pub struct Preset {
-    /// The experiment's purpose.
-    pub shows: Shows,
-    /// The title, as a question or a statement.
-    pub title: &'static str,
-    /// A hint about what to watch for.
-    pub watch: &'static str,
-    /// The link without the pattern's name: `r=1&w=1`.
-    pub link: &'static str,
-}
-
-impl Preset {
-    /// Creates an experiment that demonstrates the claim numbered `claim`.
-    pub const fn claim(
-        claim: u8,
-        title: &'static str,
-        watch: &'static str,
-        link: &'static str,
-    ) -> Preset {
-        Preset { shows: Shows::Claim(claim), title, watch, link }
-    }
-
-    /// Creates an experiment that takes its title and hint from `phrase`.
-    pub const fn of(shows: Shows, phrase: &Phrase, link: &'static str) -> Preset {
-        Preset { shows, title: phrase.title, watch: phrase.text, link }
-    }
-
-    /// Creates an experiment in which a missing rule violates a property.
-    pub const fn mistake(title: &'static str, watch: &'static str, link: &'static str) -> Preset {
-        Preset { shows: Shows::Mistake, title, watch, link }
-    }
-}
 
 /// A finished run with its pattern's types, from which metrics are computed.
 pub struct Run<'r, L: Lesson> {
@@ -346,8 +260,8 @@ pub trait Lesson: Protocol {
     /// [`storyboard`](Self::storyboard). Without a scene, the nodes are shown as a ring of
     /// [cards](Self::card).
     ///
-    /// The layout may depend on the settings and the room, but not on the moment, so that nothing
-    /// jumps.
+    /// The layout may depend on the settings and the room, but not on the current event, so that
+    /// items do not move during playback.
     fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
         None
     }
@@ -387,6 +301,12 @@ pub trait Lesson: Protocol {
     /// Returns the default node argument in the form for the command `verb`. With `None`, the form
     /// suggests the clicked node.
     fn usual_node(&self, _verb: &str) -> Option<NodeId> {
+        None
+    }
+
+    /// Returns the largest number that `node` would now accept with the command `verb`, if its
+    /// state sets a limit. The command's form suggests no more than that.
+    fn largest_number(&self, _world: &World<Self>, _node: NodeId, _verb: &str) -> Option<i64> {
         None
     }
 
@@ -446,6 +366,10 @@ pub trait Lesson: Protocol {
     /// Returns the text of the pattern's `exercises.txt`, in the format that
     /// [`exercise`](crate::exercise) parses.
     fn exercises() -> &'static str {
+        ""
+    }
+    /// Returns the pattern's ready [worksheet](crate::worksheet) as a file, or `""` if it has none.
+    fn worksheet() -> &'static str {
         ""
     }
 
@@ -531,8 +455,8 @@ pub trait Lesson: Protocol {
         crate::check::begin::<Self>(check)
     }
 
-    /// Whether the protocol depends on how long things take. If so, untimed interleavings say
-    /// nothing about its runs, and are not used to prove that an exercise's solution is minimal.
+    /// Whether the protocol depends on timing. If so, results of the untimed checker do not apply
+    /// to its runs, and are not used to prove that an exercise's solution is minimal.
     fn rests_on_time() -> bool {
         false
     }
@@ -583,243 +507,9 @@ pub trait Lesson: Protocol {
     }
 
     /// Whether a released version handled this step differently, because of a bug that has since
-    /// been fixed. If a shared digest differs from this step on, it is reported as coming from an
-    /// earlier version instead of from another run.
+    /// been fixed. If a shared link's digest diverges from this step on, the page reports that the
+    /// link is from an earlier version instead of reporting a mismatch.
     fn is_corrected(&self, _moment: &Moment<'_, Self>) -> bool {
         false
-    }
-}
-
-/// Maximum number of events in a run. Reaching the limit is reported.
-pub const EVENTS_MAX: u32 = 20_000;
-/// Maximum number of interventions in a link. Further ones produce a complaint.
-pub const ACTS_MAX: usize = 1_000;
-
-/// Returns the simulator's limits for a whole run.
-pub fn limits(settle: Span) -> Limits {
-    limits_within(settle, EVENTS_MAX)
-}
-
-/// Returns the simulator's limits for the first `events` events of a run.
-pub fn limits_within(settle: Span, events: u32) -> Limits {
-    let time = Time(7 * 86_400_000_000);
-    Limits { events, messages: 4 * EVENTS_MAX, time, settle }
-}
-
-/// A type-erased [`Lesson`], as the catalog provides it.
-pub trait AnyLesson: Sync {
-    /// Returns the pattern's [metadata](Lesson::about).
-    fn about(&self) -> About;
-    /// Returns the pattern's [settings](Lesson::params).
-    fn params(&self) -> Params;
-    /// Returns the [wording](Lesson::phrases) for the pattern's ids.
-    fn phrases(&self) -> Phrases {
-        Phrases::default()
-    }
-    /// Returns the pattern's [exercises](Lesson::exercises).
-    fn exercises(&self) -> &'static str {
-        ""
-    }
-    /// Returns the pattern's [statements](Lesson::statements).
-    fn statements(&self) -> Statements {
-        Statements::default()
-    }
-    /// Returns the pattern's [experiments](Lesson::presets).
-    fn presets(&self) -> &'static [Preset];
-    /// Returns the pattern's [chapters](Lesson::storyboard).
-    fn storyboard(&self) -> Option<&'static Storyboard> {
-        None
-    }
-    /// Returns the experiment with this id.
-    fn experiment(&self, id: &str) -> Option<&'static Preset> {
-        let phrase = find(id, self.phrases().experiments)?;
-        self.presets().iter().find(|preset| preset.title == phrase.title)
-    }
-    /// Returns the [headings](Lesson::topics) that group the experiments.
-    fn topics(&self) -> &'static [Phrase] {
-        &[]
-    }
-    /// Returns the displayed title of the property called `name`, regardless of the settings.
-    fn title_of(&self, name: &'static str) -> &'static str {
-        find(name, self.phrases().guarantees).map_or(name, |phrase| phrase.title)
-    }
-    /// Returns the [defaults](Lesson::study) for comparisons and surveys.
-    fn study(&self) -> Study;
-    /// Returns the [pseudocode](Lesson::algorithm) for the settings `values`.
-    fn algorithm(&self, _values: &Values) -> Algorithm {
-        Algorithm::default()
-    }
-    /// Returns the [commands](Lesson::commands) for the settings `values`.
-    fn commands(&self, values: &Values) -> Vec<CommandSpec>;
-    /// Returns a command's [default node argument](Lesson::usual_node) for the settings `values`.
-    fn usual_node(&self, _values: &Values, _verb: &str) -> Option<NodeId> {
-        None
-    }
-    /// Returns the [theoretical values](Lesson::theory) of the metrics for the settings `values`.
-    fn theory(&self, values: &Values) -> Vec<Theory>;
-    /// Returns the pattern's [sweeps](Lesson::sweeps).
-    fn sweeps(&self) -> &'static [Sweep];
-    /// Returns the pattern's [model checks](Lesson::checks).
-    fn checks(&self) -> &'static [Check];
-    /// Whether the protocol [depends on timing](Lesson::rests_on_time).
-    fn rests_on_time(&self) -> bool {
-        true
-    }
-    /// Returns a description of each command in `check`.
-    fn asked(&self, check: &Check) -> Vec<String>;
-    /// Starts a model check.
-    fn check(&self, check: &Check) -> Box<dyn Checking>;
-    /// Simulates `link` and returns its trace. The link's pattern name is ignored.
-    fn run(&self, link: &Link) -> Trace {
-        self.run_within(link, EVENTS_MAX)
-    }
-    /// Returns the metrics and verdicts of the run of `link`. This is several times as fast as
-    /// recording a trace.
-    fn measure(&self, link: &Link) -> Measured {
-        let Trace { metrics, verdicts, end, .. } = self.run(link);
-        Measured { metrics, verdicts, end }
-    }
-    /// Measures `link` with each seed in the inclusive range `seeds`, until `take` returns false.
-    fn measure_each(
-        &self,
-        link: &Link,
-        seeds: (u32, u32),
-        take: &mut dyn FnMut(u32, Measured) -> bool,
-    ) {
-        let run = |seed: u32| link.clone().with_param("seed", Some(&seed.to_string()));
-        let _ = (seeds.0..=seeds.1).all(|seed| take(seed, self.measure(&run(seed))));
-    }
-    /// Starts deriving the run of `link` incrementally.
-    fn derive(&self, link: &Link) -> Deriving;
-    /// Simulates the first `events` events of `link`, from 1 to [`EVENTS_MAX`]. Tests use this when
-    /// many whole runs would take too long.
-    fn run_within(&self, link: &Link, events: u32) -> Trace;
-    /// Compares the replayed state with the live state after every step.
-    #[cfg(test)]
-    fn replays(&self, link: &Link, events: u32) -> Result<(), String>;
-}
-
-/// The adapter that implements [`AnyLesson`] for the lesson `L`.
-pub struct Entry<L> {
-    begin_check: fn(&Check) -> Box<dyn Checking>,
-    lesson: PhantomData<fn() -> L>,
-}
-
-impl<L: Lesson> Entry<L> {
-    /// Creates the adapter for `L`.
-    pub const fn new() -> Entry<L> {
-        Entry::proved_by(L::begin_check)
-    }
-
-    /// Creates an adapter that starts checks with `begin_check`. This lets the page load the model
-    /// checker on demand.
-    pub const fn proved_by(begin_check: fn(&Check) -> Box<dyn Checking>) -> Entry<L> {
-        Entry { begin_check, lesson: PhantomData }
-    }
-}
-
-impl<L: Lesson> Default for Entry<L> {
-    fn default() -> Self {
-        Entry::new()
-    }
-}
-
-impl<L: Lesson> AnyLesson for Entry<L> {
-    fn about(&self) -> About {
-        L::about()
-    }
-
-    fn params(&self) -> Params {
-        L::params()
-    }
-
-    fn phrases(&self) -> Phrases {
-        L::phrases()
-    }
-
-    fn exercises(&self) -> &'static str {
-        L::exercises()
-    }
-
-    fn statements(&self) -> Statements {
-        L::statements()
-    }
-
-    fn presets(&self) -> &'static [Preset] {
-        L::presets()
-    }
-
-    fn storyboard(&self) -> Option<&'static Storyboard> {
-        L::storyboard()
-    }
-
-    fn topics(&self) -> &'static [Phrase] {
-        L::topics()
-    }
-
-    fn study(&self) -> Study {
-        L::study()
-    }
-
-    fn algorithm(&self, values: &Values) -> Algorithm {
-        L::new(values).algorithm()
-    }
-
-    fn commands(&self, values: &Values) -> Vec<CommandSpec> {
-        L::new(values).commands()
-    }
-
-    fn usual_node(&self, values: &Values, verb: &str) -> Option<NodeId> {
-        L::new(values).usual_node(verb)
-    }
-
-    fn theory(&self, values: &Values) -> Vec<Theory> {
-        L::new(values).theory()
-    }
-
-    fn sweeps(&self) -> &'static [Sweep] {
-        L::sweeps()
-    }
-
-    fn checks(&self) -> &'static [Check] {
-        L::checks()
-    }
-
-    fn rests_on_time(&self) -> bool {
-        L::rests_on_time()
-    }
-
-    fn asked(&self, check: &Check) -> Vec<String> {
-        crate::check::asked::<L>(check)
-    }
-
-    fn check(&self, check: &Check) -> Box<dyn Checking> {
-        (self.begin_check)(check)
-    }
-
-    fn derive(&self, link: &Link) -> Deriving {
-        crate::run::recorder::derive::<L>(link, EVENTS_MAX)
-    }
-
-    fn measure(&self, link: &Link) -> Measured {
-        crate::run::recorder::measure::<L>(link)
-    }
-
-    fn measure_each(
-        &self,
-        link: &Link,
-        seeds: (u32, u32),
-        take: &mut dyn FnMut(u32, Measured) -> bool,
-    ) {
-        crate::run::recorder::measure_each::<L>(link, seeds.0..=seeds.1, take);
-    }
-
-    fn run_within(&self, link: &Link, events: u32) -> Trace {
-        crate::run::recorder::record_within::<L>(link, events)
-    }
-
-    #[cfg(test)]
-    fn replays(&self, link: &Link, events: u32) -> Result<(), String> {
-        crate::run::replay_tests::replays::<L>(link, events)
     }
 }

@@ -9,6 +9,7 @@ pub mod digest;
 pub mod imported;
 mod incremental;
 pub mod intervals;
+mod lane_labels;
 mod legend;
 pub mod limits;
 pub(crate) mod recorder;
@@ -20,6 +21,7 @@ pub mod trace;
 pub(crate) mod verdict;
 
 pub use cut::{Cut, Judged};
+pub(crate) use incremental::yield_now;
 pub use incremental::{Deriving, in_slices};
 #[cfg(test)]
 pub use recorder::watch;

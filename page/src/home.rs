@@ -156,7 +156,7 @@ pub fn reading(context: &AppContext, link: &Link, complaint: Option<&Complaint>)
     // Only match the name here, because the pages and their texts are loaded lazily.
     let read = match Page::named(&link.pattern) {
         Some(Page::Log) => html! { <Lazy key="log" part={Part::Log(context.clone())} /> },
-        Some(Page::Worksheet) => {
+        Some(Page::WORKSHEET) => {
             let part = Part::Worksheet(context.clone(), View::Page(link.clone()));
             html! { <Lazy key="worksheet" {part} /> }
         }

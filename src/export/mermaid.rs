@@ -4,7 +4,7 @@
 //!
 //! ```text
 //! A->>B: WRITE v2A (6ms to 12.636ms)     a message, drawn when it arrives; `--` for answers,
-//! A-xE: WRITE v2A (lost at 9.642ms)      `)` for questions, `x` for lost messages
+//! A-xE: WRITE v2A (sent at …, gone at …) `)` for questions, `x` for lost messages
 //! Note over B: 40ms: Clinic B crashes.   any other event, or an announcement
 //! ```
 //!

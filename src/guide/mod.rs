@@ -87,17 +87,19 @@ pub enum Page {
     Log,
     /// The glossary.
     Glossary,
-    /// The comparison with this id.
+    /// The page with this id: a comparison, or [`Page::WORKSHEET`].
     Comparison(&'static str),
-    /// The worksheet builder, which also opens worksheets and their hand-ins.
-    Worksheet,
 }
 
 impl Page {
+    /// The worksheet builder, which also opens worksheets and their hand-ins. It is not a variant,
+    /// because a new variant would break programs that match on this released enum.
+    pub const WORKSHEET: Page = Page::Comparison(crate::worksheet::NAME);
+
     /// Returns every page, in display order.
     pub fn all() -> Vec<Page> {
         let others = [Page::Which, Page::Interview, Page::Exercises, Page::Mark];
-        let others = others.into_iter().chain([Page::Worksheet, Page::Log, Page::Glossary]);
+        let others = others.into_iter().chain([Page::WORKSHEET, Page::Log, Page::Glossary]);
         others.chain(COMPARISON_IDS.iter().map(|id| Page::Comparison(id))).collect()
     }
 
@@ -116,7 +118,6 @@ impl Page {
             Page::Log => crate::run::imported::NAME,
             Page::Glossary => "glossary",
             Page::Comparison(id) => id,
-            Page::Worksheet => crate::worksheet::NAME,
         }
     }
 
@@ -124,10 +125,10 @@ impl Page {
     pub fn title(self) -> &'static str {
         match self {
             Page::Which => "Which pattern when?",
-            Page::Interview => "Practise for an interview",
+            Page::Interview => "Practice for an interview",
             Page::Exercises => "Exercises",
             Page::Mark => "Mark hand-ins",
-            Page::Worksheet => "Build a worksheet",
+            Page::WORKSHEET => "Build a worksheet",
             Page::Log => "Open your own log",
             Page::Glossary => "Glossary",
             Page::Comparison(id) => {
@@ -156,7 +157,7 @@ impl Page {
                 "Paste the links that your students sent you. Each run is replayed, and you get \
                  one row per student for your gradebook. The list never leaves your browser."
             }
-            Page::Worksheet => {
+            Page::WORKSHEET => {
                 "Put chapters, runs, exercises and your own questions into one link. Students work \
                  through it in their browser and hand in once."
             }

@@ -17,7 +17,7 @@ pub fn page(page: Page, catalog: &Catalog, place: Place) -> Markup {
                 Page::Which => { (which(place)) }
                 Page::Interview => { (interview(catalog, place)) }
                 Page::Exercises => { (exercises(catalog, place)) }
-                Page::Mark | Page::Worksheet | Page::Log => {
+                Page::Mark | Page::WORKSHEET | Page::Log => {
                     p.lead { (page.description()) }
                     p { a.button.primary href=(place.run(page.name())) { (page.title()) } }
                 }
@@ -129,7 +129,7 @@ fn comparison(id: &str, place: Place) -> Markup {
         }
         nav.more-pages aria-label="Other comparisons" {
             @for page in Page::all() {
-                @if matches!(page, Page::Comparison(other) if other != id) {
+                @if matches!(page, Page::Comparison(other) if other != id && page != Page::WORKSHEET) {
                     a href=(place.page(page.name())) { (page.title()) }
                 }
             }

@@ -65,11 +65,12 @@ pub struct Run<'r, L: Lesson> {
 /// | Scene | Chapters with their own picture | [`storyboard`], [`scene`], [`poster`] |
 /// | Stage | Topology, groups and countdowns | [`linked`], [`outlines`], [`awaits`] |
 /// | | Faster cards, better form defaults | [`glance`], [`usual_node`] |
+/// | | Amounts that a node can supply | [`largest_number`] |
 /// | Diagram | Flags and state bars | [`flag`], [`flag_tone`], [`symbols`], [`lasting`] |
 /// | | Heartbeats in the background | [`is_routine`] |
 /// | | Vector and physical clocks | [`clock`], [`keeps_time`] |
 /// | Pseudocode | Code that follows the run | [`algorithm`] |
-/// | Exercises | Automatically graded tasks | [`exercises`], [`fact`] |
+/// | Exercises | Automatically graded tasks | [`exercises`], [`fact`], [`worksheet`] |
 /// | Charts | Values over time | [`charts`], [`sample`], [`jumps`] |
 /// | | Event ticks and distributions | [`tick`], [`distribution`] |
 /// | Tree | A live query plan | [`tree_name`], [`tree`] |
@@ -122,6 +123,8 @@ pub struct Run<'r, L: Lesson> {
 /// [`algorithm`]: Self::algorithm
 /// [`exercises`]: Self::exercises
 /// [`fact`]: Self::fact
+/// [`worksheet`]: Self::worksheet
+/// [`largest_number`]: Self::largest_number
 /// [`charts`]: Self::charts
 /// [`sample`]: Self::sample
 /// [`jumps`]: Self::jumps

@@ -7,7 +7,7 @@ mod navigation;
 mod panic;
 mod pointer;
 
-use crate::browser::set_title;
+use crate::browser::{hash, set_title};
 use crate::context::AppContext;
 use crate::lazy::{self, Lazy, Part};
 use crate::widgets::player::Player;
@@ -173,10 +173,11 @@ impl App {
         let next = session.update(&self.catalog, action.clone());
         // An unchanged trace implies the same experiment, which saves comparing long links.
         let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
-        if matches!(action, Action::Open(_)) {
-            // The action came from the address, which is already up to date, or from the editor,
-            // which changes only the notes.
-            if !rerun && next.link.notes != session.link.notes {
+        if let Action::Open(opened) = &action {
+            // A link from the address bar stays as the user typed it. The editor and the list of
+            // parts also open links, with other notes or another moment than the address has.
+            let has_moved = || opened.at != Link::parse(&hash()).at;
+            if !rerun && (next.link.notes != session.link.notes || has_moved()) {
                 self.address.replace_soon(&next.address());
             }
         } else if next.is_closed() != session.is_closed() {

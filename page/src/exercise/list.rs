@@ -35,7 +35,7 @@ pub fn of_pattern(panel: &Panel) -> Html {
             { listed.map(|listed| items(listed, now)).unwrap_or_default() }
             <h3>{ "For a course" }</h3>
             <ul class="links">
-                <li>{ page_link(Page::Worksheet) }</li>
+                <li>{ page_link(Page::WORKSHEET) }</li>
                 <li><a href={href(&marking(panel))} data-test="to-marking">{ Page::Mark.title() }
                 </a></li>
                 <li><a href={format!("#/{}", Page::Exercises.name())}>{ "All exercises" }</a></li>
@@ -123,7 +123,7 @@ pub fn All() -> Html {
             <article class="guide" data-test="all-exercises">
                 <h1>{ Page::Exercises.title() }</h1>
                 <p class="lead">{ Page::Exercises.description() }</p>
-                <p data-test="for-a-course">{ "For a course: " }{ page_link(Page::Worksheet) }
+                <p data-test="for-a-course">{ "For a course: " }{ page_link(Page::WORKSHEET) }
                     { " · " }{ page_link(Page::Mark) }</p>
                 <p class="soft">{ format!("{done} of {count} solved") }</p>
                 <div class="problems">

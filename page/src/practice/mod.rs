@@ -171,7 +171,7 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
     html! {
         <main ref={root} {onclick}>
             <article class="guide practice" data-test="practice">
-                <h1>{ "Practise for an interview" }</h1>
+                <h1>{ "Practice for an interview" }</h1>
                 <p class="soft">
                     { format!("{} of {} questions went well", well.count(), all.len()) }</p>
                 <label class="topic">{ "Questions about " }

@@ -151,8 +151,8 @@ impl<L: Lesson> Plan<L> {
     }
 }
 
-/// Calls `visit` with every typed step of the run of `link`, so that tests can compare facts instead
-/// of sentences.
+/// Calls `visit` with every typed step of the run of `link`, so that tests can compare facts
+/// instead of sentences.
 #[cfg(test)]
 pub fn watch<L: Lesson>(link: &Link, mut visit: impl FnMut(&Moment<'_, L>)) {
     let (values, _) = L::params().resolve(&link.params);

@@ -43,8 +43,8 @@ pub struct Letter {
     pub label: String,
 }
 
-/// Runs `link`, which must skip the script, until `keep_going` returns false. Returns the messages sent so
-/// far, without duplicates.
+/// Runs `link`, which must skip the script, until `keep_going` returns false. Returns the messages
+/// sent so far, without duplicates.
 pub fn glimpse<L: Lesson>(
     link: &Link,
     rest: Rest,

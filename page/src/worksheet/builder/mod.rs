@@ -57,7 +57,7 @@ impl Component for Builder {
     type Properties = AppContext;
 
     fn create(ctx: &Context<Self>) -> Builder {
-        set_title(&format!("{} · patternscope", Page::Worksheet.title()));
+        set_title(&format!("{} · patternscope", Page::WORKSHEET.title()));
         // Runs that the lecturer prepares from here are not part of a preview.
         storage::deactivate();
         Builder {
@@ -110,8 +110,8 @@ impl Component for Builder {
         let row = |at: usize| item::row(self, at, &problems, &send);
         html! {
             <article class="guide worksheet builder" data-test="builder">
-                <h1>{ Page::Worksheet.title() }</h1>
-                <p class="lead">{ Page::Worksheet.description() }</p>
+                <h1>{ Page::WORKSHEET.title() }</h1>
+                <p class="lead">{ Page::WORKSHEET.description() }</p>
                 { storage_warning("Save the file before you close this tab.") }
                 <div class="columns">
                     <div class="stack">

@@ -243,7 +243,8 @@ fn a_machine_that_crashes_comes_back() {
     assert_eq!(metric(&trace, "detected"), Some(1.0));
     assert_eq!(metric(&trace, "needless"), Some(0.0));
     assert_eq!(count(&trace, "failback"), 1);
-    crate::patterns::testing::standing(&trace, PROGRESS);
+    let progress = crate::patterns::testing::standing(&trace, PROGRESS);
+    assert!(matches!(progress, crate::run::trace::Standing::Reached(_)), "{progress:?}");
     holds(&trace, SERVED);
 }
 

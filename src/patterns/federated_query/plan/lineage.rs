@@ -3,7 +3,7 @@
 //! Each scan adds a *marker* column, which the other operators pass on as follows:
 //!
 //! ```text
-//! Scan        TRUE AS from_1              Join        the markers of both sides
+//! Scan        TRUE AS "from 1"            Join        the markers of both sides
 //! Aggregate   MAX of its rows' markers    Left join   NULL for unmatched rows
 //! Union       NULL for the markers of the other branches
 //! ```

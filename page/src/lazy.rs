@@ -20,8 +20,10 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
+type Renderer = fn(&Part) -> Html;
+
 thread_local! {
-    static RENDERER: Cell<Option<fn(&Part) -> Html>> = const { Cell::new(None) };
+    static RENDERER: Cell<Option<Renderer>> = const { Cell::new(None) };
 }
 
 /// Sets the function that renders loaded views. It is injected at startup, so that a region can

@@ -126,8 +126,8 @@ pub(super) fn parse_clock(text: &str) -> Option<Vec<(String, u64)>> {
         let count = count.trim_matches(is_quote).parse().ok()?;
         // A time of day such as 10:15 is not a clock.
         let is_time = inside == text && host.bytes().all(|it| it.is_ascii_digit() || it == b':');
-        (!host.is_empty() && !(is_time && part == text && host.len() > 1))
-            .then(|| (host.to_string(), count))
+        let is_time_of_day = is_time && part == text && host.len() > 1;
+        (!host.is_empty() && !is_time_of_day).then(|| (host.to_string(), count))
     };
     let parts = |separators: &[char]| -> Option<Vec<(String, u64)>> {
         let parts = inside.split(separators).map(str::trim).filter(|part| !part.is_empty());

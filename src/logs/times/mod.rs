@@ -248,8 +248,11 @@ fn date_order(stamps: &[(usize, &Stamp)], notes: &mut Notes) -> Order {
         let span = days.iter().max().zip(days.iter().min()).map_or(0, |(max, min)| max - min);
         (dates.len() - days.len(), span)
     };
-    let orders =
-        [(Order::MonthFirst, "month"), (Order::DayFirst, "day"), (Order::YearFirst, "year")];
+    let orders = [
+        (Order::MonthDayYear, "month"),
+        (Order::DayMonthYear, "day"),
+        (Order::YearMonthDay, "year"),
+    ];
     let rated = orders.map(|(order, name)| (rate(order), order, name));
     let (best, order, name) = *rated.iter().min_by_key(|it| it.0).unwrap_or(&rated[0]);
     if rated.iter().any(|((invalid, span), ..)| *invalid == best.0 && *span != best.1) {

@@ -50,9 +50,9 @@ const ZONES: [(&str, i64); 17] = [
 /// The order of the numbers in a date.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum Order {
-    MonthFirst,
-    DayFirst,
-    YearFirst,
+    MonthDayYear,
+    DayMonthYear,
+    YearMonthDay,
 }
 
 /// A date as it is written.
@@ -68,7 +68,7 @@ pub(super) struct Date {
 
 impl Date {
     fn of(year: Option<i64>, month: i64, day: i64) -> Date {
-        Date { first: month, second: day, third: year, order: Some(Order::MonthFirst) }
+        Date { first: month, second: day, third: year, order: Some(Order::MonthDayYear) }
     }
 
     pub(super) fn has_year(self) -> bool {
@@ -79,9 +79,9 @@ impl Date {
     /// without a year counts from January 1 of a leap year.
     pub(super) fn days(self, fallback: Order) -> Option<i64> {
         let (year, month, day) = match self.order.unwrap_or(fallback) {
-            Order::MonthFirst => (self.third, self.first, self.second),
-            Order::DayFirst => (self.third, self.second, self.first),
-            Order::YearFirst => (Some(self.first), self.second, self.third?),
+            Order::MonthDayYear => (self.third, self.first, self.second),
+            Order::DayMonthYear => (self.third, self.second, self.first),
+            Order::YearMonthDay => (Some(self.first), self.second, self.third?),
         };
         let (year, epoch) = match year {
             Some(year @ 0..69) => (year + 2000, 1970),
@@ -299,8 +299,8 @@ fn numeric_date(tokens: &mut [Token<'_>]) -> Option<Date> {
                 if s == t && b.len() <= 2 =>
             {
                 let order = match (a.len(), c.len(), s) {
-                    (4, 1..=2, _) => Some(Order::YearFirst),
-                    (1..=2, 4, '.') => Some(Order::DayFirst),
+                    (4, 1..=2, _) => Some(Order::YearMonthDay),
+                    (1..=2, 4, '.') => Some(Order::DayMonthYear),
                     // Without a time after it, `15.42.53` is a time itself.
                     (1..=2, 2, '.') if numbers < 5 => continue,
                     (1..=2, 2 | 4, _) => None,
@@ -313,7 +313,7 @@ fn numeric_date(tokens: &mut [Token<'_>]) -> Option<Date> {
             [Number(all), ..] if at == 0 && matches!(all.len(), 8 | 14 | 17) => {
                 let (year, month, day) = (value(&all[..4]), value(&all[4..6]), value(&all[6..8]));
                 let date = Date::of(Some(year), month, day);
-                date.days(Order::MonthFirst).filter(|_| (1990..2100).contains(&year))?;
+                date.days(Order::MonthDayYear).filter(|_| (1990..2100).contains(&year))?;
                 tokens[0] = if all.len() == 8 { USED } else { Number(&all[8..]) };
                 return Some(date);
             }
@@ -363,7 +363,7 @@ fn short_date(tokens: &mut [Token<'_>]) -> Option<Date> {
         }
         _ => return None,
     };
-    date.days(Order::MonthFirst).or_else(|| date.days(Order::DayFirst))?;
+    date.days(Order::MonthDayYear).or_else(|| date.days(Order::DayMonthYear))?;
     if at == 1 && matches!(tokens[0], Word("I" | "W" | "E" | "F")) {
         tokens[0] = USED;
     }

@@ -114,9 +114,9 @@ fn held(now: &Now, who: NodeId) -> bool {
 /// Returns the rule by which a holder computes its deadline.
 fn deadline_rule(lease: &Lease) -> DeadlineRule {
     match (lease.is_enabled(Line::OwnClock), lease.is_enabled(Line::CountFromRequest)) {
-        (false, _) => DeadlineRule::FromCoordinatorClock,
-        (true, false) => DeadlineRule::FromGrant,
-        (true, true) => DeadlineRule::FromRequest,
+        (false, _) => DeadlineRule::CoordinatorClock,
+        (true, false) => DeadlineRule::Grant,
+        (true, true) => DeadlineRule::Request,
     }
 }
 

@@ -357,25 +357,25 @@ pub(super) fn one_price(lease: &Lease) -> String {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum DeadlineRule {
     /// Counts from just before the request.
-    FromRequest,
+    Request,
     /// Counts from the grant's arrival (a broken rule).
-    FromGrant,
+    Grant,
     /// Compares its own clock with the coordinator's expiry time (a broken rule).
-    FromCoordinatorClock,
+    CoordinatorClock,
 }
 
 pub(super) fn asks(who: NodeId, deadline_rule: DeadlineRule) -> String {
     let who = node(who);
     match deadline_rule {
-        DeadlineRule::FromRequest => format!(
+        DeadlineRule::Request => format!(
             "{who} notes the time on its own clock and asks for the lease. If it gets the lease, \
              it counts from this moment, so a slow answer can only shorten its time."
         ),
-        DeadlineRule::FromGrant => format!(
+        DeadlineRule::Grant => format!(
             "{who} asks for the lease. If it gets the lease, it will count from the grant, however \
              late that arrives."
         ),
-        DeadlineRule::FromCoordinatorClock => format!(
+        DeadlineRule::CoordinatorClock => format!(
             "{who} asks for the lease. With the grant it will be told when the lease ends on the \
              coordinator's clock."
         ),
@@ -403,19 +403,19 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
     }
     let stops = format!("{holds} Unless the lease is renewed, the node stops using it");
     match deadline_rule {
-        DeadlineRule::FromRequest if used < kept => format!(
+        DeadlineRule::Request if used < kept => format!(
             "{stops} {used} after its request, but {waits}. The difference is a safety margin, \
              because the two clocks may run at different speeds."
         ),
-        DeadlineRule::FromRequest => format!(
+        DeadlineRule::Request => format!(
             "{stops} {used} after its request, and {waits}. That leaves no margin for clocks that \
              run at different speeds."
         ),
-        DeadlineRule::FromGrant => format!(
+        DeadlineRule::Grant => format!(
             "{stops} {used} after the grant has arrived. But {keeper} counts {kept} from the \
              moment of the grant, and a message can be slow."
         ),
-        DeadlineRule::FromCoordinatorClock => format!(
+        DeadlineRule::CoordinatorClock => format!(
             "{stops} when its own clock shows the time that it was told. That compares two clocks, \
              which may show different times."
         ),
@@ -486,9 +486,9 @@ pub(super) fn renewal(
 ) -> String {
     let who = node(who);
     let from = match deadline_rule {
-        DeadlineRule::FromRequest => "from the moment before it asked",
-        DeadlineRule::FromGrant => "from the moment at which the answer came",
-        DeadlineRule::FromCoordinatorClock => "by the time that it was told",
+        DeadlineRule::Request => "from the moment before it asked",
+        DeadlineRule::Grant => "from the moment at which the answer came",
+        DeadlineRule::CoordinatorClock => "by the time that it was told",
     };
     let other = match keeping {
         Keeping::Single | Keeping::Durable => "the coordinator from its answer",

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 thread_local! {
     /// The drafts of each pattern. They outlive the panel, even if the browser refuses storage.
-    static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> = RefCell::new(SortedMap::new());
+    static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> = const { RefCell::new(SortedMap::new()) };
 }
 
 /// Returns the storage of this tab, which survives a reload. Other tabs have their own drafts.

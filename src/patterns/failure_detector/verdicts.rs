@@ -5,7 +5,8 @@ use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statem
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Ordered by how directly a user would notice the violation.
+/// The wording for each guarantee. Those whose violation a user would notice most directly come
+/// first.
 const GUARANTEES: &[Statement] = &[
     statement(
         "served",

@@ -7,8 +7,9 @@
 //!      ├── gap ─┼── gap ─┼── silence ──▶    φ = −log10 P(gap > silence)
 //! ```
 //!
-//! The monitor keeps one detector per service, and adds timers, orders and the guard against its
-//! own pauses. Standalone use takes only two calls:
+//! The monitor keeps one detector per service. On top of that, it sets timers, orders failovers and
+//! restarts, and guards against mistaking its own pauses for silence. Without the monitor, the
+//! detector needs only two calls, `heartbeat` and `suspicion`:
 //!
 //! ```
 //! use patternscope::patterns::failure_detector::watch::Watch;
@@ -30,19 +31,20 @@ use super::gaps::Gaps;
 use super::message::{Learning, Level, Since};
 use crate::sim::{LocalTime, Span};
 
-/// The detector state for one service. Volatile.
+/// The detector state for one service. It is lost when the monitor crashes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watch {
     /// Arrival time of the last heartbeat, on the monitor's clock. Before the first heartbeat, the
     /// time at which it is due, or `None` if none is expected.
     pub last: Option<LocalTime>,
-    /// The instance and sequence numbers of the newest heartbeat, or zeros before the first.
+    /// The instance number and the sequence number of the newest heartbeat, or `(0, 0)` before the
+    /// first heartbeat.
     pub newest: (u32, u32),
-    /// The sampling window of inter-arrival times.
+    /// The sampling window: the most recent gaps between heartbeats.
     pub gaps: Gaps,
     /// The monitor's classification of the service.
     pub level: Level,
-    /// The time at which suspicion reaches the next threshold.
+    /// The time at which the suspicion level will reach the next threshold if no heartbeat arrives.
     pub due: Option<LocalTime>,
     /// Whether the current silence was corrected for a pause or clock jump of the monitor.
     pub mended: Mended,
@@ -63,15 +65,16 @@ pub enum Mended {
 pub struct Heard {
     /// The inter-arrival time, or zero for the first heartbeat.
     pub gap: Span,
-    /// The heartbeat's effect on the sampling window.
+    /// The heartbeat's effect on the sampling window, such as whether its gap was recorded.
     pub learning: Learning,
     /// The service's previous classification.
     pub was: Level,
 }
 
 impl Watch {
-    /// Creates the state for a service whose first heartbeat is due at `due`. Until gaps are
-    /// measured, its silence is evaluated against two bootstrap gaps.
+    /// Creates the state for a service whose first heartbeat is due at `due`. No gap has been
+    /// measured yet, so the window starts with two assumed gaps: 25% shorter and 25% longer than
+    /// the `heartbeat` interval.
     pub fn expected(due: LocalTime, heartbeat: Span) -> Watch {
         Watch { last: Some(due), gaps: Gaps::around(heartbeat), ..Watch::default() }
     }
@@ -87,15 +90,17 @@ impl Watch {
         Some(now.since(last))
     }
 
-    /// Returns the moment from which the silence is measured.
+    /// Returns whether the silence is measured from the last heartbeat, or from the time at which
+    /// the first one was due.
     pub fn since(&self) -> Since {
         if self.is_heard() { Since::Heard } else { Since::Due }
     }
 }
 
 impl FailureDetector {
-    /// Processes a heartbeat that arrives at `now`, after all previous ones. The gap is recorded
-    /// unless the service became suspected during it, which marks it as an outage.
+    /// Processes a heartbeat that arrives at `now`, and treats it as newer than all previous ones.
+    /// The gap since the last heartbeat is recorded, unless it was long enough for the service to
+    /// be suspected. Such a gap counts as an outage.
     pub fn heartbeat(&self, watch: &mut Watch, now: LocalTime) -> Heard {
         watch.level = self.judge(watch, now).max(watch.level);
         let newest = (1, watch.newest.1 + 1);

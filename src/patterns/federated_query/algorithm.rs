@@ -12,7 +12,7 @@ use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The named lines of the listing, in the order that exports and links use.
+    /// The named lines of the pseudocode. Exports and links list them in this order.
     pub enum Line {
         CopyTables = "copy-tables",
         ReadCopy = "read-copy",
@@ -213,7 +213,8 @@ pub(super) fn broken(it: &Federation) -> Lines {
     })
 }
 
-/// Returns the lines that do not run under these settings.
+/// Returns the lines that are switched off: the deliberately broken rules, and `reject-old` if the
+/// settings give a source no reason to reject a sub-query.
 pub(super) fn switched_off(it: &Federation) -> Lines {
     let has_bound = it.freshness.is_some() || it.cut == Moment::Common;
     broken(it).with(if has_bound { Lines::NONE } else { Line::RejectOld.into() })

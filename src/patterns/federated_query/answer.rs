@@ -15,7 +15,8 @@ pub struct Read {
     pub source: u8,
     /// The node that served the rows.
     pub from: NodeId,
-    /// Version of the source's tables, counted in updates.
+    /// The version of the source's data. A feed starts at 1 and adds 1 per price update. Other
+    /// sources never change and stay at 0.
     pub version: u32,
     /// The time at which this version became current.
     pub since: LocalTime,
@@ -32,7 +33,8 @@ pub struct Read {
 pub enum Moments {
     /// All prices were current at one common moment.
     One,
-    /// There is no common moment. Holds the skew between the prices.
+    /// There is no common moment. Holds the skew: the time from the earliest `as_of` of the prices
+    /// to their latest `since`.
     Apart(Span),
 }
 
@@ -47,19 +49,20 @@ pub struct Answer {
     pub done: LocalTime,
     /// The rows.
     pub rows: Relation,
-    /// For each row, a bit mask of the sub-queries that contributed to it.
+    /// For each row, a bit mask in which bit `i` is set if sub-query `i` contributed to the row.
     pub origins: Rc<[u32]>,
     /// The sum of the `value` column in cents, if the result has that column.
     pub total: Option<i64>,
     /// The provenance of each sub-query's rows, including cached rows.
     pub reads: Vec<Read>,
-    /// The names of the sources.
+    /// The names of all sources, by source index.
     pub names: Rc<[Name]>,
-    /// Sources that the result reports as missing.
+    /// Indices of the sources that the result reports as missing.
     pub missing: Vec<u8>,
-    /// Sources that the result reports as older than the freshness bound.
+    /// Indices of the sources that the result reports as older than the freshness bound.
     pub stale: Vec<u8>,
-    /// Sub-queries that got no reply with rows, whether or not the result reports them.
+    /// Indices of the sub-queries that no replica answered with rows. Unlike `missing`, this is
+    /// filled in even if the `say-missing` rule is off.
     pub absent: Vec<u8>,
     /// The snapshot consistency that the result claims for its prices.
     pub moments: Moments,

@@ -1,6 +1,6 @@
 //! The engine's cache of sub-query results, and its latency samples for hedged requests.
 //!
-//! The cache key is the source, its version and the SQL of the sub-query.
+//! A cache key consists of the source, the version of its data, and the SQL of the sub-query.
 
 use super::Federation;
 use super::engine::{Engine, Got, Remembered};
@@ -16,7 +16,7 @@ const LATENCY_SAMPLES: usize = 40;
 const CACHE_CAPACITY: usize = 64;
 
 impl Federation {
-    /// Records the source's version and the latency of a reply.
+    /// Updates the highest version seen of the source, and adds the reply's latency to its samples.
     pub(super) fn record_reply(&self, node: &mut Engine, source: u8, got: &Got, took: Span) {
         let known = node.versions.entry(source).or_insert(0);
         *known = (*known).max(got.version);
@@ -28,7 +28,7 @@ impl Federation {
     }
 
     pub(super) fn cache_rows(&self, node: &mut Engine, id: SubId, got: &Got, now: LocalTime) {
-        // With a central copy, the cache is never read.
+        // With a central copy, the cache is never read, so there is no need to fill it.
         if self.cache.is_none() || self.centralised == Switch::On {
             return;
         }
@@ -54,7 +54,7 @@ impl Federation {
             return self.read_copies(node, query);
         }
         let ttl = self.cache.filter(|_| number > 0)?;
-        // Entries for a version that is known to be superseded never match.
+        // Look up only the highest version seen so far, so that rows of older versions never match.
         let version = node.versions.get(&query.source).copied().unwrap_or(0);
         let key = (query.source, version, query.text.clone());
         let it = node.cache.get(&key)?;

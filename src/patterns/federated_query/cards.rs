@@ -15,7 +15,8 @@ type Cluster = World<Federation>;
 /// Returns a node's badge: the manager's last result, the engine's load, or a feed's version.
 pub(super) fn badge(it: &Federation, world: &Cluster, id: NodeId) -> (String, Tone) {
     match world.node(id) {
-        // The previous total would contradict the result that the engine is about to send.
+        // While a query is open, hide the previous total. It would contradict the result that the
+        // engine is about to send.
         Node::Manager(manager) if !manager.open.is_empty() && it.workload == Workload::Story => {
             (words::WAITING.to_string(), Tone::Plain)
         }
@@ -39,7 +40,8 @@ pub(super) fn badge(it: &Federation, world: &Cluster, id: NodeId) -> (String, To
     }
 }
 
-/// Returns the numbers of the running queries.
+/// Returns the numbers of the running queries, without number 0, which is the refresh of the
+/// central copy.
 fn queries(engine: &Engine) -> impl Iterator<Item = u32> {
     engine.running.keys().copied().filter(|number| *number > 0)
 }
@@ -218,13 +220,14 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
     Card { line, tone, rows, picture: Some(picture), ..Card::default() }
 }
 
-/// Returns the symbol that represents a feed, and its price at this node.
+/// Returns the stock symbol that a feed's cards show, and its formatted price at this node.
 fn price<'f>(it: &'f Federation, feed: u8, source: &Source) -> Option<(&'f str, String)> {
     let symbol = it.shown.get(feed as usize)?.as_deref()?;
     Some((symbol, money(it.price(feed, symbol, &source.ticks)?)))
 }
 
-/// Returns the age of a replica's data at the time of the latest note.
+/// Returns the age of a replica's data. The current time is taken to be that of the run's latest
+/// note.
 fn age(world: &Cluster, id: NodeId, replica: &Source) -> Span {
     world.slot(id).clock.local(world.history().now.0).since(replica.as_of)
 }

@@ -127,7 +127,8 @@ impl Protocol for Federation {
         guarantees::all()
     }
 
-    /// Updates are delayed by the replication lag, and all other messages by the network delay.
+    /// Selects a message's delay. Updates from a primary to its replicas take the replication lag
+    /// (leg 1), and all other messages take the network delay (leg 0).
     fn leg(&self, message: &Message) -> usize {
         usize::from(matches!(message, Message::Replicate { .. }))
     }
@@ -229,8 +230,9 @@ impl Federation {
         )
     }
 
-    /// Returns the manager's timeout. It allows every replica to time out in both rounds of
-    /// sub-queries.
+    /// Returns how long the manager waits for a result before it sends the query again. This is
+    /// long enough for every node of every source to time out twice, one after another, because a
+    /// query can need two rounds of sub-queries.
     pub(super) fn manager_timeout(&self) -> Span {
         let rounds = u64::from(self.replicas) * u64::from(self.sources) * 2;
         Span(self.timeout.times(rounds).0 + self.delay.times(20).0 + 1_000_000)

@@ -1,5 +1,5 @@
-//! The test oracle: evaluates the query in a single database, over the versions that a result was
-//! read from.
+//! The test oracle for federated results. It evaluates the same query in a single database that
+//! holds the same version of each source's data as the engine read.
 
 use super::Federation;
 use super::answer::Answer;
@@ -14,8 +14,9 @@ use super::text::broken;
 use std::rc::Rc;
 
 impl Federation {
-    /// Returns all tables in one snapshot, with each feed at its own version. Fragments for which
-    /// `absent` holds are left empty.
+    /// Returns the query's tables as a single database would hold them. `versions(source)` gives
+    /// the price updates to apply to a source. If `absent(source, table)` is true, that source's
+    /// rows of that table are left out.
     fn central(
         &self,
         versions: impl Fn(u8) -> Vec<Tick>,
@@ -34,7 +35,8 @@ impl Federation {
         all
     }
 
-    /// Checks that a result equals that of a single database over the same versions.
+    /// Checks that a result has the same rows as a single database returns. That database holds the
+    /// versions that the engine read, and lacks the rows that the engine did not receive.
     pub(super) fn check_result(&self, answer: &Answer, history: &History) -> Result<(), String> {
         let version = |source: u8| {
             let read = answer.reads.iter().rev().find(|read| read.source == source);
@@ -56,7 +58,7 @@ impl Federation {
         })
     }
 
-    /// Returns whether a result lacks this source's rows of this table.
+    /// Returns whether the sub-query that reads `table` at `source` got no reply with rows.
     fn lacks(&self, answer: &Answer, source: u8, table: &str) -> bool {
         let part = |at: &u8| &self.split.parts[*at as usize].query;
         let reads = |it: &Rc<Request>| it.tables.iter().any(|name| **name == *table);

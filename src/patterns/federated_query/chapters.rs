@@ -1,7 +1,8 @@
 //! The three chapters: a central copy is out of date, a federated query reads the sources, and a
 //! source can be stale or missing.
 //!
-//! A run of this pattern opens at its first query or copy, and so does each chapter.
+//! The page opens a run of this pattern at its first query or central copy instead of at time 0.
+//! Each chapter starts there too.
 
 use super::scene::cue::{LEGEND, PRICE, ROWS, WANTED};
 use crate::draw::Color;

@@ -1,6 +1,7 @@
 //! Generates the sources' tables and their catalog from a seed.
 //!
-//! The columns below are the source, its tables, their columns, and the partitioning key:
+//! Each line below shows a source, one of its tables, the table's columns, and the key by which the
+//! table is partitioned across sources. A tick is one recorded price of a stock symbol.
 //!
 //! ```text
 //! Portfolios 1…   clients    client_id, name                            split by client_id
@@ -24,8 +25,8 @@ use crate::sim::Random;
 use crate::sim::random::{Tag, below};
 use rand_pcg::Pcg32;
 
-/// Latency in microseconds and bandwidth in bytes per millisecond. A feed has low latency and low
-/// bandwidth.
+/// For each kind of source, its latency in microseconds and its bandwidth in bytes per millisecond.
+/// A feed has low latency and low bandwidth.
 const FEED: (u64, u64) = (2_000, 200);
 const PORTFOLIOS: (u64, u64) = (4_000, 1_000);
 const ANALYTICS: (u64, u64) = (12_000, 1_000);
@@ -35,7 +36,8 @@ const ANALYTICS: (u64, u64) = (12_000, 1_000);
 pub struct Setup {
     /// The random seed.
     pub seed: u64,
-    /// Number of rows in a source's largest table, 10 to 10,000.
+    /// Number of `positions` rows per portfolio database and of `ticks` rows per feed, 10 to
+    /// 10,000.
     pub rows: u32,
     /// Number of sources, 2 to 8. With 2 there is only one feed. With 2 or 3 the portfolio database
     /// also holds profiles and sectors. With 5 or more it is sharded.
@@ -148,7 +150,8 @@ pub fn with_quote(quotes: &Relation, symbol: &str, price: Decimal, as_of_us: i64
     Relation::trusted(quotes.schema().clone(), quotes.rows().iter().map(changed).collect())
 }
 
-/// Returns the symbol at this index. Symbols alternate between the two halves of the alphabet.
+/// Returns the stock symbol at this index. Even indices start with A to M, and odd indices with N
+/// to Z, so two feeds that take turns get disjoint ranges of symbols.
 fn symbol(at: u32) -> Name {
     let letter = (at % 26) / 2 + 13 * (at % 2);
     match at / 26 {
@@ -162,7 +165,8 @@ fn symbol(at: u32) -> Name {
 pub(super) struct Generator {
     pub(super) data: Data,
     setup: Setup,
-    /// Fragments that have no statistics yet, as indices of the catalog table and of its fragment.
+    /// Fragments that have no statistics yet, each as the index of its table in the catalog and its
+    /// index within that table.
     pending_statistics: Vec<(usize, usize)>,
 }
 
@@ -202,7 +206,8 @@ impl Generator {
         } else if at < shards + feeds {
             self.feed(at - shards, feeds, symbols, rows);
         }
-        // Without an analytics source, the first source also holds these tables.
+        // `profiles` and `sectors` come last. With fewer than four sources there is no analytics
+        // source, so the first portfolio database holds them.
         if self.data.sources.len() as u32 == shards + feeds {
             let home = if sources < 4 {
                 SourceId(0)

@@ -20,7 +20,8 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 use std::rc::Rc;
 
-/// Number of copied rows after which a run stops copying, because the trace retains every message.
+/// Total number of copied rows after which the engine stops refreshing the central copy. This
+/// limits memory use, because the trace retains every message with its rows.
 const COPIED_ROWS_MAX: u64 = 1_000_000;
 
 /// Interval between two refreshes of the central copy.
@@ -29,7 +30,7 @@ pub(super) const COPY_EVERY: Span = Span::ms(10_000);
 /// The engine's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Engine {
-    /// Queries that wait for a worker, with their arrival times.
+    /// Queries that wait for a worker, each as its number and its arrival time.
     pub queue: Vec<(u32, LocalTime)>,
     /// Running queries by number. Number 0 is the refresh of the central copy.
     pub running: SortedMap<u32, Running>,
@@ -43,9 +44,10 @@ pub struct Engine {
     pub copies: SortedMap<(u8, Name), Got>,
     /// Total number of rows copied so far.
     pub copied: u64,
-    /// For each finished query, a bit mask of the sub-queries that returned rows.
+    /// For each finished query, by number, a bit mask in which bit `i` is set if sub-query `i`
+    /// returned rows.
     pub over: SortedMap<u32, u32>,
-    /// The most recently finished query, for the plan tree.
+    /// The most recently finished query, which the page's plan tree shows.
     pub last: Option<Rc<Finished>>,
 }
 
@@ -95,7 +97,8 @@ pub struct Branch {
     pub query: Rc<Request>,
     /// The attempts so far.
     pub attempts: Vec<Attempt>,
-    /// Duplicate replies that are also counted, because the `count-once` rule is off.
+    /// Further replies, to other attempts of this sub-query, that are wrongly counted too. Empty
+    /// unless the `count-once` rule is off.
     pub doubled: Vec<Got>,
 }
 
@@ -126,7 +129,7 @@ pub struct Got {
     pub done: LocalTime,
     /// The time at which the engine received the rows.
     pub came: LocalTime,
-    /// Latency since the first attempt.
+    /// The time from sending the sub-query's first attempt to receiving these rows.
     pub took: Span,
     /// The rows.
     pub rows: Relation,
@@ -158,7 +161,7 @@ impl Branch {
         }
     }
 
-    /// Returns all replies that are counted, including duplicates that should not be.
+    /// Returns all replies that are counted: the first one, and any that are wrongly counted too.
     pub fn all(&self) -> impl Iterator<Item = &Got> {
         self.got().into_iter().chain(&self.doubled)
     }
@@ -228,8 +231,8 @@ impl Federation {
         self.advance(node, number, io);
     }
 
-    /// Marks the pseudocode lines that made the plan. `setup` has already passed the disabled rules
-    /// to the planner.
+    /// Marks the planning lines of the pseudocode as executed. No planning happens here: `setup`
+    /// has already built the plan, taking into account which rules are off.
     fn mark_plan_lines(&self, io: &mut Context<'_, Self>) {
         if self.centralised == Switch::On {
             io.line(Line::ReadCopy);
@@ -245,8 +248,8 @@ impl Federation {
         }
     }
 
-    /// Returns how far in the past the common snapshot lies: long enough for the replicas to have
-    /// caught up to it.
+    /// Returns how far in the past a query reads with `moment=common`. One update interval plus the
+    /// replication lag and a network delay is long enough for the replicas to have caught up.
     pub(super) fn snapshot_lag(&self) -> Span {
         Span(self.tick.0 + self.lag.0 + self.delay.0)
     }

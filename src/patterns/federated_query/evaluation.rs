@@ -14,7 +14,8 @@ use std::cell::RefCell;
 /// Maximum number of cached result and intermediate rows. The least recently used plans are evicted
 /// first.
 const ROWS_MAX: usize = 500_000;
-/// Maximum number of cached plans, which is needed because most plans have few rows.
+/// Maximum number of cached plans. Most plans have few rows, so `ROWS_MAX` alone would let very
+/// many of them accumulate.
 const PLANS_MAX: usize = 64;
 const CONCATENATIONS_MAX: usize = 16;
 /// Number of rows processed between two checks of the time budget.
@@ -38,7 +39,8 @@ thread_local! {
     static CONCATENATIONS: RefCell<Vec<Concatenation>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Evaluates a plan over these tables. Returns no rows if the evaluation was suspended.
+/// Evaluates a plan over these tables. If the time budget runs out first, it returns an empty
+/// relation. The caller's result is then discarded, and a later call resumes the evaluation.
 pub(super) fn evaluate(plan: &Plan, tables: &Snapshot) -> Result<Relation, Error> {
     with_evaluated(plan, tables, |entry| match &entry.result {
         Some(result) => result.clone(),
@@ -97,8 +99,8 @@ fn with_evaluated<T>(
     Ok(output)
 }
 
-/// Concatenates relations. The same inputs return the same shared rows, so that a plan over them
-/// hits the cache.
+/// Concatenates relations. Repeated calls with the same inputs return the same allocation of rows.
+/// This lets a plan over the result hit the plan cache, which compares tables by identity.
 pub(super) fn concatenated(schema: Schema, parts: &[Relation]) -> Relation {
     let is = |(entry, _): &Concatenation| {
         entry.len() == parts.len() && entry.iter().zip(parts).all(|(a, b)| a.is(b))

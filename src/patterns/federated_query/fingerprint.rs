@@ -1,6 +1,7 @@
 //! Lists the fields of node state that are hashed into a link's digest.
 //!
-//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+//! The digests in stored links must not change. So do not add a new field to these lists, and add a
+//! new enum variant only at the end of its list.
 
 use super::answer::{Answer, Moments, Read};
 use super::cast::Node;

@@ -35,7 +35,7 @@ pub const TRIED: &str = "tried";
 pub const YOUNG: &str = "young";
 /// Monotonic reads: no replica goes back to older data.
 pub const FORWARD: &str = "forward";
-/// Idempotent orders: no order is executed twice.
+/// Idempotency: no sell order is executed twice.
 pub const ORDER: &str = "order";
 
 type CheckResult = Result<(), String>;
@@ -72,7 +72,8 @@ pub(super) fn all() -> Vec<Property<Federation>> {
     ]
 }
 
-/// Waives the guarantees that compare clocks (ages and snapshots) once a clock has been changed.
+/// Returns the reason for waiving guarantee `id`, if there is one. Guarantees that rely on
+/// timestamps from different nodes are waived once a fault has changed any node's clock.
 pub(super) fn excuse(world: &Cluster, id: &str) -> Option<String> {
     let compares = matches!(id, BOUND | MOMENT | TRACED | EQUAL | YOUNG | FORWARD);
     (compares && world.history().skewed).then(|| unless::SKEWED.to_string())
@@ -266,7 +267,9 @@ pub(super) const PAUSE: Bounds = Bounds {
 const SMALL: &str = "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind";
 const ASK: &[&str] = &["ask.M"];
 
-/// The exhaustive model checks, and the shortest counterexamples with a rule switched off.
+/// The model checks. `holds` expects an exhaustive search of the given number of states to find no
+/// violation. `breaks` switches a rule off and expects a shortest counterexample with the given
+/// number of moves.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("equal-crashes"), SMALL, ASK, CRASHES, EQUAL, 40_498),
     holds(check("said-crashes"), SMALL, ASK, CRASHES, SAID, 40_498),

@@ -7,7 +7,7 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{LocalTime, NodeId, Span, Time};
 use std::rc::Rc;
 
-/// The initial tick of every feed.
+/// The entry that stands for a feed's initial prices. Every feed's list of updates starts with it.
 pub const FIRST: Tick = Tick { at: LocalTime(0), jump: 0 };
 
 /// The global history that the guarantees and metrics are computed from.
@@ -15,20 +15,21 @@ pub const FIRST: Tick = Tick { at: LocalTime(0), jump: 0 };
 pub struct History {
     /// Each feed's updates after its initial prices, by source.
     pub ticks: SortedMap<u8, Vec<Tick>>,
-    /// The events to check, from the last step that emitted a note.
+    /// The events that the guarantees check. Holds only those of the most recent step that emitted
+    /// a note.
     pub said: Vec<Said>,
     /// Statistics of the run so far.
     pub figures: Figures,
     /// Whether a clock has been changed, so that the times of two nodes are not comparable.
     pub skewed: bool,
-    /// The time of the latest note, from which cards compute ages.
+    /// The time of the latest note. Cards use it as the current time when they compute ages.
     pub now: Shown<Time>,
 }
 
 /// An event that the guarantees check.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Said {
-    /// A sub-query was sent to a source.
+    /// A sub-query was sent to the source with this index.
     Sent(SubId, u8),
     /// A query has a result.
     Answered(Rc<Answer>),
@@ -36,14 +37,14 @@ pub enum Said {
     SentOld(NodeId, Span),
     /// A replica went back to older data.
     WentBack(NodeId),
-    /// An exchange executed an order again.
+    /// A feed's primary, which acts as the stock exchange, executed a sell order a second time.
     SoldAgain(NodeId),
 }
 
 /// Statistics of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Figures {
-    /// The send time of each unanswered query, in simulation time.
+    /// The send time of each unanswered query, in simulation time, by query number.
     pub open: SortedMap<u32, Time>,
     /// The latency of each finished query, as seen by the manager.
     pub took: Vec<Span>,
@@ -69,7 +70,8 @@ pub struct Figures {
     pub one_moment: u32,
     /// Number of sales.
     pub sold: u32,
-    /// The total by which sales fell short of the prices in the results, in cents.
+    /// The manager's total loss in cents: the amount that she expected from her sales, at the
+    /// prices in her results, minus the amount that she received.
     pub lost: i64,
     /// Size of the last central copy, in bytes.
     pub copied: u64,
@@ -117,15 +119,16 @@ impl History {
         }
     }
 
-    /// Returns the updates that make up a version of a source. Returns fewer if the source never
-    /// reached that version.
+    /// Returns the first `version` updates of a source, counting `FIRST`. Returns fewer if the
+    /// source never reached that version.
     pub fn version(&self, source: u8, version: u32) -> Vec<Tick> {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
         let all = [FIRST].into_iter().chain(later.iter().copied());
         all.take(version as usize).collect()
     }
 
-    /// Returns the interval during which a version of a source was current.
+    /// Returns the start and the end of the time during which a version of a source was current.
+    /// The first version starts at `i64::MIN`, and the newest one ends at `i64::MAX`.
     pub fn stood(&self, source: u8, version: u32) -> (LocalTime, LocalTime) {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
         let at = |place: usize| later.get(place).map(|tick| tick.at);
@@ -134,7 +137,7 @@ impl History {
         (from, to)
     }
 
-    /// Returns whether all these versions were current at one common moment.
+    /// Returns whether all these `(source, version)` pairs were current at one common moment.
     pub fn one_moment(&self, versions: impl Iterator<Item = (u8, u32)>) -> bool {
         let (mut from, mut to) = (LocalTime(i64::MIN), LocalTime(i64::MAX));
         for (source, version) in versions {

@@ -1,5 +1,5 @@
-//! The portfolio manager, who sends the query, retries it after a timeout, and trades on the
-//! result.
+//! The portfolio manager, who sends the query, retries it after a timeout, and sells shares based
+//! on the result.
 
 use super::answer::Answer;
 use super::cast::ENGINE;
@@ -11,7 +11,8 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, OpId};
 use std::rc::Rc;
 
-/// The pause between two sequentially measured queries, in multiples of the mean service time.
+/// The pause between a result and the next query in the `probe` workload, in multiples of the mean
+/// service time.
 const PAUSE: u64 = 12;
 /// Maximum number of attempts per query.
 const MAX_ATTEMPTS: u8 = 4;
@@ -26,13 +27,13 @@ pub struct Manager {
     pub open: SortedMap<u32, (u8, LocalTime)>,
     /// The last result.
     pub last: Option<Rc<Answer>>,
-    /// Number of orders placed so far. Durable.
+    /// Number of sell orders placed so far. Durable.
     pub orders: u32,
-    /// Pending orders: symbol, shares, expected price in cents, and the result that showed this
-    /// price.
+    /// Pending sell orders by number. Each holds the symbol, the number of shares, the expected
+    /// price in cents, and the result that showed this price.
     pub selling: SortedMap<u32, (Rc<str>, i64, i64, Rc<Answer>)>,
-    /// The total by which sales fell short of the prices in the results, in cents. Negative for a
-    /// gain. Durable.
+    /// The total loss in cents: the amount expected from all sales, at the prices in the results,
+    /// minus the amount received. Negative for a gain. Durable.
     pub lost: i64,
 }
 
@@ -116,14 +117,16 @@ impl Federation {
         self.next(node, io);
     }
 
-    /// In the probe workload, schedules the next query for when the sources are idle again.
+    /// In the `probe` workload, schedules the next query after a pause, in which the sources can
+    /// become idle again.
     fn next(&self, node: &Manager, io: &mut Context<'_, Self>) {
         if self.workload == Workload::Probe && node.asked < self.asks && node.open.is_empty() {
             io.arm(Timer::Begin, self.work.times(PAUSE));
         }
     }
 
-    /// Sells the largest holding in the last result among the symbols that node `at`'s feed lists.
+    /// Sends a sell order to the feed that node `at` belongs to. The order is for the most valuable
+    /// holding in the last result that this feed has a price for.
     fn sell(&self, node: &mut Manager, at: NodeId, io: &mut Context<'_, Self>) {
         let source = self.source_of(at);
         let holding = |answer: &Rc<Answer>| Some((self.largest(answer, source)?, answer.clone()));
@@ -137,8 +140,8 @@ impl Federation {
         io.send(self.replica(source, 0), Message::Sell { number, symbol, shares, seen });
     }
 
-    /// Returns the largest holding in `answer` among the symbols that feed `source` lists, as
-    /// symbol, shares and price in cents.
+    /// Returns the most valuable holding in `answer` that feed `source` has a price for, as its
+    /// symbol, its number of shares, and the price in cents that `answer` shows.
     fn largest(&self, answer: &Answer, source: u8) -> Option<(Rc<str>, i64, i64)> {
         let schema = answer.rows.schema();
         let find = |name| schema.find(name).ok();

@@ -50,9 +50,12 @@ pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// Returns the expected latency, if the settings match the model. The maximum of n exponential
-/// times with mean m has mean m · H(n), and their sum has mean m · n. With a hash join every source
-/// is queried once, either in parallel or sequentially.
+/// Returns the theoretical mean latency, or nothing if the settings do not match this model:
+///
+/// With a hash join, each of the n needed sources is queried once, and its service time is
+/// exponential with mean m. In parallel, the query waits for the slowest source, which takes m ·
+/// (1 + 1/2 + … + 1/n) on average. One by one, it waits for the sum, m · n. The network delays are
+/// added to that.
 pub(super) fn expected(it: &Federation) -> Vec<Theory> {
     let plain = it.service == Service::Exponential
         && it.latency == Latency::Constant
@@ -66,7 +69,8 @@ pub(super) fn expected(it: &Federation) -> Vec<Theory> {
         && it.mistake == Mistake::None
         && it.off.is_empty()
         && it.split.parts.len() == it.needed().len()
-        // Scan and transfer times must be negligible, and no request may time out.
+        // The model also needs scan and transfer times to be negligible, and no request to time
+        // out.
         && it.rows <= 100
         && it.work.0 >= 5_000
         && it.timeout.0 > 20 * it.work.0;
@@ -85,8 +89,8 @@ pub(super) fn expected(it: &Federation) -> Vec<Theory> {
     vec![Theory { metric: "latency_ms", mean, source }]
 }
 
-/// The parameter sweeps: latency by number of sources, bytes saved by pushdown, age of cached data,
-/// and throughput by number of workers until a replica saturates.
+/// The parameter sweeps: latency by number of sources, bytes transferred by table size with and
+/// without pushdown, age of the data by cache TTL, and throughput by number of workers.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "sources",

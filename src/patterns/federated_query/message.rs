@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// Identifies one attempt of a sub-query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SubId {
-    /// The query's number; 0 for the central copy.
+    /// The query's number, or 0 for a refresh of the central copy.
     pub ask: u32,
     /// Index of the sub-query within the query.
     pub branch: u8,
@@ -29,7 +29,7 @@ impl SubId {
 pub struct Bound {
     /// Maximum age of the data when it is read.
     pub age: Option<Span>,
-    /// The timestamp of the snapshot to read.
+    /// If set, the source must read its data as it was at this time.
     pub at: Option<LocalTime>,
 }
 
@@ -63,11 +63,12 @@ pub enum Message {
     TooOld { id: SubId, as_of: LocalTime },
     /// Engine to manager: the result.
     Answer(Rc<Answer>),
-    /// Primary to replica: all updates up to `as_of`.
+    /// Primary to replica: all price updates up to `as_of`.
     Replicate { ticks: Rc<Vec<Tick>>, as_of: LocalTime },
-    /// Manager to exchange: a sell order. `seen` is the expected price.
+    /// Manager to a feed's primary, which acts as the stock exchange: a sell order. `seen` is the
+    /// expected price per share, in cents.
     Sell { number: u32, symbol: Rc<str>, shares: i64, seen: i64 },
-    /// Exchange to manager: the order was executed at `paid` cents per share.
+    /// Feed's primary to manager: the sell order was executed at `paid` cents per share.
     Sold { number: u32, paid: i64 },
 }
 
@@ -76,7 +77,8 @@ pub enum Message {
 pub enum Timer {
     /// Manager: this query has timed out.
     Again(u32),
-    /// Manager: send the next measured query or burst.
+    /// Manager: send the next query of the `probe` workload, or all queries of the `burst`
+    /// workload.
     Begin,
     /// Engine: this attempt has timed out.
     Patience(SubId),
@@ -95,8 +97,8 @@ pub enum Timer {
 pub enum Command {
     /// To the manager: send the query.
     Ask,
-    /// To the manager: sell the largest holding among the symbols that this feed lists, expecting
-    /// the price shown in the last result.
+    /// To the manager: sell the most valuable holding that this feed has a price for, expecting the
+    /// price shown in the last result.
     Sell(NodeId),
     /// To the primary of a feed: change all prices by this percentage.
     Tick(i32),
@@ -129,10 +131,10 @@ pub enum Note {
     Sent { id: SubId, source: u8, to: NodeId, why: Why },
     /// The engine has received a sub-query's rows.
     Got { id: SubId, source: u8, from: NodeId, age: Span, rows: u64 },
-    /// The engine ignores a late reply. The sub-query either already `had` its rows or was
-    /// abandoned.
+    /// The engine ignores a late reply. `had` is true if the sub-query already had its rows, and
+    /// false if the engine had given up on it.
     Ignored { id: SubId, from: NodeId, had: bool },
-    /// With a rule off, the engine also counts a second reply.
+    /// With `count-once` off, the engine also counts a second reply to a sub-query.
     Doubled { id: SubId, from: NodeId },
     /// The engine serves a sub-query from its cache or the central copy.
     Remembered { id: SubId, source: u8, age: Span },
@@ -146,27 +148,28 @@ pub enum Note {
     TooOld { id: SubId, age: Span, bound: Bound },
     /// A primary has a new version of its prices.
     Ticked { source: u8, version: u32, jump: i32, at: LocalTime },
-    /// The manager places a sell order.
+    /// The manager places a sell order, expecting `seen` cents per share.
     Sells { shares: i64, symbol: Rc<str>, seen: i64 },
-    /// The manager's order has been executed.
+    /// The manager's sell order has been executed at `paid` cents per share. She expected `seen`,
+    /// the price in `answer`.
     Sold { shares: i64, symbol: Rc<str>, seen: i64, paid: i64, answer: Rc<Answer> },
     /// The manager has no result with a holding to sell.
     NothingToSell,
-    /// A price change was ignored, because only the primary of a feed sets prices.
+    /// A command to change prices was ignored, because only the primary of a feed sets prices.
     NoFeed,
     /// The lab's limit on the number of queries has been reached.
     Enough { most: u32 },
     /// The lab's limit on the number of copied rows has been reached.
     LastCopy,
-    /// A source has changed its speed.
+    /// A source now runs at this percentage of its normal speed.
     Speed(i32),
     /// The engine has refreshed the central copy, except for tables of the `missing` sources.
     Copied { bytes: u64, missing: Vec<u8> },
-    /// With a rule off, a source reads data that is older than the bound.
+    /// With `reject-old` off, a source reads data that is older than the freshness bound.
     SentOld { id: SubId, age: Span },
-    /// With a rule off, a replica applies an update that is older than its data.
+    /// With `only-forward` off, a replica applies an update that is older than its data.
     WentBack { from: LocalTime, to: LocalTime },
-    /// With a rule off, an exchange executes an order again.
+    /// With `sell-once` off, a feed's primary executes a sell order a second time.
     SoldAgain { symbol: Rc<str>, paid: i64 },
 }
 

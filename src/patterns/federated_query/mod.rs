@@ -1,4 +1,5 @@
-//! Federated queries over a client's portfolio, whose data stays in several autonomous systems.
+//! Federated queries: a query engine answers questions about clients' stock portfolios from data
+//! that stays in several autonomous systems, the sources.
 //!
 //! The manager sends a query (ASK) to the engine. The engine sends sub-queries (QUERY) to the
 //! sources, combines their ROWS, and returns the result (ANSWER):
@@ -39,9 +40,9 @@
 //! assert_eq!(result, evaluate(&query, &data.centralised()).unwrap());
 //! ```
 //!
-//! `relation`, `plan`, `sql`, `data` and `queries` form a self-contained database that is
-//! independent of simulated time. `split` adapts its plans to asynchronous execution, and `cast`,
-//! `manager`, `engine`, `replicas`, `cache` and `source` implement the protocol.
+//! The modules `relation`, `plan`, `sql`, `data` and `queries` form a self-contained database that
+//! is independent of simulated time. `split` adapts the database's plans to execution by messages.
+//! `cast`, `manager`, `engine`, `replicas`, `cache` and `source` implement the protocol.
 //!
 //! The planner does not reorder joins. The language omits INTERSECT ALL, EXCEPT ALL, SUM(DISTINCT),
 //! AVG(DISTINCT), GROUPING SETS, window functions, LIKE and string functions. A correlated subquery
@@ -112,7 +113,7 @@ use text::{
     SETTINGS, WORKLOAD,
 };
 
-/// Number of rows per source from which a query can take longer than a frame.
+/// With at least this many rows per source, a query can take longer than one animation frame.
 const SLOW_ROWS: u32 = 1_000;
 
 settings! {
@@ -173,7 +174,7 @@ settings! {
             default(|_| Value::Span(Span::ms(2_000)));
         /// The workload that runs without user input.
         workload: Workload, group(Group::More);
-        /// Number of queries in a measured workload.
+        /// Number of queries in the `probe` or `burst` workload.
         asks: u32, group(Group::More), range(|values| (1, asks_max(values))),
             default(|values| Value::Number(asks_max(values).min(40))),
             when(|values| values.choice::<Workload>("workload") != Workload::Story);
@@ -184,8 +185,8 @@ settings! {
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(10))).range(|_| (10, 1_000_000)),
             |it: &Values| it.span("delay");
-        /// A deliberately omitted rule. This setting predates `off` and keeps the first release's
-        /// names.
+        /// A rule to break on purpose. This setting is older than the more general `off`, and its
+        /// values keep their names from the first release.
         mistake: Mistake = Param::mistake::<Mistake>().offering(matters),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
@@ -196,8 +197,8 @@ settings! {
         seed: u64 = |it: &Values| it.number("seed").unsigned_abs();
         /// The query in the planner's terms.
         question: Question = setup::question;
-        /// The sources' initial tables. This field and the next two are filled in once all settings
-        /// are known.
+        /// The sources' initial tables. This field and the next three start as placeholders, which
+        /// `setup::federation` replaces once all settings are known.
         data: Rc<Data> = |_| Rc::new(Data::empty());
         /// The engine's catalog, which may be stale.
         known: Rc<Catalog> = |_| Rc::default();
@@ -223,8 +224,8 @@ fn matters(values: &Values, word: &str) -> bool {
     Mistake::read(word).is_some_and(|it| it.matters(values))
 }
 
-/// Returns the maximum number of measured queries. Many queries over many rows would take too long
-/// to simulate.
+/// Returns the maximum of the `asks` setting. It shrinks as `rows` grows, because many queries over
+/// many rows would take too long to simulate.
 fn asks_max(values: &Values) -> i64 {
     (40_000 / values.number("rows")).clamp(1, 200)
 }
@@ -323,7 +324,8 @@ choice! {
 }
 
 choice! {
-    /// A deliberately omitted rule. The `off` setting can switch off any rule of the algorithm.
+    /// A rule to break on purpose. Only some rules are listed here, whereas the `off` setting can
+    /// switch off any rule of the algorithm.
     pub enum Mistake with MISTAKE {
         None = "none";
         Double = "double";
@@ -348,8 +350,9 @@ impl Asked {
         sources > 2 && !matches!(self, Asked::Largest | Asked::Crowded)
     }
 
-    /// Returns whether several sources each send their top rows. With five or more sources there
-    /// are several portfolio databases.
+    /// Returns whether several sources each send their top rows, so that the engine must apply the
+    /// LIMIT again. `Movers` reads the feeds, of which there are two if `sources` is at least 3.
+    /// `Largest` reads the portfolio databases, of which there are several if it is at least 5.
     fn is_limited_twice(self, sources: u32) -> bool {
         match self {
             Asked::Movers => sources > 2,
@@ -388,9 +391,10 @@ const WORDS: Experiments = Experiments(EXPERIMENTS);
 
 /// The experiments for every claim and every broken rule, in the order of the claims.
 ///
-/// With constant delays of 10 ms and a service time of 10 ms, parallel sub-queries take 30 ms. The
-/// primaries send staggered updates every 2 s: portfolios at 0.4 s, Feed A at 0.8 s, Feed B at 1.2
-/// s and analytics at 1.6 s. The replicas receive them 300 ms later.
+/// Timing, for reading the links below: with constant delays of 10 ms and a service time of 10 ms,
+/// parallel sub-queries take 30 ms. Each primary sends an update every 2 s, the first at 0.4 s
+/// (portfolios), 0.8 s (Feed A), 1.2 s (Feed B) or 1.6 s (analytics). The replicas receive each
+/// update 300 ms later.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "stale-replica", "latency=constant"),
     WORDS.claim(1, "bound", "freshness=3s&latency=constant"),
@@ -594,8 +598,8 @@ impl Lesson for Federation {
         self.rows >= SLOW_ROWS
     }
 
-    /// The engine is linked to every node, each primary to its replicas, and the manager to the
-    /// exchanges.
+    /// The engine is linked to every node, and each primary to its replicas. The manager is also
+    /// linked to the feeds' primaries, which execute her sell orders.
     fn linked(&self, a: NodeId, b: NodeId) -> bool {
         let (low, high) = (a.min(b), a.max(b));
         let exchange = || self.feed_of(high).is_some() && self.replica_of(high) == 0;
@@ -610,7 +614,8 @@ impl Lesson for Federation {
         algorithm::algorithm(self)
     }
 
-    /// The sources start updating their prices before the first query.
+    /// The page opens at the first story part, to skip the price updates that precede the first
+    /// query.
     fn opens_with_story(&self) -> bool {
         true
     }
@@ -658,10 +663,11 @@ impl Lesson for Federation {
         }
     }
 
-    /// Every message has a 20-byte header. A sub-query adds its SQL, including keys. Rows add their
-    /// values and 12 bytes for the version and timestamps. A time or a price takes 8 bytes. A
-    /// result adds 16 bytes of provenance per sub-query and 4 per row. A replica update counts only
-    /// the delta.
+    /// Returns the modeled size of a message. Every message has a 20-byte header. A sub-query adds
+    /// its SQL, including any join keys. A reply with rows adds their values, and 12 bytes for the
+    /// version and timestamps. A time or a price takes 8 bytes. A result adds its rows, plus
+    /// provenance of 16 bytes per sub-query and 4 per row. An update to a replica adds a fixed 20
+    /// bytes, as if it carried only the latest change.
     fn bytes(message: &Message) -> u64 {
         20 + match message {
             Message::Ask { .. } => 0,

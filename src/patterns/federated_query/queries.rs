@@ -1,4 +1,4 @@
-//! The predefined queries.
+//! The predefined queries about portfolios and prices, and their logical plans.
 
 use super::data::schema;
 use super::plan::{Plan, Query};

@@ -1,12 +1,15 @@
-//! Claims 4 and 5: quality of service over many seeds, on the same heartbeats for all detectors.
+//! Tests claims 4 and 5, which compare the detectors' false alarm rates and detection times over
+//! many seeds.
 //!
-//! With `action=alert` no service is restarted, so every detector sees the same heartbeats. The
-//! `detectors` bench prints the full tables, of which these tests check a few rows.
+//! With `action=alert` no service is restarted, so for a given seed every detector sees the same
+//! heartbeats. The `detectors` bench prints the full comparison, and these tests check a few of its
+//! rows.
 
 use super::{mean, run};
 use crate::patterns::testing::metric;
 
-/// Returns the false alarms per service and hour, and the mean detection time in ms.
+/// Returns the false alarms per service and hour, and the detection time in ms, both averaged over
+/// `seeds` runs. `network` returns the network settings for a seed.
 fn quality(settings: &str, network: fn(u64) -> String, seeds: u64) -> (f64, f64) {
     let (mut alarms, mut detection) = (0.0, 0.0);
     for seed in 0..seeds {
@@ -21,7 +24,7 @@ fn quality(settings: &str, network: fn(u64) -> String, seeds: u64) -> (f64, f64)
     (alarms / seeds as f64, detection / seeds as f64)
 }
 
-/// Hayashibara et al. (2004): a higher threshold gives fewer mistakes but later detection.
+/// Hayashibara et al. (2004): a higher threshold gives fewer false alarms but later detection.
 #[test]
 fn claim_4_lower_thresholds_detect_faster_and_err_more() {
     let noisy = "services=2&workload=probe&action=alert&after=120s&latency=exponential&delay=250ms";
@@ -38,7 +41,8 @@ fn claim_4_lower_thresholds_detect_faster_and_err_more() {
     assert!(last.0 > 3.0 * first.0, "detection in ms: {curve:?}");
 }
 
-/// Two of the four links are noisy. The seed decides whether the crashing service has a noisy link.
+/// Returns settings in which two of the four services have a jittery connection. The seed decides
+/// whether the service that crashes is one of them.
 fn mixed_links(seed: u64) -> String {
     match seed % 2 {
         0 => "jitter=400ms&do=0.jitter.S1~0.jitter.S2".to_string(),
@@ -46,12 +50,12 @@ fn mixed_links(seed: u64) -> String {
     }
 }
 
-/// All links are equally noisy all the time.
+/// Returns settings in which all connections are equally noisy all the time.
 fn uniform_links(_: u64) -> String {
     "latency=exponential&delay=250ms".to_string()
 }
 
-/// Returns the false alarm rate and detection time of several fixed timeouts, shortest first.
+/// Returns the result of `quality` for each of several fixed timeouts, shortest timeout first.
 fn timeouts(network: fn(u64) -> String) -> Vec<(f64, f64)> {
     [1_400, 1_700, 2_000, 2_300, 2_600, 3_000]
         .iter()
@@ -72,8 +76,12 @@ fn interpolate(tried: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
     a.1 * (1.0 - share) + b.1 * share
 }
 
-/// Tests the claims "up to 70% fewer false alarms" and "30 to 40% faster". If links differ, φ has
-/// 80% fewer false alarms or is 20% faster. If one timeout fits all links, neither claim holds.
+/// Tests whether a detector that learns from the gaps has "up to 70% fewer false alarms" and is "30
+/// to 40% faster" than a fixed timeout.
+///
+/// If the connections differ, φ has 80% fewer false alarms than an equally fast timeout, and is 20%
+/// faster than a timeout with equally many false alarms. If all connections are alike, one timeout
+/// suits them all, and neither claim holds.
 #[test]
 fn claim_5_learning_helps_where_links_differ() {
     let fixed = timeouts(mixed_links);

@@ -12,7 +12,8 @@ use crate::run::trace::Trace;
 use crate::sim::{End, NodeId, Time};
 use std::collections::BTreeSet;
 
-/// Service 2 is suspected, and its late heartbeat comes before the new instance runs.
+/// Settings in which Service 2 is suspected although it is only slow. Its late heartbeat arrives
+/// before the instance that replaces it is running.
 const STILL_ALIVE: &str = "slow=1500ms&skip=3";
 
 /// Returns the text of the story part `id`, if it occurred.
@@ -108,8 +109,9 @@ fn the_story_says_what_phi_is() {
     assert!(text::chart::PHI.contains(&text::odds(3.0)));
 }
 
-/// After the story ends, the monitor crashes, and then a service crashes unnoticed. The last part
-/// is still on the page, and it stays true because it states its time.
+/// After the story ends, the monitor crashes, and then a service crashes unnoticed. The page still
+/// shows the last story part, which says that all services answer. That text stays true, because it
+/// names the time to which it refers.
 #[test]
 fn the_last_part_stays_true_after_another_crash() {
     let trace = run("do=12s.crash.M~13s.crash.S1");
@@ -119,7 +121,7 @@ fn the_last_part_stays_true_after_another_crash() {
     assert!(part.text.starts_with(&format!("At {time}, ")), "{}", part.text);
 }
 
-/// A monitor that has crashed notices no silence.
+/// If the monitor is down when a service crashes, the story says that the crash goes unnoticed.
 #[test]
 fn a_crash_that_no_monitor_sees_goes_unnoticed() {
     let unnoticed = run("do=5s.crash.M~6s.crash.S1");
@@ -127,7 +129,8 @@ fn a_crash_that_no_monitor_sees_goes_unnoticed() {
     assert_eq!(part_text(&run(""), "crash"), Some(text::crash(NodeId(FIRST + 2), true, true)));
 }
 
-/// The answer is revealed at the alert, not when the late heartbeat ends the alert.
+/// The answer to "What will happen first?" is revealed at the alert, not later when the delayed
+/// heartbeat ends the alert.
 #[test]
 fn the_alert_itself_answers_the_question() {
     let trace = run("");
@@ -136,7 +139,8 @@ fn the_alert_itself_answers_the_question() {
     assert_eq!(answer, Some((1, events(&trace, "alerts")[0])));
 }
 
-/// A queued heartbeat must not be described as a duplicate or as outdated.
+/// A heartbeat that waits for a paused monitor is described as waiting, not as a duplicate or as
+/// outdated.
 #[test]
 fn heartbeats_wait_while_the_monitor_collects_garbage() {
     let says = |trace: &Trace, text: &str| trace.records.iter().any(|record| record.text == text);
@@ -166,7 +170,8 @@ fn every_alternative_answer_has_a_run() {
     crate::patterns::testing::check_alternative_answers::<FailureDetector>();
 }
 
-/// The pulse on a card shows the monitor's view as of its last step.
+/// The pulse picture on a service's card shows the missed heartbeats and the suspicion level, as
+/// the monitor saw them in its last step.
 #[test]
 fn a_card_shows_the_pulse_of_its_service() {
     let trace = run("");

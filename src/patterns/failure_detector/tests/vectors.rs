@@ -1,5 +1,5 @@
-//! Test vectors from other implementations: Pekko's `AccrualFailureDetectorSpec` and Cassandra's
-//! `ArrivalWindow`. The tests are rewritten here from their numbers.
+//! Test vectors from other φ accrual detectors: Pekko's `AccrualFailureDetectorSpec` and
+//! Cassandra's `ArrivalWindow`. The tests here are newly written, but use the same numbers.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::gaps::Gaps;
@@ -17,8 +17,8 @@ fn detector(query: &str) -> FailureDetector {
     FailureDetector::new(&values)
 }
 
-/// A detector for one service with a fake clock, as in Pekko's tests. Each query and each heartbeat
-/// advances the clock by the next of `intervals`, in ms.
+/// A detector for one service with a fake clock, as in Pekko's tests. Each heartbeat and each call
+/// of `phi` or `is_available` first advances the clock by the next of `intervals`, in ms.
 struct Fixture {
     detector: FailureDetector,
     service: Watch,
@@ -74,8 +74,8 @@ fn the_logistic_tail_matches_the_normal_tail_to_three_digits() {
     }
 }
 
-/// From the same Pekko test: φ rises strictly with the silence, and matches a value for a nonzero
-/// mean.
+/// From the Pekko test cited above: φ rises strictly with the silence, and the cumulative
+/// probability also has the expected value when the mean gap is not zero.
 #[test]
 fn the_logistic_tail_rises() {
     let phi = |silence, mean, sigma| level(Model::Logistic, silence, mean, sigma).expect("a φ");
@@ -204,8 +204,8 @@ fn a_capped_history() {
     }
 }
 
-/// Cassandra convicts when (silence / mean) / ln 10 exceeds 8, which is after 18.42 mean gaps
-/// regardless of σ.
+/// Cassandra marks a node as down ("convicts" it) when (silence / mean gap) / ln 10 exceeds 8. That
+/// happens after a silence of 18.42 mean gaps, regardless of σ.
 #[test]
 fn exponential_gaps_convict_after_eighteen_means() {
     let detector = detector("model=exponential");

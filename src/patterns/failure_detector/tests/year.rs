@@ -1,4 +1,4 @@
-//! Claim 13: the downtime that clients see in a year of faults.
+//! Tests claim 13: the downtime that clients see in a year of faults, with and without failover.
 //!
 //! A run is limited to 20,000 events, which is a few hours of heartbeats, so the year is
 //! extrapolated. Each kind of fault is run with several seeds, and its mean downtime is multiplied
@@ -10,8 +10,8 @@ use crate::patterns::testing::metric;
 
 const YEAR_S: f64 = 365.0 * 86_400.0;
 
-/// The faults of a service: description, occurrences per year and script. A `restore` stands for an
-/// operator who restarts the process by hand.
+/// The faults of a service, each as a description, its occurrences per year, and the value of `do=`
+/// that causes it. A `restore` stands for an operator who restarts the process by hand.
 const FAULTS: &[(&str, f64, &str)] = &[
     ("its process dies", 26.0, "30400ms.stop.S1~630400ms.restore.S1"),
     ("its machine crashes and boots again", 4.0, "30400ms.crash.S1~150400ms.restart.S1"),
@@ -38,15 +38,17 @@ fn claim_13_failover_lowers_downtime() {
     let restarts = downtime_s("action=restart&start=30s");
     let moves = downtime_s("action=failover&start=30s");
     assert!(moves < restarts && restarts < alone, "{moves} s, {restarts} s, {alone} s");
-    // An operator takes ten minutes: 26 crashes of 600 s and 4 of 120 s are 16,080 s, or 3.3 nines.
+    // With alerts only, each of the 26 process crashes lasts until an operator acts after 600 s,
+    // and each of the 4 reboots takes 120 s. That is 16,080 s a year, or 3.3 nines.
     assert!((3.25..3.35).contains(&yearly_nines(alone)), "{alone}");
     assert!((4.0..4.1).contains(&yearly_nines(restarts)), "{restarts}");
-    // With failover, the remaining downtime is about 1 s of detection for each of 30 crashes, plus
-    // the GC pauses, which trigger no failover.
+    // With failover, clients wait about 1 s for the detection of each of the 30 crashes. They also
+    // wait during the garbage collection pauses, which trigger no failover.
     assert!((5.35..5.45).contains(&yearly_nines(moves)), "{moves}");
 }
 
-/// A false alarm costs clients nothing with failover, and a whole restart without it.
+/// With failover, a false alarm causes almost no downtime. Without failover, clients wait for the
+/// whole restart.
 #[test]
 fn without_failover_a_false_alarm_is_an_outage() {
     let jitter = "services=1&workload=empty&jitter=300ms&start=30s&do=30s.jitter.S1~90s.calm.S1";

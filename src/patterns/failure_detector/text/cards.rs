@@ -99,7 +99,8 @@ pub mod card {
     pub const SLOW: &str = "slow connection";
     pub const JITTERY: &str = "jittery connection";
 
-    /// Returns the label of a suspicion on the diagram's bars and the chart's shading.
+    /// Returns the label for the time during which a service is suspected. The diagram's bars and
+    /// the chart's shading use it.
     pub fn suspected(service: NodeId) -> String {
         format!("{} suspected", name(service))
     }
@@ -120,8 +121,8 @@ pub mod card {
         }
     }
 
-    /// Like `reading`, but for a badge. Omits the digits of a normal level, which are noise and
-    /// change at every heartbeat.
+    /// Like `reading`, but for a badge. While the level is low, it shows only "φ < 1" or "< 50%",
+    /// because the exact digits are noise and change at every heartbeat.
     pub fn roughly(detector: &FailureDetector, level: f64, is: Level) -> String {
         match (is, detector.model.is_graded()) {
             (Level::Trusted, true) if level < 1.0 => "φ < 1".to_string(),
@@ -199,7 +200,8 @@ pub mod card {
         format!("orders for {}", name(service))
     }
 
-    /// Describes an open case, such as "failover done; waits for instance 2".
+    /// Describes the progress of a suspected service's recovery, such as "failover done; waits for
+    /// instance 2".
     pub fn case(case: &Case) -> String {
         let gateway = case.order.as_ref().map(|order| {
             let to = match order.to {

@@ -93,7 +93,8 @@ pub fn message_name(message: &Message) -> &'static str {
     }
 }
 
-/// Returns the name of a message on the page. Its `Display` is the released label.
+/// Returns the title of a message on the page. It is separate from the message's `Display` text,
+/// which has been released and therefore does not change.
 pub fn message_title(message: &Message) -> String {
     match message {
         Message::Route { service, .. } | Message::Replace { service, .. } => {

@@ -74,7 +74,7 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// The guarantees' names in exports, unchanged since the first release.
+/// Each guarantee's id and its name in exports. These names are unchanged since the first release.
 pub const EXPORTED: &[(&str, &str)] = &[
     ("rises", "φ is never negative and never falls while a service is silent"),
     ("reset", "A heartbeat resets φ"),

@@ -1,8 +1,8 @@
 //! All learner-facing text about the monitor and its services.
 //!
-//! Fixed text is in tables keyed by id: ids are stable, but the wording may change. Text that
-//! depends on a run comes from functions of plain data, so this module never decides when text is
-//! shown. The SWIM text is in `swim/text.rs`.
+//! Fixed text is in tables keyed by id. The ids are stable, but the wording may change. Text that
+//! depends on a run comes from functions that format their arguments; the callers decide when it is
+//! shown. The text about the other detector, SWIM, is in `swim/text.rs`.
 
 mod cards;
 mod events;
@@ -340,7 +340,7 @@ pub const fn check(id: &str) -> &'static str {
 
 // Metrics.
 
-/// The metrics of a run: the name of each in exports, and its label.
+/// The metrics of a run, each as its name in exports and its label on the page.
 pub const FIGURES: &[(&str, &str)] = &[
     ("failures", "Services that crashed"),
     ("detected", "Crashes that were found"),
@@ -388,7 +388,7 @@ pub const SWEEPS: &[Phrase] = &[
     ),
 ];
 
-/// Concatenates the tables of the two detectors at compile time.
+/// Concatenates a table of the φ monitor and the corresponding table of SWIM at compile time.
 macro_rules! both {
     ($monitor:expr, $members:expr) => {
         &$crate::patterns::failure_detector::text::joined::<_, { $monitor.len() + $members.len() }>(

@@ -63,7 +63,8 @@ pub fn digits(level: f64) -> String {
     }
 }
 
-/// Formats 10^φ, the odds against a gap that reaches φ: "1,000" for φ = 3.
+/// Formats 10^φ, rounded to three significant digits: "1,000" for φ = 3. One in that many gaps is
+/// expected to be long enough to reach `phi`.
 pub fn odds(phi: f64) -> String {
     let last = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
     let odds = libm::round(libm::pow(10.0, phi) / last) * last;
@@ -163,8 +164,8 @@ pub fn alert(detector: &FailureDetector, service: NodeId, silence: Span, since: 
     )
 }
 
-/// Describes a heartbeat whose gap is recorded and that ends an alert or, if a rule is broken, a
-/// suspicion.
+/// Describes a late heartbeat that ends an alert and whose gap joins the statistics. If a rule is
+/// switched off, such a heartbeat can also end a suspicion.
 pub fn late(service: NodeId, gap: Span, was: Level, gaps: &Gaps, model: Model) -> String {
     let ends = match was {
         Level::Suspected => "so the monitor trusts the service again",
@@ -197,7 +198,8 @@ pub fn crash(service: NodeId, clients_wait: bool, is_watched: bool) -> String {
     format!("{} crashes: it sends no more heartbeats, and {clients}. {notices}", name(service))
 }
 
-/// A silence, its starting point, and the sampling window against which it is evaluated.
+/// The length of a silence, the point from which it is measured, and the recent gaps that it is
+/// compared with.
 pub type Judged<'g> = (Span, Since, &'g Gaps);
 
 pub fn suspected(
@@ -290,8 +292,8 @@ pub fn stays(service: NodeId) -> String {
     )
 }
 
-/// Describes the recovery and the downtime of each affected service. The text states its time,
-/// because it stays on the page if a service crashes later.
+/// Describes the end of the recovery, with the downtime of each affected service. The text names
+/// the time `at`, so that it stays true if a service crashes later while the text is still shown.
 pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
     let waited: Vec<String> =
         waited.iter().map(|(service, span)| format!("{span} for {}", name(*service))).collect();
@@ -307,7 +309,8 @@ pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
     }
 }
 
-// Questions. The order of the options matters, because `story.rs` refers to them by index.
+// Questions. The order of the options matters, because `failure_detector/story.rs` refers to them
+// by index.
 
 pub const WHAT_COMES_FIRST: Asked = (
     "Heartbeats are delayed now. What will happen first?",

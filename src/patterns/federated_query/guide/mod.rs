@@ -1,4 +1,5 @@
-//! The pattern's names, its place on the learning path, and its texts in the guide.
+//! The pattern's profile for the guide: its name and aliases in links, its position on the learning
+//! path, and its texts for the guide's pages.
 
 use crate::patterns::registry::Profile;
 

@@ -1,5 +1,5 @@
-//! A fluent builder for plans that defers errors until the end. [`plan`](super) maps SQL clauses to
-//! builder methods.
+//! A fluent builder for query plans, which reports errors only when the plan is built. The
+//! documentation of [`plan`](super) lists the builder method for each SQL clause.
 
 use super::logical::{Join, JoinKind, Plan, Scan, SortKey, Window};
 use crate::patterns::federated_query::relation::{
@@ -173,7 +173,7 @@ fn named_aggregate(aggregate: Aggregate, schema: &Schema) -> Result<Aggregate, E
     Ok(Aggregate { name, function: aggregate.function, argument })
 }
 
-/// References to the output column of an aggregate or a key, for use in later steps.
+/// Lets later steps of a query refer to an output column, such as a grouping key.
 impl Named {
     /// Returns a reference to this output column.
     pub fn reference(&self) -> Expr {

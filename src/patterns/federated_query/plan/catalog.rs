@@ -9,9 +9,10 @@
 //! ```
 //!
 //! *Ranges* are declared constraints: a source enforces them, so it has no rows outside its range.
-//! *Statistics* are collected occasionally and are used only to estimate costs, never to prune a
-//! source. If the catalog is older than the newest layout that the engine knows of, ranges cannot
-//! be used for pruning either.
+//! The planner can therefore skip (prune) a source whose range cannot match a query. *Statistics*
+//! are collected only occasionally, so they are used to estimate costs but never to prune. If the
+//! engine knows that the data has a newer layout than the catalog describes, ranges cannot be used
+//! for pruning either.
 
 use crate::patterns::federated_query::relation::{
     Index, Name, Nullable, Relation, Schema, Schemas, Value,
@@ -200,7 +201,8 @@ pub struct ColumnStatistics {
     pub greatest: Value,
     /// The mean size of a value in bytes, rounded up.
     pub bytes: u64,
-    /// The frequency of each value, if there are only a few distinct values.
+    /// Each distinct non-NULL value with its number of occurrences. Empty if the column has more
+    /// than a few distinct values.
     pub common: Vec<(Value, u64)>,
 }
 

@@ -7,9 +7,10 @@
 //! parallel   the slowest part; a bind join first waits for the side whose keys it ships
 //! ```
 //!
-//! Selectivities follow System R (Selinger et al. 1979): 1 / distinct values for `=`, the covered
-//! fraction of the range for `<`, and 1/3 without statistics. Estimates only choose between
-//! equivalent plans, so a wrong estimate cannot change a result.
+//! Selectivities follow System R (Selinger et al. 1979): for `=`, 1 divided by the number of
+//! distinct values; for `<`, the fraction of the column's value range that lies below the constant;
+//! and 1/3 without statistics. Estimates only choose between equivalent plans, so a wrong estimate
+//! cannot change a result.
 
 use super::catalog::{ColumnStatistics, Fragment, Statistics};
 use super::hash_join::equal_sides;
@@ -18,7 +19,7 @@ use crate::patterns::federated_query::relation::{
     Comparison, Error, Expr, Name, Named, ONE, Schema, Type, Value,
 };
 
-/// An estimated cost. All fields are integers, so that every engine computes the same estimate.
+/// An estimated cost. All fields are integers, so that the estimate is the same on every platform.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Estimate {
     /// Number of output rows.
@@ -31,8 +32,8 @@ pub struct Estimate {
     pub messages: u64,
 }
 
-/// Tolerance for comparing estimates, in percent. It is needed because value sizes are means that
-/// are rounded up.
+/// Tolerance for comparing estimates, in percent. Byte estimates use mean value sizes that are
+/// rounded up, so a small difference may be only a rounding error.
 const TOLERANCE_PERCENT: u64 = 2;
 
 /// Returns whether `one` exceeds `other` by more than the tolerance.
@@ -51,7 +52,7 @@ pub(super) struct RelationStats {
 type Selectivity = u64;
 const WHOLE: Selectivity = 1_000_000;
 
-/// A cardinality estimator, with the inputs that the plan itself does not contain.
+/// A cardinality estimator. Its fields supply the facts that cannot be read from the plan.
 pub(super) struct Estimator<'k> {
     /// Returns the estimate for a scan.
     pub(super) scan: &'k dyn Fn(&Scan) -> RelationStats,
@@ -60,7 +61,7 @@ pub(super) struct Estimator<'k> {
 }
 
 impl RelationStats {
-    /// Merges the statistics of fragments, under the column labels of a scan.
+    /// Merges the statistics of a table's fragments. The columns get their labels from `schema`.
     pub(super) fn of(schema: &Schema, fragments: &[&Fragment]) -> RelationStats {
         let mut rows = 0;
         let mut columns: Vec<(Name, ColumnStatistics)> = Vec::new();
@@ -77,6 +78,7 @@ impl RelationStats {
             }
         }
         // Fragments with different ranges hold different values, so their distinct counts add up.
+        // For an integer column, the sum is capped by the number of integers between its bounds.
         for (at, (_, all)) in columns.iter_mut().enumerate() {
             let counts = fragments.iter().filter_map(|f| f.statistics.columns.get(at));
             let most: u64 = counts.map(|held| held.distinct).sum();
@@ -115,7 +117,7 @@ impl RelationStats {
         self
     }
 
-    /// Estimates the number of distinct keys.
+    /// Estimates the number of groups that `GROUP BY keys` produces.
     fn groups(&self, keys: &[Named]) -> u64 {
         let values = |key: &Named| match &key.expr {
             Expr::Column(label) => self
@@ -135,7 +137,8 @@ fn unknown(distinct: u64, kind: Type) -> ColumnStatistics {
     ColumnStatistics { distinct, nulls: 0, least, greatest, bytes, common }
 }
 
-/// Merges value frequencies. Returns none if any input has no frequencies.
+/// Adds up the number of occurrences of each value. Returns an empty list if any input is empty,
+/// which means that its frequencies were not recorded.
 fn merge_frequencies<'s>(parts: impl Iterator<Item = &'s [(Value, u64)]>) -> Vec<(Value, u64)> {
     let mut all: Vec<(Value, u64)> = Vec::new();
     for part in parts {
@@ -373,7 +376,7 @@ fn ratio(some: u64, all: u64) -> Selectivity {
     .min(WHOLE)
 }
 
-/// Returns a numeric value or a time as an integer for interpolation.
+/// Maps a number or a time to an integer, for locating it between a column's minimum and maximum.
 fn position(value: &Value) -> Option<i64> {
     match value {
         Value::Integer(number) | Value::Time(number) => Some(*number),

@@ -1,4 +1,5 @@
-//! The cost model for sub-queries and for plans over their results.
+//! The cost model. It estimates the rows, bytes and time of each sub-query, and of the engine's
+//! plan over their results.
 
 use super::catalog::{Catalog, Filters, Fragment};
 use super::cost::{Estimate, Estimator, RelationStats};
@@ -18,7 +19,9 @@ impl CostModel<'_> {
         self.known(plan, &[], 0)
     }
 
-    /// Estimates the result of a plan over these fragments, given the number of shipped keys.
+    /// Estimates the result of a plan. Its scans read only `fragments`, given as table name and
+    /// fragment number, or all fragments if that list is empty. `keys` is the number of keys that a
+    /// bind join ships.
     pub(super) fn known(
         &self,
         plan: &Plan,
@@ -87,7 +90,9 @@ impl CostModel<'_> {
         Ok(Estimate { rows: shape.rows, bytes, time_us, messages: 2 })
     }
 
-    /// Returns the time until a sub-query's reply under parallel execution, in microseconds.
+    /// Returns the estimated time from the start of the query to this sub-query's reply, in
+    /// microseconds. It assumes parallel execution, and includes the wait for the sub-queries that
+    /// supply its keys.
     fn arrives(&self, part: &SubQuery) -> u64 {
         let before = part.bind.iter().flat_map(|bind| &bind.after);
         let waited = before.filter_map(|at| self.parts.get(*at as usize)).map(|p| self.arrives(p));

@@ -46,7 +46,7 @@ fn all(schema: &Schema) -> Vec<Named> {
     schema.columns().iter().map(|column| Named::from(&*column.label)).collect()
 }
 
-/// Returns an arbitrary value of a type, as a stand-in for NULL.
+/// Returns a fixed value of this type, which replaces NULL in a NULL-safe comparison.
 fn placeholder(kind: Type) -> Value {
     match kind {
         Type::Unknown => Value::Null,
@@ -146,7 +146,9 @@ impl Query {
             for (at, column) in (1..).zip(two.a.columns()) {
                 let (mine, name) = (col(&column.label), two.fresh(&format!("found_{at}")));
                 kept.push(mine.clone().named(&name));
-                // NULL-safe equality, split into two equalities that a hash join can use as keys.
+                // Here NULL must equal NULL. Express that as two plain equalities, which a hash
+                // join can use as keys: both sides agree on `IS NULL`, and they are equal once NULL
+                // is replaced by a placeholder.
                 let known = |it: Expr| it.or_else(placeholder(column.kind));
                 same.push(mine.clone().is_null().eq(col(&name).is_null()));
                 same.push(known(mine).eq(known(col(&name))));

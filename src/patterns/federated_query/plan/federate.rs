@@ -15,9 +15,10 @@ use crate::patterns::federated_query::text::plan as words;
 /// Plans a query over the sources in the catalog. Unless a mistake is enabled, the plan returns the
 /// same rows as [`evaluate`](super::evaluate) on a single database.
 ///
-/// As much work as possible is pushed down, unless that costs more than fetching whole tables: a
-/// join at a source repeats a row for each match, and shipping keys costs a round trip. In that
-/// case, only operations that shrink a reply are pushed down.
+/// The planner first pushes as much work as possible down to the sources. That can cost more than
+/// fetching whole tables, because a join at a source repeats a row for each match, and shipping
+/// keys costs a round trip. If it does, the planner pushes down only operations that shrink a
+/// reply. If that still costs more, it fetches whole tables.
 pub fn federate(query: &Plan, catalog: &Catalog, options: &Options) -> Result<Federated, Error> {
     let all = planned(query, catalog, options, Sources::DoAll)?;
     if options.pushdown == Switch::Off {

@@ -10,7 +10,8 @@ pub(super) struct HashAggregate {
     keys: Vec<Expr>,
     functions: Vec<(Function, Expr)>,
     index: Index,
-    /// One accumulator per group and function.
+    /// One accumulator per group and function: all those of group 0, then those of group 1, and so
+    /// on.
     running: Vec<Accumulator>,
     at: usize,
     emitted: usize,
@@ -26,7 +27,7 @@ impl HashAggregate {
         grouping
     }
 
-    /// Returns the number of this key's group, and creates the group if it is new.
+    /// Returns the index of this key's group, and creates the group if it is new.
     fn group(&mut self, key: &[Value]) -> usize {
         let number = self.index.number(key);
         self.running.resize(self.index.len() * self.functions.len(), Accumulator::new());

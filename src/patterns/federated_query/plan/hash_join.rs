@@ -16,9 +16,9 @@ pub(super) struct HashJoin {
     /// The NULL padding for an unmatched left row.
     null_padding: Row,
     index: Index,
-    /// For each key, the index of its first right row plus one; 0 for none.
+    /// For each key in `index`, the 1-based index of the first right row with that key; 0 for none.
     first: Vec<u32>,
-    /// For each right row, the index of the next row with the same key plus one; 0 for none.
+    /// For each right row, the 1-based index of the next right row with the same key; 0 for none.
     next: Vec<u32>,
     built: usize,
     probed: usize,
@@ -67,7 +67,8 @@ impl HashJoin {
         let [left, right] = inputs else { return Ok(true) };
         let mut key = Vec::new();
         self.next.resize(right.len(), 0);
-        // Prepend the rows from last to first, so that each chain is in input order.
+        // Build phase. Each row is prepended to the linked list of its key, so go from the last row
+        // to the first to leave every list in input order.
         while self.built < right.len() {
             if *budget == 0 {
                 return Ok(false);
@@ -95,7 +96,9 @@ impl HashJoin {
         Ok(true)
     }
 
-    /// Emits the join output for a left row, and returns the number of candidates examined.
+    /// Emits the join output for a left row, and returns the number of right rows examined.
+    /// `number` is the position of the row's key in `index`, or `None` if no right row has that
+    /// key.
     fn pairs(
         &self,
         row: &Row,

@@ -25,7 +25,8 @@ use crate::patterns::federated_query::relation::{Error, Expr, Name, Schema};
 use crate::patterns::federated_query::text::plan as words;
 use std::rc::Rc;
 
-/// A candidate bind join: the keys to ship, and the column and side that they probe.
+/// A candidate bind join. The values of `keys`, computed from one side of the join, are shipped to
+/// the other side (`side`), which looks them up in its column `probed`.
 struct Binding {
     keys: Expr,
     probed: Name,
@@ -57,7 +58,8 @@ impl Placer<'_> {
                 Side::Right => (&left, &right),
                 Side::Left => (&right, &left),
             };
-            // A side that refuses full scans cannot supply the keys.
+            // A side that refuses full scans needs keys itself, so it cannot be read first to
+            // supply them.
             if needs_keys(keys) {
                 continue;
             }
@@ -221,7 +223,8 @@ impl Placer<'_> {
         Ok(Branch { plan, bind: Some(Bind { after, keys: wanted, parameter: 0 }), ..branch })
     }
 
-    /// Turns branches into tentative sub-queries, for cost estimation.
+    /// Returns a plan over the results of `placed`, for cost estimation only. This appends
+    /// tentative sub-queries to `self.parts`, which the caller must remove again.
     fn trial_plan(&mut self, placed: &Placed) -> Result<Plan, Error> {
         match placed {
             Placed::Local(plan) => Ok(plan.clone()),

@@ -35,7 +35,8 @@ impl Lineage {
         let schema = plan.schema()?;
         let columns = columns(&schema).into_iter().chain(marks.iter().map(own)).collect();
         let plan = Plan::Project(Rc::new(marked), columns);
-        // Tables that were pruned entirely have no marker.
+        // List the tables in marker order. A table that was pruned entirely is not scanned, so it
+        // has no marker and is not listed.
         let tables = marks.iter().map(|mark| tables[number(mark)].clone()).collect();
         Ok(Lineage { plan, schema, tables })
     }
@@ -66,8 +67,8 @@ impl Lineage {
     }
 }
 
-/// Returns the label of the marker for the scan at this index. It cannot collide, because no column
-/// name contains a space.
+/// Returns the label of the marker for the scan at this index. The label contains a space, so that
+/// it does not collide with an ordinary column name.
 fn mark(at: usize) -> Name {
     format!("from {at}").into()
 }
@@ -85,7 +86,8 @@ fn columns(schema: &Schema) -> Vec<Named> {
     schema.columns().iter().map(|column| own(&column.label)).collect()
 }
 
-/// Returns the plan with marker columns, and their labels.
+/// Returns the plan with marker columns added, and the markers' labels. Appends the name of each
+/// scanned table to `tables`.
 fn marked(plan: &Plan, tables: &mut Vec<Name>) -> Result<(Plan, Vec<Name>), Error> {
     Ok(match plan {
         Plan::Scan(scan) => {

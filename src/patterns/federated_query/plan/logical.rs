@@ -363,7 +363,8 @@ impl fmt::Display for SortKey {
 }
 
 impl SortKey {
-    /// Returns the SQL that follows the expression, without modifiers that are SQLite's default.
+    /// Returns the SQL modifiers that follow the expression, such as ` DESC`. Those that are
+    /// SQLite's default are omitted.
     pub(crate) fn words(&self) -> &'static str {
         match (self.direction, self.nulls) {
             (Direction::Ascending, Nulls::First) => "",

@@ -1,5 +1,5 @@
-//! Turns the per-source branches of a plan into numbered sub-queries (*parts*). Each part gets its
-//! eligible replicas and a result table that the engine reads.
+//! Turns the per-source branches of a plan into numbered sub-queries (*parts*). Each part lists the
+//! replicas that may serve it, and the engine's plan reads its reply as a table such as `part_0`.
 
 use super::catalog::{Replica, SourceId};
 use super::cost::Estimate;
@@ -72,7 +72,8 @@ impl Placer<'_> {
         })
     }
 
-    /// Returns the eligible replicas, lowest latency first.
+    /// Returns the indices of the source's replicas whose lag is within `Options::lag_us`, lowest
+    /// latency first.
     fn replicas(&mut self, id: SourceId, trial: Trial) -> Vec<u32> {
         let source = self.catalog.source(id);
         let bound = self.options.lag_us;

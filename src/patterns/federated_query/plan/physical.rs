@@ -8,10 +8,10 @@
 //!             └ part_2 ······················· sent once 0 and 1 have replied, with their keys
 //! ```
 //!
-//! An executor immediately sends every part that has no [`Bind`]. Once all parts in a bind's
-//! `after` have replied, it evaluates [`Bind::keys`] over their results and sends
-//! [`SubQuery::bound`]. The result of part 3 is the table `part_3` in [`Federated::finish`], which
-//! computes the final result.
+//! To execute such a plan, first send every part that has no [`Bind`]. A part that has one waits
+//! until all parts in the bind's `after` list have replied. Then evaluate [`Bind::keys`] over their
+//! results, and send the plan that [`SubQuery::bound`] returns for those keys. Finally, evaluate
+//! [`Federated::finish`], which reads the result of part 3, for example, as the table `part_3`.
 
 use super::catalog::{Catalog, SourceId};
 use super::cost::Estimate;
@@ -49,7 +49,8 @@ pub struct SubQuery {
     pub source: SourceId,
     /// The fragments that it reads, each as a table name and a fragment number.
     pub fragments: Vec<(Name, u32)>,
-    /// A plan over the source's own tables. In a bind join, its parameter is still unbound.
+    /// A plan over the source's own tables. In a bind join, it still has a placeholder for the
+    /// keys, which `bound` fills in.
     pub plan: Plan,
     /// The keys to ship, for a bind join.
     pub bind: Option<Bind>,
@@ -68,7 +69,7 @@ pub struct Bind {
     pub after: Vec<u32>,
     /// A single-column plan that computes the keys from the results of those parts.
     pub keys: Plan,
-    /// The parameter that the keys replace.
+    /// The number of the placeholder (`Expr::Parameter`) that the keys replace.
     pub parameter: u32,
 }
 
@@ -86,7 +87,7 @@ pub enum Site {
 pub struct Node {
     /// The site at which the operator runs.
     pub site: Site,
-    /// Its number in the plan of its site, as in [`Plan::operators`].
+    /// The operator's number within the plan that runs at its site, as in [`Plan::operators`].
     pub operator: u32,
     /// The operator's subtree at its site.
     pub plan: Plan,
@@ -142,7 +143,7 @@ pub struct Options {
     pub execution: Execution,
     /// Maximum lag of an eligible replica, in microseconds; `None` for no limit.
     pub lag_us: Option<u64>,
-    /// The rules to omit.
+    /// The planner rules to break on purpose.
     pub mistake: Mistake,
 }
 
@@ -178,8 +179,8 @@ pub enum Execution {
     Sequential,
 }
 
-/// A set of planner rules that are omitted to demonstrate why they exist: a single constant, or
-/// [several](Mistake::and).
+/// A set of planner rules that are broken on purpose, to demonstrate why they exist. Use one of the
+/// constants, or combine several with [`and`](Mistake::and).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Mistake(u8);
 
@@ -219,7 +220,8 @@ impl SubQuery {
         self.plan.schema()
     }
 
-    /// Returns the plan with its parameter bound to the only column of `keys`.
+    /// Returns the plan with its placeholder replaced by the distinct non-NULL values of `keys`, a
+    /// relation with one column.
     pub fn bound(&self, keys: &Relation) -> Plan {
         let mut keys: Vec<Value> =
             keys.rows().iter().filter_map(|row| row.first().cloned()).collect();
@@ -253,7 +255,7 @@ fn fill(plan: &Plan, parameter: u32, keys: &[Value]) -> Plan {
     }
 }
 
-/// Returns the plan with its parameter renumbered to `number`.
+/// Returns the plan with every placeholder for keys changed to `Expr::Parameter(number)`.
 pub(crate) fn renumbered(plan: &Plan, number: u32) -> Plan {
     let inputs = plan.inputs().iter().map(|input| renumbered(input, number)).collect();
     match plan.above(inputs) {

@@ -1,7 +1,9 @@
 //! Operator placement: operators are pushed down to the sources as far as capabilities and
 //! correctness allow, and the rest run in the engine.
 //!
-//! A placed plan is either remote or local. A *part* is a sub-query that is sent to a source.
+//! After placement, a plan is either remote or local, as shown below. A *branch* is the plan for
+//! one source while operators can still be added to it. A *part* is a finished branch: a sub-query
+//! that is sent to its source.
 //!
 //! ```text
 //! Remote    a union of branches, each a plan for one source     Scan, Filter, Project …
@@ -50,17 +52,19 @@ pub(super) enum Placed {
     Local(Plan),
 }
 
-/// One source's contribution to a union.
+/// The plan for one source. The rows of a remote plan are the union of the rows of its branches.
 #[derive(Clone)]
 pub(super) struct Branch {
     pub(super) source: SourceId,
     pub(super) fragments: Vec<(Name, u32)>,
     pub(super) abilities: Abilities,
-    /// The current label of the partitioning column, and its range constraint.
+    /// The partitioning column's label in the output of `plan`, and the range that its values lie
+    /// in.
     pub(super) range: Option<(Name, Range)>,
     pub(super) plan: Plan,
     pub(super) bind: Option<Bind>,
-    /// The projection that the engine applies if the source cannot drop columns.
+    /// A deferred projection. The source cannot drop columns, so the engine applies it to the
+    /// reply.
     pub(super) kept: Option<Rc<[Named]>>,
 }
 
@@ -109,8 +113,9 @@ impl Placer<'_> {
                     }
                     Ok(Placed::Remote(branches, schema))
                 }
-                // Stay remote and defer the projection, so that key lookups and filters can still
-                // be pushed down.
+                // The sources cannot project. Leave the projection for the engine to apply later,
+                // but keep the plan remote, so that key lookups and filters can still be pushed
+                // down.
                 Placed::Remote(mut branches, _) if self.pushes() && is_column_subset(columns) => {
                     branches.iter_mut().for_each(|branch| branch.kept = Some(columns.clone()));
                     Ok(Placed::Remote(branches, plan.schema()?))
@@ -218,7 +223,8 @@ impl Placer<'_> {
         Ok(Placed::Local(Plan::Filter(Rc::new(plan), all)))
     }
 
-    /// Prunes the branches whose ranges exclude every row that satisfies these conditions.
+    /// Returns the branches that may hold a row that satisfies all `conditions`. A branch is
+    /// dropped if its range rules out one of them.
     fn pruned(&mut self, branches: Vec<Branch>, conditions: &[Expr]) -> Vec<Branch> {
         if !self.trusts_ranges() {
             return branches;

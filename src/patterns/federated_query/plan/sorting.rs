@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 /// 4, … rows.
 pub(super) struct Sorting {
     by: Vec<(Expr, Direction, Nulls)>,
-    /// The keys computed so far, in row-major order.
+    /// The sort keys computed so far: `by.len()` values for row 0, then those for row 1, and so on.
     keys: Vec<Value>,
     keyed: usize,
     /// Row indices, in sorted runs.

@@ -1,5 +1,5 @@
-//! Resumable physical operators. Each consumes the materialized output of its inputs, within a row
-//! budget.
+//! Resumable physical operators. Each reads the complete output of its inputs, and pauses once it
+//! has processed a given number of rows, its budget.
 
 use super::hash_aggregate::HashAggregate;
 use super::hash_join::HashJoin;
@@ -98,8 +98,8 @@ impl Work {
         Ok((work, own))
     }
 
-    /// Processes at most `budget` rows and subtracts them from `budget`. Returns whether the
-    /// operator is done.
+    /// Processes about `budget` rows and subtracts them from `budget`. Returns whether the operator
+    /// is done.
     pub(super) fn advance(
         &mut self,
         inputs: &[&[Row]],
@@ -172,8 +172,8 @@ pub(super) fn slice<'r>(rows: &'r [Row], at: &mut usize, budget: &mut u64) -> &'
 }
 
 fn project(columns: &[Expr], row: &Row) -> Result<Row, Error> {
-    // Errors are stored in `first_error`, because collecting into a `Result` would lose the
-    // iterator's known length, which lets `collect` fill the row in place.
+    // Keep errors aside in `first_error` instead of collecting into a `Result`. That way `collect`
+    // knows the iterator's exact length and can fill the row in place.
     let mut first_error = None;
     let value = |column: &Expr| {
         column.value(row).unwrap_or_else(|error| {
@@ -191,8 +191,8 @@ fn check_columns(planned: &Schema, table: &Schema) -> Result<(), Error> {
         return Err(Error::Branches(planned.len() as u32, table.len() as u32));
     }
     for (column, other) in planned.columns().iter().zip(table.columns()) {
-        // The table's column type must equal the planned type or widen to it. This admits
-        // `Type::Unknown`, the type of a column in which a sub-query returned only NULLs.
+        // The table's column type must equal the planned type or widen to it. In particular,
+        // `Type::Unknown` is accepted, which a column has if a sub-query returned only NULLs in it.
         if column.kind.common(other.kind) != Some(column.kind) {
             return Err(Error::Expected(column.kind, other.kind, column.label.clone()));
         }

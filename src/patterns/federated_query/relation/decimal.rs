@@ -23,7 +23,8 @@ impl Decimal {
     /// Creates a decimal from a number of cents.
     ///
     /// # Panics
-    /// Panics if the amount exceeds 922 trillion cents.
+    /// With overflow checks on, as in debug builds, panics if the amount exceeds 922 trillion
+    /// cents.
     pub const fn cents(cents: i64) -> Decimal {
         Decimal(cents * (ONE / 100))
     }
@@ -55,8 +56,9 @@ impl Decimal {
 
     /// Returns the rounded product, or `None` on overflow.
     pub fn times(self, other: Decimal) -> Option<Decimal> {
-        // (a + f)(b + g) = ab + ag + fb + fg, where only fg has more than six places. All four
-        // have the same sign, so rounding the last one rounds the sum.
+        // Split the factors into whole parts (a, b) and fractions (f, g). Then (a + f)(b + g) =
+        // ab + ag + fb + fg, where only fg has more than six places. All four terms have the same
+        // sign, so rounding fg gives the same result as rounding the sum.
         let (a, f) = (self.0 / ONE, self.0 % ONE);
         let (b, g) = (other.0 / ONE, other.0 % ONE);
         let exact = a.checked_mul(b)?.checked_mul(ONE)?;
@@ -64,8 +66,8 @@ impl Decimal {
         exact.checked_add(crossed)?.checked_add(rounded(f * g, ONE)).map(Decimal)
     }
 
-    /// Returns the rounded quotient. Returns `None` on overflow, if the divisor is zero, or if the
-    /// divisor exceeds 922 billion and does not divide evenly.
+    /// Returns the rounded quotient, or `None` on overflow or if the divisor is zero. A divisor
+    /// above 922 billion can also give `None`, because the long division may overflow.
     pub fn over(self, divisor: Decimal) -> Option<Decimal> {
         let whole = self.0.checked_div(divisor.0)?;
         let rest = self.0.checked_rem(divisor.0)?;

@@ -22,15 +22,17 @@ pub enum Error {
     Unread(Name, Type),
     /// A row has the wrong length: its number of values, and the number of columns.
     Width(u32, u32),
-    /// Branches of a union have different numbers of columns.
+    /// Two column counts that must be equal differ: those of two branches of a union, or the
+    /// expected and the actual count of a table or a subquery.
     Branches(u32, u32),
     /// A union has no branches, or a projection has no columns.
     Empty,
     /// A number exceeded the range of a 64-bit integer or of a decimal (about 9.2 trillion).
     Overflow,
-    /// This source serves this table only by key, and the query supplies no keys.
+    /// The source (first field) serves the table (second field) only by key, and the query supplies
+    /// no keys.
     Refused(Name, Name),
-    /// A parameter has not been bound.
+    /// The placeholder with this number has not been replaced by a bind join's keys.
     Unbound(u32),
 }
 

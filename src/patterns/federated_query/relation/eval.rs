@@ -7,7 +7,8 @@ use super::expr::{Arithmetic, Comparison, Expr, Nullable};
 use super::value::{Type, Value};
 
 impl Expr {
-    /// Evaluates the expression for this row. It must have been bound to the row's schema.
+    /// Evaluates the expression for this row. The expression must have been bound to the row's
+    /// schema, which replaces column names with indices.
     pub(crate) fn value(&self, row: &[Value]) -> Result<Value, Error> {
         match self {
             Expr::Place(at) => Ok(row[*at as usize].clone()),

@@ -40,8 +40,8 @@ pub enum Expr {
     /// `IN`: TRUE if a member equals the operand, else NULL if the operand or a member is NULL,
     /// else FALSE.
     In(Rc<Expr>, Rc<[Expr]>),
-    /// The bound form of an `IN` over constants: the sorted non-NULL members, and whether NULL is a
-    /// member.
+    /// An `IN` over constants, prepared for binary search: the operand, the sorted non-NULL
+    /// members, and whether NULL is a member.
     Among(Rc<Expr>, Rc<[Value]>, Nullable),
     /// `COALESCE`: the first operand that is not NULL.
     Coalesce(Rc<[Expr]>),

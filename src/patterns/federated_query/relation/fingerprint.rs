@@ -1,7 +1,8 @@
 //! Lists the fields of relations and expressions that are hashed into a link's digest, as part of
 //! node state.
 //!
-//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+//! The digests in stored links must not change. So do not add a new field to these lists, and add a
+//! new enum variant only at the end of its list.
 
 use super::aggregate::{Aggregate, Function};
 use super::decimal::Decimal;

@@ -4,8 +4,8 @@ use crate::patterns::federated_query::plan::logical::{Join, Plan};
 use crate::patterns::federated_query::relation::{Aggregate, Error, Expr, Name, Named, Schema};
 use std::rc::Rc;
 
-/// Returns the plan with unused columns pruned. Its output has at least the `needed` columns, and
-/// is unchanged if all are needed.
+/// Returns the plan with unused columns dropped. Its output has at least the `needed` columns. If
+/// all columns are needed, the output is the same as before.
 pub(in super::super) fn narrow(plan: &Plan, needed: &[Name]) -> Result<Plan, Error> {
     Ok(match plan {
         Plan::Nothing(_) => plan.clone(),

@@ -1,6 +1,6 @@
 //! Predicate pushdown: filters move as far down as they can without changing the result.
 //!
-//! The table lists each move and the predicates for which it is allowed:
+//! Each line below names a move and the predicates for which it is allowed:
 //!
 //! ```text
 //! through a projection, a sort, DISTINCT       always
@@ -152,7 +152,8 @@ impl PredicatePushdown<'_> {
         Ok(filtered(Plan::Join(Join { kind: JoinKind::Left, left, right, on }), stay))
     }
 
-    /// Infers predicates on the join keys of `to` from the conditions on the equal keys of `from`.
+    /// Infers conditions for the join side `to` from `conditions` on the side `from`. For example,
+    /// with `ON a.id = b.id`, the condition `a.id = 7` gives `b.id = 7`.
     fn carried(
         &mut self,
         conditions: &[Expr],
@@ -178,7 +179,7 @@ impl PredicatePushdown<'_> {
     }
 }
 
-/// Returns the plan below a filter with the remaining conditions, if there are any.
+/// Wraps `plan` in a filter on `conditions`. Returns it unchanged if there are no conditions.
 fn filtered(plan: Plan, conditions: Vec<Expr>) -> Plan {
     match conditions.is_empty() {
         true => plan,

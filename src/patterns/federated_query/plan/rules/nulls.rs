@@ -1,8 +1,8 @@
-//! Detects null-rejecting predicates, for simplifying left joins.
+//! Detects null-rejecting predicates, which allow a left join to be replaced by an inner join.
 //!
-//! A filter above a left join that is never TRUE for a NULL-padded row turns the join into an inner
-//! join (Galindo-Legaria and Rosenthal 1997). `sal > 2000` rejects NULLs, while `sal IS NULL` and
-//! `COALESCE(sal, 0) = 0` do not.
+//! A left join pads its unmatched rows with NULLs. If a filter above the join is never TRUE for
+//! such a row, the join is equivalent to an inner join (Galindo-Legaria and Rosenthal 1997). For
+//! example, `sal > 2000` rejects NULLs, while `sal IS NULL` and `COALESCE(sal, 0) = 0` do not.
 
 use crate::patterns::federated_query::relation::{Expr, Schema, Value};
 
@@ -26,7 +26,8 @@ fn is_null(expr: &Expr, columns: &Schema) -> bool {
     }
 }
 
-/// Returns whether `expr` can evaluate to `truth` when all these columns are NULL.
+/// Returns whether `expr` may evaluate to `truth` when all these columns are NULL. Returns true
+/// when in doubt.
 fn may_be(expr: &Expr, truth: bool, columns: &Schema) -> bool {
     let part = |part: &Expr| may_be(part, truth, columns);
     match expr {

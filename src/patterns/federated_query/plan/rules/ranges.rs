@@ -1,4 +1,5 @@
-//! Partition pruning with declared range constraints.
+//! Partition pruning: a table fragment is skipped if its declared range of values proves that none
+//! of its rows can satisfy a filter.
 //!
 //! For example, a fragment with `client_id` 1–50 is queried for the first predicate below, and
 //! pruned for the second:
@@ -13,8 +14,8 @@ use crate::patterns::federated_query::relation::{
 };
 use std::cmp::Ordering;
 
-/// Returns whether `condition` cannot be TRUE for any row in the range. `label` is the range's
-/// column.
+/// Returns whether the range proves that `condition` is not TRUE for any row. `label` is the label
+/// under which `condition` refers to the range's column.
 pub(in super::super) fn excludes(condition: &Expr, label: &Name, range: &Range) -> bool {
     let is_column = |expr: &Expr| matches!(expr, Expr::Column(other) if other == label);
     match condition {
@@ -43,7 +44,8 @@ fn outside(comparison: Comparison, value: &Value, range: &Range) -> bool {
     if value.is_null() {
         return true;
     }
-    // An open bound, or a bound of an incomparable type, has no order and proves nothing.
+    // `order` returns `None` for a missing bound or one of an incomparable type. Such a bound
+    // proves nothing.
     let least = order(&range.least, value);
     let greatest = order(&range.greatest, value);
     let below = greatest == Some(Ordering::Less);

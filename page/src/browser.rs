@@ -34,8 +34,8 @@ pub fn visible() -> bool {
     window().document().is_some_and(|document| !document.hidden())
 }
 
-/// Yields to the browser for `ms`. A zero pause is skipped in a hidden tab, whose timers are
-/// throttled and which has nothing else to do.
+/// Yields to the browser for `ms` milliseconds. A pause of 0 is skipped in a hidden tab: the
+/// browser throttles timers there, and has no input or painting to handle.
 pub async fn pause(ms: f64) {
     if ms == 0.0 && !visible() {
         return;
@@ -46,7 +46,7 @@ pub async fn pause(ms: f64) {
     let _ = JsFuture::from(over).await;
 }
 
-/// Reads a file.
+/// Reads a file and calls `notify` with its bytes. `notify` is not called if reading fails.
 pub fn read_file(file: &web_sys::File, notify: impl FnOnce(Vec<u8>) + 'static) {
     let read = file.array_buffer();
     let done = Closure::once_into_js(move |buffer: JsValue| {

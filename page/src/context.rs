@@ -4,7 +4,8 @@ use patternscope::lesson::Catalog;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The shared catalog, which already has the initial address's run cached.
+/// The shared catalog. When the app mounts, the catalog already holds the run of the initial
+/// address.
 #[derive(Clone, Properties)]
 pub struct AppContext {
     pub catalog: Rc<Catalog>,

@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-/// The regions that follow the scene, each with its delay in frames.
+/// The regions that are redrawn after the scene. Each discriminant is the region's delay in frames.
 #[derive(Copy, Clone)]
 pub enum Region {
     Diagram = 1,

@@ -1,4 +1,5 @@
-//! The page header: the title, the mode tabs, and the present, share, help and theme buttons.
+//! The header of a pattern's page: the title, the mode tabs, and the buttons for presenting,
+//! sharing, help and the theme.
 
 use crate::browser::window;
 use crate::help::Help;
@@ -108,8 +109,8 @@ fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
     }
 }
 
-/// Moves the focus past the story to the stage. A fragment link would not work, because it would be
-/// parsed as an experiment's address.
+/// Moves the focus past the story to the stage. The usual skip link (`href="#stage"`) would not
+/// work, because the page parses the URL fragment as the link to a run.
 fn to_stage() {
     let document = window().document();
     let stage = document.and_then(|it| it.query_selector("[data-test=stage]").ok().flatten());
@@ -118,7 +119,7 @@ fn to_stage() {
     }
 }
 
-/// The logo, which links to the home page. It shows two lanes, a request and a reply.
+/// The logo, which links to the home page. Its picture shows two lanes, a request and a reply.
 pub fn brand() -> Html {
     html! {
         <a class="brand" href="#/" data-test="brand" aria-label="patternscope: all patterns">

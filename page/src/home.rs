@@ -1,7 +1,8 @@
-//! The home page and the guide's pages, inside the lab's header.
+//! The pages that show no run: the home page and the guide's pages, with their shared header.
 //!
-//! A release build serves a static home page with pictures of real runs before the engine loads.
-//! The pictures are cached for when the reader returns. Missing ones are drawn one at a time.
+//! A release build serves a static home page, with pictures of real runs, before the engine loads.
+//! This module keeps those pictures and reuses them when the reader returns to the home page. Any
+//! that are missing are drawn one at a time.
 
 use crate::browser::set_title;
 use crate::browser::window;
@@ -28,20 +29,21 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 thread_local! {
-    /// The posters by pattern name, and the live scene.
+    /// The markup of the home page's pictures, by name: each pattern's poster, and the animated
+    /// scene (`LIVE`).
     static PICTURES: RefCell<Vec<(&'static str, Rc<str>)>> = const { RefCell::new(Vec::new()) };
     /// Markup of the links to the static documents. Empty in a development build, which has none.
     static DOCUMENTS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Keeps the pictures and document links of the static home page, before it is replaced.
+/// Saves the pictures and document links of the static home page, before the app replaces it.
 pub fn keep_static_parts() {
     let Some(document) = window().document() else { return };
     if let Ok(Some(links)) = document.query_selector("#home .documents") {
         DOCUMENTS.set(links.outer_html());
     }
-    // Undo a crash that the reader triggered in the live scene, so that the next visit starts
-    // afresh.
+    // The reader can crash a node in the animated scene, which opens a `details` element. Close it
+    // before saving the markup, so that the next visit starts without the crash.
     if let Ok(Some(crashed)) = document.query_selector("#home .live details[open]") {
         let _ = crashed.remove_attribute("open");
     }
@@ -54,8 +56,8 @@ pub fn keep_static_parts() {
     }
 }
 
-/// Returns the name of every picture with the pattern that draws it. The live scene is last,
-/// because each new picture replaces the markup, which would restart its animation.
+/// Returns each picture's name, with the pattern that draws it. The animated scene comes last,
+/// because every newly drawn picture replaces the page's markup, which would restart the animation.
 fn picture_names() -> impl Iterator<Item = (&'static str, &'static str)> {
     let posters = entries().into_iter().map(|entry| (entry.pattern, entry.pattern));
     posters.chain([(LIVE, LIVE_PATTERN)])
@@ -129,7 +131,8 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
     use_effect_with((), |()| practice::leave());
     let count = use_state(|| 0);
     {
-        // Draw one picture per frame, so that the page appears first.
+        // Draw one missing picture after each render, so that the page appears without waiting for
+        // all of them.
         let (catalog, count) = (catalog.clone(), count.clone());
         use_effect_with(*count, move |_| {
             let missing = picture_names()

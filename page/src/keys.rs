@@ -8,10 +8,10 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, KeyboardEvent};
 use yew::prelude::*;
 
-/// Related keys and their description.
+/// One row of the help dialog: related keys, and what they do.
 type Line = (&'static [&'static str], &'static str);
 
-/// The shortcuts that the help dialog lists.
+/// The shortcuts that the help dialog lists, grouped under headings.
 pub const MAP: [(&str, &[Line]); 3] = [
     (
         "Time",
@@ -79,8 +79,9 @@ impl Drop for Listener {
     }
 }
 
-/// Attribute on the root element while the focus came from a pointer. A user who clicks "Crash" and
-/// then presses Space wants to play the run, not to press the button again.
+/// The attribute that the root element has while the focus was last moved by a pointer. Space then
+/// plays the run instead of pressing the focused button: a user who clicks "Crash" and presses
+/// Space does not want to crash the node again.
 const POINTER_FOCUS: &str = "data-by-hand";
 
 fn root() -> Option<Element> {
@@ -123,14 +124,16 @@ pub fn listen(send: Callback<Action>, travel: Callback<i32>) -> Listener {
             let selects = matches!(action, Action::Next(_));
             send.emit(action);
             if selects {
-                // After the next render, move the focus to the selection's menu.
+                // The key selected a node or a message. Once its menu is rendered, move the focus
+                // there.
                 Timeout::new(0, focus_selected).forget();
             }
         }
     })
 }
 
-/// Intercepts shortcuts before the main session does. `handler` returns `true` if handled.
+/// Offers each shortcut's action to `handler` before `listen` sees it. If `handler` returns `true`,
+/// the action is not sent to the session.
 pub fn listen_first(handler: Callback<Action, bool>) -> Listener {
     let listener = move |event: KeyboardEvent| {
         let action = unclaimed_key(&event).and_then(|key| meaning(&key, event.shift_key()));
@@ -156,7 +159,8 @@ fn focus_selected() {
     }
 }
 
-/// Passes unclaimed keys to `handler`, which returns whether it handled the key.
+/// Calls `handler` with each key that does not belong to the browser, a form field or a dialog.
+/// `handler` returns whether it handled the key.
 #[hook]
 pub fn use_keys(handler: Callback<String, bool>) {
     use_effect_with(handler, |handler| {

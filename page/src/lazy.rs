@@ -1,5 +1,6 @@
-//! Lazily loaded views. In a release build they form their own wasm chunk (xtask/split), which
-//! static/boot.js loads as soon as the first run is shown.
+//! Lazily loaded views. In a release build they form their own wasm chunk (see xtask/split). It is
+//! loaded when one of the views is first needed, or earlier by static/boot.js once the browser is
+//! idle.
 //!
 //! ```text
 //! Lazy ──▶ is it loaded? yes ───────────────────▶ draw
@@ -23,8 +24,8 @@ thread_local! {
     static RENDERER: Cell<Option<fn(&Part) -> Html>> = const { Cell::new(None) };
 }
 
-/// Sets the function that renders loaded views. It is injected at startup, so that a region can
-/// use this module without importing every other region.
+/// Sets the function that renders loaded views. It is injected at startup, because this module
+/// would otherwise have to import every view, including those that import it.
 pub fn set_renderer(render: fn(&Part) -> Html) {
     RENDERER.set(Some(render));
 }
@@ -37,7 +38,7 @@ pub const NAME: &str = "later";
 pub enum Part {
     /// The guide page at this address, or the home page.
     Read(AppContext, Link),
-    /// The end of the story.
+    /// The story's closing page.
     Closing(Panel),
     /// The exercises of the pattern.
     Exercises(Panel),
@@ -55,7 +56,8 @@ pub enum Part {
     Tree(Panel),
     /// Surveys, comparisons and model checks.
     Measure(Panel),
-    /// The menu for the selection on the stage.
+    /// The menu for the node or message that is selected on the stage. The fields are the arguments
+    /// of `stage::toolbar::toolbar`.
     Toolbar(Panel, Side, Option<(f64, f64)>, Callback<()>),
     /// The analysis of the selected event or the cut.
     Findings(Panel),
@@ -123,7 +125,7 @@ pub fn Lazy(Props { part }: &Props) -> Html {
     let class = classes!("later", matches!(part, Part::Toolbar(..)).then_some("coming"));
     match (*state, part) {
         (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
-        // The user has not asked for these, so they need no placeholder.
+        // These views are invisible on screen, so they need no placeholder.
         (_, Part::Print(_) | Part::Progress(_)) => html! {},
         (_, Part::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>

@@ -7,7 +7,8 @@
 //! visit does not need.
 //!
 //! `App` passes the session to the panels, which send back actions. `App` applies each action and
-//! writes the result to the address. The player sends a `Tick` when playback reaches an event.
+//! writes the result to the address. The player, which animates playback, sends a `Tick` action
+//! whenever it reaches the next event.
 //!
 //! ```text
 //! address ─▶ App ── Rc<Session> ─▶ panels ── Action ─▶ App ─▶ Session::update ─▶ address

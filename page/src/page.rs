@@ -10,7 +10,8 @@
 //! └──────────────────────────────────────────────────────────────────┘
 //! ```
 //!
-//! Small screens keep the stage and the transport, and show one other region between them.
+//! The stage is the picture of the nodes, and the transport is the row of playback controls. Small
+//! screens always show these two, with one other region between them.
 
 use super::algorithm::Listing;
 use super::diagram::Diagram;
@@ -39,14 +40,15 @@ pub fn Page(props: &Props) -> Html {
     let presenting = use_state(|| false);
     let preparing = use_state(|| false);
     let diagram = use_state(|| "auto");
-    // The user's choice between the whole algorithm and the running handler. Without one, the whole
-    // algorithm is shown in free play and when a rule is off.
+    // Whether the user chose to see the whole algorithm (`true`) or only the running handler. Until
+    // they choose, the whole algorithm is shown only in free play and while a rule is off.
     let chosen_code = use_state(|| None::<bool>);
     let session = &props.session;
     let panel = props.panel();
     let is_whole = chosen_code.unwrap_or(session.story.is_some() || session.breaks_a_rule());
     {
-        // Close the list once the user has chosen an experiment.
+        // Close the list of experiments or exercises when the run changes, as it does when the user
+        // picks one.
         let browsing = browsing.setter();
         let experiment = session.link.experiment();
         use_effect_with(experiment, move |_| browsing.set(None));
@@ -179,8 +181,9 @@ pub fn Page(props: &Props) -> Html {
     }
 }
 
-/// The buttons that enlarge, hide and show the diagram. Its size is `auto` at first, which hides it
-/// in a low window, so the style sheet picks the buttons that apply.
+/// The buttons that enlarge, hide and show the diagram. Its initial size, `auto`, hides it if the
+/// window is not tall enough. Only the style sheet knows whether that is the case, so all buttons
+/// are rendered, and CSS hides those that do not apply.
 fn diagram_size(size: &UseStateHandle<&'static str>) -> Html {
     let button = |class: &'static str, label: &'static str, next: &'static str| {
         let size = size.setter();
@@ -200,7 +203,8 @@ fn diagram_size(size: &UseStateHandle<&'static str>) -> Html {
     }
 }
 
-/// The running line, shown below the story on a phone. It opens the whole algorithm.
+/// A button with the algorithm's running line, shown below the story on a phone. Pressing it opens
+/// the Code tab.
 fn line_now(panel: &Panel, room: &UseStateHandle<&'static str>) -> Html {
     let session = &panel.session;
     let Some(line) = session.line_now() else { return html! {} };
@@ -236,7 +240,8 @@ fn embedded(props: &Props, part: Embed) -> Html {
     let class = classes!("embedded", format!("part-{}", part.word()), scenic);
     let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
     let is_assigned = is_assignment(id) || student_of(id).is_some();
-    // Show the task above the stage, except in a story embed, where it replaces the story.
+    // Show the exercise's task above the stage. A story embed does not need this, because it shows
+    // the task in place of the story.
     let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
     html! {
         <div {class} style={lanes(session)}>

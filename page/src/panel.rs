@@ -65,7 +65,8 @@ pub fn go_to(panel: &Panel, event: u32) -> Html {
     }
 }
 
-/// A view that depends only on the experiment, so it is not re-rendered while the run plays.
+/// The properties of `Memo`. `part` must not depend on the cursor or the selection, because it is
+/// rendered again only when the trace or the settings change.
 #[derive(Properties, Clone)]
 pub struct MemoProps {
     pub panel: Panel,
@@ -81,7 +82,7 @@ impl PartialEq for MemoProps {
     }
 }
 
-/// Renders a view only when the experiment changes.
+/// Renders a view only when the trace or the settings change, and not on every step of playback.
 #[component]
 pub fn Memo(props: &MemoProps) -> Html {
     (props.part)(&props.panel)

@@ -1,4 +1,5 @@
-//! The view for a projector: the title on top, the scene at full width, and the text below.
+//! Presentation mode, for a projector: the title on top, the scene at full width, and the story's
+//! text below.
 //!
 //! Space and PageDown act like the Next button, PageUp goes back, digits answer the question, `D`
 //! switches between the scene, the diagram and both, and Escape leaves. A pattern without a scene
@@ -22,7 +23,7 @@ use yew::prelude::*;
 /// Text scale factors. The first at which the text fits is used.
 const SIZES: [&str; 4] = ["1", ".92", ".84", ".76"];
 
-/// The smallest text of the scene, in CSS pixels.
+/// Minimum font size in the scene, in CSS pixels.
 const SCENE_TEXT_PX: f64 = 20.0;
 /// The views in cycling order: each one's name, and the label of the button that switches to the
 /// next.
@@ -61,7 +62,8 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
     let page = session.page();
     let is_over = session.cursor == session.trace.last() && !session.playing;
-    // In free play, nothing follows the last event.
+    // Whether there is a Next button. A story always leads on, but in free play nothing follows the
+    // last event.
     let leads_on = session.follows() || !is_over;
     use_space(leads_on, &run.send);
     use_clicker(session.before_chapter(), &run.send);
@@ -160,7 +162,8 @@ fn use_space(has_button: bool, send: &Callback<Action>) {
     });
 }
 
-/// Handles the keys that presentation clickers send. `before` is the end of the previous chapter.
+/// Handles PageDown and PageUp, which presentation remotes send. `before` is the link to the
+/// previous chapter's last part, and is `Some` only while a chapter's first part is shown.
 #[hook]
 fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
     let handler = use_callback((before, send.clone()), |key: String, (before, send)| {
@@ -175,7 +178,8 @@ fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
     use_keys(handler);
 }
 
-/// Makes the text as large as fits. If even the smallest size does not fit, its area grows.
+/// Picks the largest of `SIZES` at which the story's text fits. If none fits, sets `data-tall`,
+/// which lets the text's area grow.
 fn fit(speech: &NodeRef) {
     let Some(speech) = speech.cast::<Element>() else { return };
     let Ok(Some(current_part)) = speech.query_selector(".telling") else { return };

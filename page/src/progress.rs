@@ -19,7 +19,8 @@ pub fn kept() -> Option<String> {
     window().local_storage().ok()??.get_item(KEY).ok()?
 }
 
-/// Updates the saved progress, unless a newer version of the page wrote it.
+/// Updates the saved progress. Does nothing if the saved text cannot be read, so that progress
+/// written by a newer version of the page is not overwritten.
 pub fn change(change: impl FnOnce(&mut Progress)) {
     let kept = kept();
     let Some(mut progress) = kept.as_deref().map_or(Some(Progress::default()), Progress::read)

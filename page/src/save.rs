@@ -23,9 +23,9 @@ use web_sys::{
 };
 use yew::Callback;
 
-/// Width per event in a saved diagram.
+/// Width per event in a saved diagram, in pixels.
 const EVENT_WIDTH: f64 = 26.0;
-/// Minimum and maximum width of a saved diagram.
+/// Minimum and maximum width of a saved diagram, in pixels.
 const WIDTHS: (f64, f64) = (800.0, 3_200.0);
 /// Time after which a download's object URL is revoked.
 const REVOKE_AFTER_MS: u32 = 30_000;
@@ -92,7 +92,8 @@ pub fn save(session: &Session, file: File, notify: Callback<String>) {
             return save_drawing(name, &scene(session, sheet), sheet, notify);
         }
         File::Json => {
-            // Match the command line's document, which has no chapters.
+            // In a chapter, rerun the link without the chapter, so that the JSON equals the command
+            // line's output.
             let plain = session.chapter().and_then(|_| catalog().run(link));
             let text = serde_json::to_string(&Document::new(link, plain.as_ref().unwrap_or(trace)));
             ("application/json", text.unwrap_or_default())
@@ -124,7 +125,7 @@ pub fn whole(trace: &Trace) -> SpacetimeOptions {
     SpacetimeOptions { width: width.clamp(WIDTHS.0, WIDTHS.1), ..SpacetimeOptions::default() }
 }
 
-/// Returns a warning about exporting this run, if there is one.
+/// Returns a warning about this run's Mermaid export, if there is one.
 pub fn caution(session: &Session) -> Option<String> {
     mermaid::caution(&mermaid(&session.link, &session.trace))
 }
@@ -143,7 +144,8 @@ pub fn outcome(name: &str, saved: bool) -> String {
     }
 }
 
-/// Returns the current stage, or the diagram of the finished run with its charts.
+/// Returns the drawing to save: the stage at the current event, or the diagram of the whole run
+/// with its charts.
 fn scene(session: &Session, sheet: Sheet) -> Scene {
     let (trace, selected) = (&session.trace, session.selected);
     match sheet {
@@ -180,12 +182,12 @@ pub fn drawing_css() -> String {
     css
 }
 
-/// Creates a blob from text.
+/// Creates a blob with the MIME type `kind` from text.
 pub fn blob(kind: &str, text: &str) -> Result<Blob, JsValue> {
     blob_of(kind, &Array::of1(&text.into()))
 }
 
-/// Concatenates blob parts.
+/// Concatenates `parts` into a blob with the MIME type `kind`.
 pub fn blob_of(kind: &str, parts: &Array) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(kind);

@@ -1,7 +1,8 @@
 //! The share dialog: links, embed code and exports.
 //!
-//! It is a native modal dialog, so the browser traps the focus and restores it when Escape or a
-//! click outside closes the dialog. It shares the session as it was when it opened.
+//! It is a native modal dialog, so the browser traps the focus, and restores it when Escape or a
+//! click outside closes the dialog. Links and exports use the session as it was when the dialog
+//! opened.
 
 use crate::browser::window;
 use crate::exercise::editor::is_custom_exercise;
@@ -172,8 +173,9 @@ pub fn Share(Props { panel, prepare }: &Props) -> Html {
     }
 }
 
-/// Blocks the page's shortcuts while the dialog is open, even if the focus was lost with a removed
-/// button. Otherwise the page would consume Escape and the dialog would stay open.
+/// Blocks the page's shortcuts while the dialog is open, for key events whose target is outside the
+/// dialog. Such events occur after the focused button has been removed. Without this, the page
+/// would consume Escape and the dialog would stay open.
 #[hook]
 fn use_own_keys(is_open: bool) {
     use_effect_with(is_open, |is_open| {
@@ -346,8 +348,8 @@ fn act(does: Effect, state: &UseStateHandle<Option<Open>>, open: &Open) {
     );
 }
 
-/// Selects text that the browser refused to copy. Sets the value directly, ahead of the next
-/// render.
+/// Selects `text` in its field after the browser refused to copy it, so that the user can copy it
+/// by hand. Sets the field's value directly, because the next render has not happened yet.
 fn select(what: CopyKind, text: &str) {
     let id = if what == CopyKind::Embed { "share-embed" } else { "share-link" };
     let element = window().document().and_then(|document| document.get_element_by_id(id));
@@ -372,8 +374,9 @@ fn address(link: &str) -> String {
     format!("{page}#{link}")
 }
 
-/// Returns the iframe code for embedding the run. The link has no digest, because an embed does not
-/// report whether the run was reproduced.
+/// Returns the iframe code for embedding the run. The link omits the run's digest (`run`). The
+/// digest only serves to report whether a shared run was reproduced exactly, and an embed shows no
+/// such report.
 fn embed(session: &Session, link: Link, part: Embed) -> String {
     let link = Link { run: None, embed: Some(part.word().to_string()), ..link };
     let address = address(&link.address());

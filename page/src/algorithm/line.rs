@@ -1,4 +1,5 @@
-//! The lines of a listing. Each is a component, so that an event redraws only those that change.
+//! The lines of the algorithm listing. Each line is its own component, so that stepping to another
+//! event redraws only the lines whose appearance changes.
 
 use super::{is_hidden, is_optional};
 use crate::panel::Panel;
@@ -11,7 +12,8 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The position of the run in the listing, computed once for all lines.
+/// The current line, the running handler and the lines that have run so far. They are computed once
+/// per render and shared by all lines.
 pub struct Progress<'s> {
     now: Option<&'s Line>,
     handler: Vec<&'s Line>,
@@ -34,7 +36,8 @@ impl<'s> Progress<'s> {
         }
     }
 
-    /// Returns the class and the icon of a line, and its state for screen readers.
+    /// Returns a line's CSS class, its icon name, and the text for screen readers. `owner` is the
+    /// line whose rule switches `line` on and off.
     fn state(&self, session: &Session, line: &Line, owner: &Line) -> [&'static str; 3] {
         let has_run = self.ran.contains(line);
         let with_now = |now: &Line| has_run && now.line == line.line;
@@ -53,7 +56,8 @@ impl<'s> Progress<'s> {
         } else if line.is_named() {
             ["", "", "has not run yet"]
         } else {
-            // The engine does not report on this line.
+            // The line has no id, so the engine may not report running it. Do not say that it has
+            // not run.
             ["", "", ""]
         }
     }
@@ -63,19 +67,20 @@ impl<'s> Progress<'s> {
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub struct Look {
     state: [&'static str; 3],
-    /// Whether it belongs to the running handler.
+    /// Whether the line belongs to the running handler.
     is_running: bool,
-    /// Whether it belongs to an optional rule that is not switched on.
+    /// Whether the line belongs to an optional rule (one that is off by default) that has not been
+    /// switched on.
     is_optional: bool,
 }
 
 #[derive(Properties)]
 pub struct Props {
     pub panel: Panel,
-    /// The index of the line's row.
+    /// The line's index in the algorithm's `rows`.
     pub row: usize,
     pub look: Look,
-    /// Whether the line's purpose is being explained.
+    /// Whether the user has opened this line's explanation.
     pub is_asked: bool,
     /// Whether optional rules are shown.
     pub shows_optional: bool,
@@ -83,7 +88,7 @@ pub struct Props {
     pub explain: Callback<&'static str>,
 }
 
-/// Compares only the session's trace. Everything else that a line needs from the session is in
+/// Compares the session only by its trace. Everything else that a line needs from the session is in
 /// `look`.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {

@@ -1,4 +1,5 @@
-//! The algorithm listing, with the executed lines, inline parameters and a switch for each rule.
+//! The algorithm listing: a pattern's pseudocode, with the executed lines marked. Parameters can be
+//! edited inline, and each rule (a line that can be switched off) has a switch.
 //!
 //! A remark below the listing explains a line, or the effect of switching a rule off.
 
@@ -25,7 +26,7 @@ pub struct Props {
     /// Whether the whole algorithm is shown, or only the running handler.
     #[prop_or(true)]
     pub is_whole: bool,
-    /// Changes `is_whole`. Without it, the listing has no button for that.
+    /// Asks the parent to change `is_whole`. If `None`, the listing has no button for that.
     #[prop_or_default]
     pub choose: Option<Callback<bool>>,
 }
@@ -38,26 +39,26 @@ pub fn Listing(props: &Props) -> Html {
 }
 
 enum Msg {
-    /// Toggle the explanation of this line.
+    /// Toggle the explanation of the line with this id.
     Explain(&'static str),
     /// Toggle the display of optional rules.
     Optional,
     /// Layout is done, so the running line can be scrolled into view.
     Reveal,
-    /// Scroll to the role whose heading is this row.
+    /// Scroll to the role heading that has this row index.
     Role(usize),
 }
 
 #[derive(Default)]
 struct Code {
     list: NodeRef,
-    /// Number of the line that was last scrolled into view.
+    /// The displayed number of the line that was last scrolled into view.
     in_sight: Option<String>,
     /// The timer that sends `Msg::Reveal` after layout, while one is pending.
     sight: Option<Timeout>,
-    /// The line whose explanation the user has opened.
+    /// The id of the line whose explanation the user has opened.
     asked: Option<&'static str>,
-    /// Whether rules that are not switched on are shown.
+    /// Whether optional rules (those that are off by default) are shown even while they are off.
     optional: bool,
 }
 
@@ -86,7 +87,7 @@ impl Component for Code {
         true
     }
 
-    /// Scrolls to the running line only once, so that the user can scroll away from it.
+    /// Scrolls only when another line starts running, so that the user can scroll away in between.
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let now = ctx.props().panel.session.line_now().map(|line| &line.number);
         if now != self.in_sight.as_ref() && self.sight.is_none() {
@@ -172,7 +173,8 @@ fn whole_button(Props { is_whole, choose, .. }: &Props) -> Html {
     }
 }
 
-/// A button for each role that scrolls to its code, and says whether one of its rules is `off`.
+/// Renders a button for each role in the algorithm, which scrolls to that role's code. The button
+/// is marked if one of the role's lines is in `off`.
 fn roles(ctx: &Context<Code>, off: &[&Line]) -> Html {
     let rows = &ctx.props().panel.session.trace.algorithm.rows;
     let button = |(at, row): (usize, &Row)| {
@@ -226,7 +228,8 @@ impl Code {
     }
 }
 
-/// Returns the rules that are switched off, except those that are off by default.
+/// Returns the lines that are switched off. A rule that is off by default is included only if the
+/// link's `off` parameter names it.
 pub fn off(session: &Session) -> Vec<&Line> {
     let lines = session.trace.algorithm.lines();
     lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()

@@ -1,5 +1,6 @@
-//! The operator tree, such as a query plan: a row per operator, details of the selected one, and
-//! the cost of alternative trees with the same seed.
+//! The panel for a run's operator tree, such as a query plan. It shows a row per operator, the
+//! details of the selected operator, and the costs of alternative trees, measured with the same
+//! seed.
 
 use crate::browser::href;
 use crate::panel::{Highlight, Panel};
@@ -18,7 +19,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
-/// Height that the operator details cover at the bottom of the panel.
+/// Height in pixels of the operator details, which overlay the bottom of the panel.
 const READ_PX: f64 = 170.0;
 
 pub enum Msg {
@@ -26,7 +27,7 @@ pub enum Msg {
     Read(usize),
     /// Measure the alternatives.
     Measure,
-    /// The measured costs of the run with these parameters.
+    /// An alternative was measured: its parameters in link syntax, and its formatted costs.
     Costs(String, Vec<String>),
     /// Show the tree in a dialog.
     Enlarge,
@@ -36,9 +37,9 @@ pub enum Msg {
 
 /// The tree panel.
 pub struct TreePanel {
-    /// The experiment that was measured.
+    /// The parts of the current link that determine the run. `measured` is valid only for them.
     link: Link,
-    /// The operator whose details are shown.
+    /// Index of the operator whose details are shown.
     chosen: Option<usize>,
     /// Whether the chosen operator still has to be scrolled into view.
     shows: bool,
@@ -66,7 +67,7 @@ impl Component for TreePanel {
         }
     }
 
-    /// Resets the measurements and the selection when the experiment changes.
+    /// Resets the measurements and the selection when the link describes a different run.
     fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
         let link = ctx.props().session.link.experiment();
         if link != self.link {
@@ -76,7 +77,8 @@ impl Component for TreePanel {
         true
     }
 
-    /// The details overlay the bottom of a long tree, so scroll the chosen operator clear of them.
+    /// Scrolls a newly chosen operator into view, above the details that overlay the panel's
+    /// bottom.
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
         if std::mem::take(&mut self.shows) {
             show(".tree > ul > .operator.chosen", (0.0, READ_PX));
@@ -206,7 +208,8 @@ impl TreePanel {
                     { for it.remarks.iter().map(|remark| html! { <li>{ remark }</li> }) }
                 </ul>
             }
-            // The total cost of a run would give away the answer to an open question.
+            // Hide the alternatives while the story asks a question, because the run's total costs
+            // would give the answer away.
             if !it.alternatives.is_empty() && !session.asked() {
                 { self.alternatives(ctx, it) }
             }

@@ -1,5 +1,6 @@
-//! The effect of switched-off rules: the broken guarantee, metrics with and without the rules, and
-//! the shortest run that needs a rule.
+//! The remark below the algorithm listing while rules are switched off. It names the guarantee that
+//! breaks, compares metrics with and without the rules, and can search for the shortest run that
+//! fails without a rule.
 
 use super::{is_named, off};
 use crate::browser::href;
@@ -21,13 +22,13 @@ use yew::prelude::*;
 const FIGURES: usize = 4;
 
 pub enum Msg {
-    /// Look for the shortest run that breaks the guarantee of this rule.
+    /// Search for the shortest run that breaks a guarantee when this rule is off.
     Find(&'static Rule),
     /// Progress of the search for this rule, and whether it has finished.
     Progress(&'static Rule, News, bool),
-    /// The comparison run with this index has this outcome.
+    /// A run of `compared` has finished: its index and its outcome.
     Made(usize, Outcome),
-    /// The run with this index, which has some rules switched back on, has this outcome.
+    /// A run of `blame` has finished: its index and its outcome.
     Tried(usize, Outcome),
 }
 
@@ -35,15 +36,15 @@ pub enum Msg {
 #[derive(Default)]
 pub struct Without {
     link: Link,
-    /// The experiment with and without the lines that are off.
+    /// The current run with and without the switched-off rules, for comparing metrics.
     compared: Option<Variants>,
-    /// The experiment with each of those lines switched back on.
+    /// Reruns with each switched-off rule back on, which show the rule that a violation is due to.
     blame: Blame,
     /// The jobs for `compared` and `blame`.
     jobs: Vec<Job>,
     /// The search for the shortest run, while there is one.
     search: Option<Job>,
-    /// The rule being searched, and the search's progress.
+    /// The rule of the latest search, and that search's progress or result.
     found: Option<(&'static Rule, Checked)>,
     /// Whether the search result still has to be scrolled into view.
     is_news: bool,
@@ -98,7 +99,7 @@ impl Component for Without {
         if std::mem::take(&mut self.is_news) {
             show(".remark .shortest", (8.0, 8.0));
         }
-        // A growing remark shrinks the listing and could hide the switch that was just used.
+        // When the remark grows, the listing shrinks. Keep the switch that was just used in view.
         if std::mem::take(&mut self.has_grown) {
             show(".listing .line:has(.switch:focus)", (4.0, 4.0));
         }
@@ -106,7 +107,8 @@ impl Component for Without {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let panel = ctx.props();
-        // List explicitly switched-off rules before those that the settings disable.
+        // List the rules that the link's `off` parameter names before those that other settings
+        // disable.
         let lines = off(&panel.session).into_iter();
         let (named, others): (Vec<_>, Vec<_>) = lines.partition(|it| is_named(&panel.session, it));
         html! {
@@ -120,7 +122,7 @@ impl Component for Without {
 }
 
 impl Without {
-    /// Restarts the comparisons when the experiment changes.
+    /// Restarts the comparisons when the link describes a different run.
     fn follow(&mut self, ctx: &Context<Self>) {
         let link = ctx.props().session.link.experiment();
         if link == self.link {
@@ -154,8 +156,8 @@ impl Without {
         let example =
             Link::parse(&format!("{}?{}&off={}", session.trace.pattern, rule.run, rule.line));
         let is_example = example.same_experiment(&session.link.experiment());
-        // Hide the buttons that find a failing run during an exercise, where finding one is the
-        // task.
+        // During an exercise, hide the buttons that lead to a failing run, because finding such a
+        // run is the student's task.
         let solves = session.exercise.is_some();
         let find = ctx.link().callback(move |_: MouseEvent| Msg::Find(rule));
         html! {
@@ -225,7 +227,8 @@ impl Without {
     }
 }
 
-/// Says that the run breaks no guarantee, unless that would answer a question or an exercise.
+/// Says that no guarantee is broken in this run. Empty if one is broken, and also during a question
+/// or an exercise, where the statement would give the answer away.
 fn nothing_broken(panel: &Panel) -> Html {
     let session = &panel.session;
     let is_broken = |verdict: &Verdict| matches!(verdict.standing, Standing::Broken(..));

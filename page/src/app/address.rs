@@ -1,7 +1,11 @@
 //! Syncs the page with the address bar. The URL fragment holds the whole state.
 //!
-//! Changing the experiment pushes a history entry, so that Back undoes it. Moving within a run only
-//! replaces the entry. A pasted address is not normalized until then, so that the user can fix it.
+//! A change that leads to a different run pushes a history entry, so that Back undoes it. Moving
+//! within a run only replaces the current entry. A pasted address stays as it was entered until one
+//! of the two happens, so that the user can correct a mistake in it.
+//!
+//! Each history entry stores two indices in `history.state`: its own, and that of the entry at
+//! which its pattern was opened. In this example, the last entry stores "3.1":
 //!
 //! ```text
 //! #/   #/quorum   #/quorum?n=3   #/quorum?n=3&do=…      one entry each; its state holds its index
@@ -23,13 +27,14 @@ use yew::Callback;
 
 /// Minimum interval between address updates, because browsers rate-limit them.
 const THROTTLE_MS: u32 = 400;
-/// Changes of one parameter in quick succession, as by dragging a slider, are undone as one.
+/// Changes to one parameter that are less than this far apart, as when a slider is dragged, share
+/// one history entry and are undone together.
 const SAME_GESTURE_MS: f64 = 1_000.0;
 
 /// The position of a history entry.
 #[derive(Copy, Clone, Default)]
 struct Entry {
-    /// Number of earlier entries that belong to this page.
+    /// The entry's index: the number of earlier history entries that belong to this page.
     place: u32,
     /// Index of the entry at which the current pattern was opened.
     opened: u32,
@@ -53,7 +58,8 @@ struct State {
     entry: Entry,
     /// Index of the last entry known to exist.
     last: u32,
-    /// Entries at which another pattern was opened.
+    /// Indices of the entries at which a pattern was opened. Redo does not advance to such an
+    /// entry.
     opened: SortedSet<u32>,
     /// The fragment as it was last read or written.
     known: String,
@@ -61,7 +67,7 @@ struct State {
     gesture: Option<(&'static str, f64)>,
     /// Whether a pointer is down. A drag counts as one gesture, however slow it is.
     held: bool,
-    /// Time of the last pointer or key release, in ms.
+    /// Time in ms of the last pointer or key release that was not throttled.
     lifted: f64,
 }
 
@@ -93,7 +99,7 @@ impl Address {
         text
     }
 
-    /// Returns whether Back and Forward stay within the current pattern.
+    /// Returns `(back, forward)`: whether an entry of the current pattern exists in each direction.
     pub fn history(&self) -> (bool, bool) {
         let state = self.state.borrow();
         let next = state.entry.place + 1;
@@ -112,7 +118,8 @@ impl Address {
         }
     }
 
-    /// Returns the fragment if it was changed from outside.
+    /// Returns the fragment if the user or the browser has changed it since it was last read or
+    /// written.
     pub fn changed(&self) -> Option<String> {
         let text = hash();
         let mut state = self.state.borrow_mut();
@@ -126,7 +133,8 @@ impl Address {
         Some(text)
     }
 
-    /// Pushes a history entry for a new experiment, unless `action` continues the same gesture.
+    /// Pushes a history entry for `link`. If `action` continues a gesture, such as dragging a
+    /// slider, replaces the current entry instead.
     pub fn push(&self, link: &Link, action: &Action) {
         let mut state = self.state.borrow_mut();
         let now = js_sys::Date::now();
@@ -148,14 +156,16 @@ impl Address {
         write(&mut state, &href(link), true);
     }
 
-    /// Records a press or a release. A release writes the pending update at once, unless it closely
-    /// follows another release, as when a key is pressed repeatedly.
+    /// Records a press (`true`) or a release of a pointer or key. A release writes the pending
+    /// update at once, but at most once per `THROTTLE_MS`, because a key may be pressed in quick
+    /// succession.
     pub fn held(&self, held: bool) {
         let mut state = self.state.borrow_mut();
         let now = js_sys::Date::now();
         state.held = held;
         if held {
-            // An old change belongs to another gesture.
+            // A press starts a new gesture unless the last change was recent. Otherwise, `held`
+            // would merge the coming drag with an old change of the same parameter.
             state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
         }
         if held || now - state.lifted < f64::from(THROTTLE_MS) {
@@ -221,7 +231,7 @@ fn write(state: &mut State, text: &str, new_entry: bool) {
         next(state);
     }
     let entry = state.entry.state();
-    // An empty URL would refer to the document itself.
+    // Pass no URL for an empty fragment, because an empty URL would refer to the document itself.
     let text = (!text.is_empty()).then_some(text);
     let written = window().history().and_then(|history| {
         if new_entry {

@@ -22,15 +22,17 @@ pub struct PendingRun {
     link: Link,
     run: Deriving,
     action: Action,
-    /// Later actions that also need a new run.
+    /// Actions that arrived meanwhile and also need a new run. They are sent again when this run is
+    /// done.
     queue: Vec<Action>,
-    /// Time of the last progress bar update.
+    /// Time of the last progress bar update, in ms.
     drawn: f64,
     timer: Option<Timeout>,
 }
 
 impl App {
-    /// Returns whether `action` can be applied now. If not, it is applied once its run is computed.
+    /// Returns whether `action` can be applied now, because it needs no new run or its run took
+    /// only one slice. Otherwise, the action is stored and applied once its run is computed.
     pub(super) fn is_ready(&mut self, ctx: &Context<App>, action: &Action) -> bool {
         let Place::Lesson(session) = &self.place else { return true };
         let Some(link) = session.leads_to(action) else { return true };
@@ -41,7 +43,7 @@ impl App {
                 pending.queue.push(action.clone());
                 return false;
             }
-            // The slider has moved on, so the run for its old value is no longer needed.
+            // The same parameter has changed again, so abandon the run for its previous value.
             queue = std::mem::take(&mut pending.queue);
         }
         self.pending = None;
@@ -68,7 +70,8 @@ impl App {
         None
     }
 
-    /// Computes the next slice, and applies the pending action after the last one.
+    /// Computes the next slice, and applies the pending action after the last one. Returns whether
+    /// to re-render.
     pub(super) fn next_slice(&mut self, ctx: &Context<Self>) -> bool {
         let Some(mut pending) = self.pending.take() else { return false };
         let now = js_sys::Date::now();
@@ -109,7 +112,7 @@ pub(super) fn derive(mut run: Deriving, notify: impl FnOnce(Trace) + 'static) {
     }
 }
 
-/// Whether both set the same parameter.
+/// Whether both actions set the same parameter.
 fn same_slider(one: &Action, other: &Action) -> bool {
     match (one, other) {
         (Action::SetParam(one, _), Action::SetParam(other, _)) => one == other,

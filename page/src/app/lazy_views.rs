@@ -1,4 +1,5 @@
-//! Maps each lazily loaded view to its component, behind the split point of the lazy chunk.
+//! Maps each lazily loaded view to its component. The components are reachable only through the
+//! `split_point!` in this file, so a release build moves them into a separate wasm chunk.
 
 use crate::algorithm::tree::TreePanel;
 use crate::algorithm::without::Without;
@@ -34,7 +35,8 @@ pub fn render(part: &Part) -> Html {
     }
 }
 
-/// Renders a view. Nothing else in the main chunk may call these views, or they would move into it.
+/// Renders a view of the lazy chunk. Code in the main chunk must not call these components
+/// directly, or the splitter would move them into the main chunk.
 fn inside(part: &Part) -> Html {
     match part {
         Part::Read(context, link) => {

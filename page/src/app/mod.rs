@@ -37,7 +37,7 @@ pub fn mount() {
 pub enum Msg {
     /// Apply an action to the session.
     Do(Action),
-    /// The address was changed from outside.
+    /// The user or the browser changed the address.
     Address,
     /// A pointer was pressed (`true`) or released.
     Pointer(bool),
@@ -100,7 +100,8 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            // The address already points to the next page.
+            // Ignore actions from the old view while the next link loads, because the address
+            // already holds that link.
             Msg::Do(_) if self.awaited.is_some() => false,
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
             Msg::NextSlice => self.next_slice(ctx),
@@ -154,7 +155,8 @@ impl Component for App {
 }
 
 impl App {
-    /// Returns the available history moves. An iframe has none, since it shares its host's history.
+    /// Returns whether undo and redo are available. An embedded run has neither, because an iframe
+    /// shares its host page's history. Nor do pages without a run.
     fn history(&self) -> History {
         let framed = match &self.place {
             Place::Home(..) => true,
@@ -171,16 +173,18 @@ impl App {
             return false;
         };
         let next = session.update(&self.catalog, action.clone());
-        // An unchanged trace implies the same experiment, which saves comparing long links.
+        // If the trace is the same object, the run has not changed. This cheap test avoids
+        // comparing long links below.
         let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
         if matches!(action, Action::Open(_)) {
-            // The action came from the address, which is already up to date, or from the editor,
-            // which changes only the notes.
+            // `Open` usually comes from the address bar, which is then already up to date. The
+            // editor also sends it to change only the notes, and those still have to be written.
             if !rerun && next.link.notes != session.link.notes {
                 self.address.replace_soon(&next.address());
             }
         } else if next.is_closed() != session.is_closed() {
-            // The closing page gets its own entry, so that Back returns to the last event.
+            // The story's closing page gets its own history entry, so that Back returns to the last
+            // event.
             self.address.push(&next.address(), &action);
         } else if rerun && !next.link.same_experiment(&session.link) {
             self.address.push(&next.address(), &action);

@@ -24,15 +24,16 @@ pub struct Loading {
     lost: bool,
 }
 
-/// Calls `there` with the catalog once the address's run is computed. Until then, the static HTML
-/// page shows the progress or a loading error.
+/// Calls `there` with the catalog once the initial address's pattern is loaded and its run is
+/// computed. Until then, the static HTML page shows the progress or a loading error.
 pub fn when_ready(there: fn(Catalog)) {
     let catalog = patternscope::patterns::catalog();
     let link = catalog.called_by_name(Link::parse(&crate::browser::hash()));
     if is_loaded(&link.pattern) {
         let link = catalog.meant(link);
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
-            // Load the lazy chunk first, so that the static page is not replaced by "Loading…".
+            // The address names no pattern, so its page is in the lazy chunk. Load that chunk
+            // before mounting, so that the static page is not replaced by "Loading…".
             return when_loaded(lazy::NAME, move |_| there(catalog));
         };
         return derive(run, move |trace| {
@@ -41,7 +42,7 @@ pub fn when_ready(there: fn(Catalog)) {
         });
     }
     let pattern = link.pattern;
-    // The address may have changed meanwhile.
+    // Start over once the pattern has loaded, because the address may have changed meanwhile.
     let notify = move |loaded: bool| {
         if loaded {
             when_ready(there)

@@ -1,4 +1,5 @@
-//! Shows panics in a dialog, with the link that reproduces them. The page behind stays unchanged.
+//! Shows a panic in a dialog, with the link that reproduces it. The page behind the dialog stays as
+//! it was.
 
 use crate::browser::{hash, window};
 use wasm_bindgen::JsCast;
@@ -11,7 +12,8 @@ pub fn watch() {
     }));
 }
 
-/// Uses only plain DOM calls and a dialog that closes without code, since the app may be corrupt.
+/// Shows the panic message `what`. The app's state may be corrupt, so this uses only plain DOM
+/// calls, and a dialog that the browser closes without calling back into Rust.
 fn show(what: &str) -> Option<()> {
     let document = window().document()?;
     if document.query_selector("dialog.breakdown").ok()?.is_some() {

@@ -1,4 +1,5 @@
-//! Tracks whether a pointer is down, so that address updates can wait until a drag ends.
+//! Reports presses and releases to `Address`, which records a whole drag as one history entry and
+//! updates the address as soon as the drag ends.
 
 use crate::browser::window;
 use wasm_bindgen::JsCast;

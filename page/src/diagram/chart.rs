@@ -1,5 +1,6 @@
-//! Charts below the diagram, on the same time axis: draggable thresholds, the values at the
-//! playhead or under the pointer, and their distribution.
+//! The chart below the space-time diagram, which shares the diagram's time axis. It has draggable
+//! thresholds, a tooltip with the values under the pointer, and a legend with the values at the
+//! playhead and a histogram.
 
 use crate::panel::Panel;
 use crate::stage;
@@ -22,7 +23,7 @@ use yew::prelude::*;
 
 /// Maximum number of series in the tooltip.
 const TOOLTIP_LINES: usize = 6;
-/// Padding between the axis and the plotted range. Must match `view`.
+/// Padding at both ends of the time axis. Must match `PAD` in src/view/diagram/x_axis.rs.
 const PAD: f64 = 12.0;
 const GAPS: (f64, f64) = (184.0, 104.0);
 
@@ -40,7 +41,8 @@ pub struct Props {
     pub height: f64,
 }
 
-/// Memoization key of the sampled curves.
+/// Memoization key of the sampled curves: the trace, the chart's index, the axis, and the diagram's
+/// `[from, to, width, lane_height]`.
 #[derive(PartialEq)]
 struct Sampled(*const Trace, usize, Axis, [f64; 4]);
 
@@ -95,7 +97,7 @@ impl Render<'_> {
         Rise::new(self.trace(), self.view)
     }
 
-    /// A slider handle for a threshold, if the threshold is a parameter.
+    /// A slider handle for a threshold. Empty unless dragging the threshold edits a parameter.
     fn handle(&self, level: &Level) -> Html {
         let declared = &self.props.drawing.session.declared;
         let Some(param) = level.param.and_then(|name| declared.params.get(name)) else {
@@ -174,7 +176,8 @@ impl Render<'_> {
         })
     }
 
-    /// The tooltip with the values under the pointer: the chosen series first, then the highest.
+    /// The tooltip with the values under the pointer: the hovered or selected node's series first,
+    /// then the others in descending order.
     fn tooltip(&self, x: f64) -> Html {
         let (session, options) = (&self.props.drawing.session, &self.props.options);
         let (left, right) = sides(self.trace(), options);
@@ -212,7 +215,7 @@ pub struct BesideProps {
     pub panel: Panel,
     /// Index into the run's charts.
     pub chart: usize,
-    /// Switches to another chart.
+    /// Switches to the chart with this index.
     pub show: Callback<usize>,
 }
 
@@ -279,7 +282,7 @@ fn chosen(session: &Session, of: &Chart) -> Option<usize> {
     chart::chosen(of, session.hovered).or(chart::chosen(of, session.selected))
 }
 
-/// Returns the line of the node that the scene's inset is about.
+/// Returns the series of the node that the scene's inset (its close-up box) currently shows.
 fn in_inset(session: &Session, chart: &Chart) -> Option<usize> {
     match session.scene(Room::Wide)?.item("inset")?.subject? {
         Subject::PartOf(node) => chart::chosen(chart, Some(Target::Node(node))),
@@ -287,7 +290,8 @@ fn in_inset(session: &Session, chart: &Chart) -> Option<usize> {
     }
 }
 
-/// Returns the highest series that has reached a threshold. Used when nothing is selected.
+/// Returns the series with the highest value, if that value has reached one of the chart's
+/// thresholds. Used when no node is hovered or selected.
 fn highest(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
     let least = chart.levels.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);
     let values = values.iter().enumerate().filter_map(|(at, value)| Some((at, (*value)?)));

@@ -1,4 +1,5 @@
-//! Analysis of the selection: how two events are related, and whether the cut is consistent.
+//! Explains what is selected in the diagram: whether one event happened before another, and whether
+//! a cut (a snapshot line across all lanes) is consistent.
 
 use crate::panel::{Panel, go_to};
 use crate::widgets::cells::columns;
@@ -11,7 +12,7 @@ use yew::prelude::*;
 /// Maximum number of listed steps of a causal chain.
 const STEPS: usize = 5;
 
-/// The findings, beside the tools of the diagram.
+/// The explanations of the selected event and of the cut, shown in the diagram's toolbar.
 pub fn findings(panel: &Panel) -> Html {
     html! { <>{ selected_event(panel) }{ cut(panel) }</> }
 }
@@ -81,7 +82,8 @@ fn event(at: u32) -> String {
     format!("event {at}")
 }
 
-/// The relation that two events' clocks imply, and whether the trace agrees.
+/// Says how two events are ordered according to their logical clocks, and whether that matches
+/// their causal order in the trace.
 fn clocks(said: &Clocks) -> Html {
     let (class, sign) = match said.accord {
         Accord::Agrees => ("good", Some("check")),

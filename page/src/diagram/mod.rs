@@ -31,10 +31,11 @@ use std::rc::Rc;
 use viewport::Viewport;
 use yew::prelude::*;
 
-/// Height of the axis. A drag that starts on it moves the playhead.
+/// Height of the time axis at the top of the diagram. A drag that starts on it moves the playhead.
 const AXIS: f64 = 26.0;
 
-/// Minimum lane height when a large cluster is partly folded.
+/// Minimum lane height for a cluster that is too large to give every node a lane. It determines how
+/// many lanes are shown.
 const LANE: f64 = 24.0;
 
 /// The state shared by the event handlers of one render.
@@ -61,7 +62,8 @@ fn Lanes(props: &Props) -> Html {
     let (width, height) = use_size(&container);
     let below = use_node_ref();
     let chart = use_size(&below);
-    // A small screen shows either the diagram or the chart.
+    // A small screen shows either the diagram or the chart. If the diagram is hidden, its width is
+    // 0, so use the chart's.
     let width = if width > 0.0 { width } else { chart.0 };
     let session = &props.session;
     let trace = &session.trace;
@@ -157,8 +159,9 @@ fn Lanes(props: &Props) -> Html {
     }
 }
 
-/// Gives the node at the playhead a lane, in place of the last one. An imported log is searched
-/// rather than played, so the playhead can jump to any node.
+/// In an imported log, makes sure that the current event's node has a lane, by replacing the last
+/// lane if necessary. Users search such a log rather than play it, so the playhead can jump to any
+/// node.
 fn with_playhead(lanes: Rc<[NodeId]>, session: &Session) -> Rc<[NodeId]> {
     let node = session.trace.record(session.cursor).node.filter(|_| session.trace.is_recorded());
     let Some(node) = node.filter(|node| !lanes.contains(node)) else { return lanes };
@@ -239,7 +242,7 @@ impl Render {
         self.show.emit(self.pane.panned(self.share_of(by)));
     }
 
-    /// Converts drawing units to a fraction of the axis.
+    /// Converts a horizontal distance in the drawing to a fraction of the whole axis.
     fn share_of(&self, units: f64) -> f64 {
         let (left, right) = sides(self.trace(), &self.options);
         units * (self.pane.to - self.pane.from) / (right - left).max(1.0)
@@ -289,7 +292,8 @@ impl Render {
         self.pane.zoomed(self.trace(), factor, here)
     }
 
-    /// The toolbar. `show_all` is the state of "All lanes", if any lanes can be folded.
+    /// The toolbar. `show_all` is the state of the "All lanes" button, or `None` if no lane can be
+    /// hidden.
     fn tools(&self, show_all: Option<&UseStateHandle<bool>>) -> Html {
         let session = &self.props.session;
         let set = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {

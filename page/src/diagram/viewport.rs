@@ -14,7 +14,7 @@ pub struct Viewport {
     pub axis: Axis,
     pub from: f64,
     pub to: f64,
-    /// The cursor and the run at the last update.
+    /// The cursor and the trace at the last update, for detecting that either has changed.
     cursor: u32,
     run: *const Trace,
     /// The first and last event of the current story part, while the viewport is fitted to that
@@ -27,7 +27,7 @@ pub struct Viewport {
 impl Viewport {
     /// Returns the initial viewport.
     pub fn first(session: &Session) -> Viewport {
-        // Logs are bursty, so space their events evenly.
+        // Events in imported logs come in bursts, so space them evenly instead of by time.
         let axis = if session.trace.is_recorded() { Axis::Steps } else { Axis::Time };
         let to = page(&session.trace, axis);
         let run = Rc::as_ptr(&session.trace);
@@ -35,7 +35,8 @@ impl Viewport {
         Viewport { axis, from: 0.0, to, cursor, run, part, is_held: false }.near(session)
     }
 
-    /// Returns the viewport moved just enough to show the playhead, if the playhead has moved.
+    /// Returns the viewport updated to keep the playhead in view, or fitted to a new story part. It
+    /// stays the same unless the cursor or the run has changed.
     pub fn following(self, session: &Session) -> Viewport {
         let run = Rc::as_ptr(&session.trace);
         let same = (self.cursor, self.run) == (session.cursor, run);
@@ -51,8 +52,8 @@ impl Viewport {
             next.part = None;
         }
         if self.run != run && next.to - next.from > page(&session.trace, next.axis) {
-            // Limit the width to the default, because the same fraction of a longer run could hold
-            // thousands of events.
+            // The run has changed. Limit the width to the default, because the same fraction of a
+            // longer run could hold thousands of events.
             next.to = next.from + page(&session.trace, next.axis);
         }
         next.near(session)
@@ -77,7 +78,8 @@ impl Viewport {
     fn around(self, trace: &Trace, (first, last): (u32, u32)) -> Viewport {
         let events = [first, (first + 1).min(last), last];
         let [from, second, to] = events.map(|event| share_of(trace, self.axis, event));
-        // Skip a long idle period at the start, which would squeeze the other events against the
+        // If the first event sends nothing and the wait after it is longer than the rest of the
+        // range, start at the second event. The wait would squeeze the other events against the
         // right edge.
         let is_idle = trace.record(first).sent.is_empty() && second < to;
         let from = if is_idle && second - from > to - second { second } else { from };
@@ -102,7 +104,7 @@ impl Viewport {
         share_of(&session.trace, self.axis, session.cursor)
     }
 
-    /// Scales the width by `factor`, keeping `around` fixed.
+    /// Scales the width by `factor`. The point `around`, a fraction of the axis, stays in place.
     pub fn zoomed(self, trace: &Trace, factor: f64, around: f64) -> Viewport {
         let least = least_width(trace, self.axis);
         let factor = factor.max(least / (self.to - self.from).max(1e-9));
@@ -136,8 +138,9 @@ impl Viewport {
 
 /// Returns the event range of the story part to zoom in on, during the first reading of a story.
 ///
-/// Returns `None` at the start, while a cut or an event is selected, and if the run has charts,
-/// which share the axis and need to show earlier values.
+/// Returns `None` before the first step, and while a cut is shown or an event is selected. Also
+/// returns `None` if the run has charts, because they share the axis and need to show earlier
+/// values.
 fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     let has_begun = session.cursor > session.trace.opening;
     let is_studied = session.cut.is_some() || matches!(session.selected, Some(Target::Event(_)));

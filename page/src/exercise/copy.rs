@@ -1,4 +1,5 @@
-//! The buttons that copy a hand-in and an assignment link.
+//! The buttons that copy links: a student's hand-in, and the assignment link that a lecturer sends
+//! to a class.
 
 use crate::browser::{href, window};
 use crate::panel::Panel;
@@ -78,7 +79,7 @@ pub struct AssignProps {
     pub pattern: &'static str,
     /// The pattern's `exercises.txt`.
     pub exercises: &'static str,
-    /// The built-in exercise.
+    /// The id of the built-in exercise to assign.
     pub id: String,
 }
 

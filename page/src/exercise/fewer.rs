@@ -1,4 +1,5 @@
-//! "Can it be done with fewer?": model-checks an exercise with one intervention fewer.
+//! The "Can it be done with N?" button of a solved exercise. It runs the model checker to try to
+//! prove that the exercise cannot be solved with one intervention fewer than the learner used.
 
 use crate::workers::{self, Job};
 use patternscope::exercise::proof;

@@ -1,4 +1,5 @@
-//! The goals of a custom exercise, in plain words. A built-in exercise states them in its task.
+//! States the goals of a custom exercise in plain words. A built-in exercise does not need this,
+//! because its task text already states them.
 
 use crate::panel::Panel;
 use crate::text::prose;

@@ -16,7 +16,7 @@ use patternscope::session::progress::Progress;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The explanation of assignments and of the tag in the lists.
+/// The hint below the lists, which explains assignment links and the "practice only" tag.
 const ASSIGNING: &str = "To give each student a variant, open an exercise and choose Copy \
     assignment link. In an exercise marked “practice only”, one solution fits many variants.";
 
@@ -57,7 +57,7 @@ fn marking(panel: &Panel) -> Link {
     Link::of(Page::Mark.name()).with_param("of", exercise.as_deref())
 }
 
-/// A card for the pattern's first unsolved exercise.
+/// A card for the pattern's first unsolved exercise, or for its first exercise if all are solved.
 pub fn next(pattern: &str) -> Html {
     let (catalog, known) = (catalog_with_exercises(), progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
@@ -106,7 +106,7 @@ fn items(listed: &Listed, now: Option<&str>) -> Html {
 #[component]
 pub fn All() -> Html {
     let catalog = catalog_with_exercises();
-    // Importing progress from a file has to re-render the whole page.
+    // This counter changes when progress is imported from a file, which re-renders the whole page.
     let seen = use_state(|| 0);
     let read = {
         let seen = seen.clone();

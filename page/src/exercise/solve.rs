@@ -83,12 +83,13 @@ pub fn Solve(panel: &Panel) -> Html {
     }
 }
 
-/// Returns what a verdict depends on. Two variants can have the same run but different goals.
+/// Returns the memoization key for an attempt's verdict: the run plus the exercise's id. The id is
+/// needed because two variants can have the same run but different goals.
 pub(super) fn work(session: &Session) -> Link {
     Link { exercise: session.link.exercise.clone(), ..session.link.experiment() }
 }
 
-/// Saves the learner's own solution as progress.
+/// Records the exercise as solved in the saved progress, if the learner solved it themselves.
 #[hook]
 fn use_solved(session: &Rc<Session>) {
     let session = session.clone();
@@ -129,7 +130,8 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
     }
 }
 
-/// Returns a learner's own intervention with its index in the link.
+/// Returns `act` with its index in the link if the learner added it, or `None` if it comes from the
+/// story or the exercise.
 fn own(act: &Planned) -> Option<(u32, &Planned)> {
     match act.source {
         Source::Link(place) => Some((place, act)),
@@ -279,7 +281,8 @@ fn interventions(count: u32) -> String {
     format!("{count} intervention{}", if count == 1 { "" } else { "s" })
 }
 
-/// Why a guarantee broke, in the engine's words, and where.
+/// For each guarantee that the goals ask to break, shows why it broke and a button that goes to
+/// that event.
 fn broken(panel: &Panel) -> Html {
     use patternscope::run::trace::Standing;
     let goals = panel.session.exercise.iter().flat_map(|it| &it.goals);
@@ -338,13 +341,15 @@ fn onward(panel: &Panel, solved: &Exercise) -> Html {
     }
 }
 
-/// Returns the par: the declared one, or for a variant the one that the search found.
+/// Returns the par, which is the fewest interventions known to solve the exercise. It is declared
+/// by the exercise or, for a generated variant, found by the solver.
 fn fewest(exercise: &Exercise) -> Option<Least> {
     let found = || super::variant::fewest(&exercise.id).map(|count| Least { count, proved: false });
     exercise.least.or_else(found)
 }
 
-/// States the par, unless the task is to find it.
+/// States the fewest interventions known to solve the exercise, unless finding that number is the
+/// task.
 fn least(exercise: &Exercise) -> Html {
     let shown = fewest(exercise).filter(|_| !exercise.asks_for_fewest());
     let Some(Least { count, proved }) = shown else { return html! {} };

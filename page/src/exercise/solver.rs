@@ -14,7 +14,7 @@ pub struct Props {
     pub notify: Callback<Sought>,
 }
 
-/// A progress bar whose search runs for as long as it is mounted.
+/// A progress bar that runs the search. Unmounting it cancels the search.
 pub struct Solver {
     share: f64,
     _job: Job,

@@ -1,4 +1,5 @@
-//! The student ID of an assignment: the form that asks for it, and the line that shows it.
+//! The student ID in an assignment, which selects the student's own variant of the exercise. This
+//! file has the form that asks for the ID, and the line that shows it.
 
 use super::copy::HandIn;
 use super::solve::work;
@@ -26,7 +27,7 @@ pub fn remember_id(student: &str) {
     }
 }
 
-/// Returns the address of the exercise `id`, with the notes and the layout of `session`.
+/// Returns the address of the exercise `id`, keeping the notes and the embed mode of `session`.
 fn address(session: &Session, id: String) -> String {
     let Link { pattern, notes, embed, .. } = session.link.clone();
     href(&Link { pattern, notes, embed, exercise: Some(id), ..Link::default() })
@@ -108,8 +109,8 @@ pub fn identity(session: &Session) -> Html {
     }
 }
 
-/// The controls below an embedded assignment's task: the form, and then the verdict and the
-/// hand-in button.
+/// The controls below an embedded assignment's task. They ask for the student ID first. Once it is
+/// entered, they show the verdict and the hand-in button.
 #[component]
 pub fn Embedded(panel: &Panel) -> Html {
     let session = &panel.session;

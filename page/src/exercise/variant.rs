@@ -1,4 +1,5 @@
-//! "Another one like this": finds the next solvable variant of an exercise, and its par.
+//! The "Another one like this" button. It tries numbered variants of an exercise until the solver
+//! can solve one, opens that variant, and remembers how many interventions the solver needed.
 
 use super::solver::Solver;
 use crate::browser::{href, window};
@@ -23,7 +24,7 @@ pub fn fewest(id: &str) -> Option<u32> {
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub pattern: &'static str,
-    /// The exercise that was solved.
+    /// The id of the exercise that was just solved.
     pub id: String,
 }
 

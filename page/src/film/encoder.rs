@@ -1,4 +1,5 @@
-//! A GIF encoder driven by byte-encoded commands, so that it can run in a worker.
+//! A GIF encoder whose commands and replies are byte arrays, so that they can be sent to and from a
+//! web worker.
 //!
 //! Send `Count` for each sample frame to build the palette, then `Begin`, `Add` for each frame, and
 //! `End`. Another `Begin` starts a new file with the same palette.
@@ -58,7 +59,8 @@ pub struct Encoder {
 }
 
 impl Encoder {
-    /// Executes a serialized command. Returns its reply, or `None` if it fails or is out of order.
+    /// Executes a serialized command and returns its reply. Returns `None` if the command fails or
+    /// comes in the wrong order, such as `Add` before `Begin`.
     pub fn take(&mut self, step: &[u8]) -> Option<Vec<u8>> {
         match Step::read(step)? {
             Step::Count(picture) => {

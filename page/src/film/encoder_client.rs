@@ -58,8 +58,8 @@ impl Worker {
                 let _ = resolve.call1(&JsValue::NULL, &answer);
             }
         });
-        // The same handler receives replies and failures. A failure resolves the request without a
-        // value.
+        // The same handler receives replies and worker failures. On a failure it is called without
+        // an argument, so `ask` returns `None`.
         let handler = handler.into_js_value();
         Ok(Worker { send: hire(&handler, &handler)?, waiting })
     }

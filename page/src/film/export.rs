@@ -18,7 +18,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::Callback;
 
-/// Number of frame pairs to sample at events, and again between events.
+/// Maximum number of pairs of consecutive frames to sample in each of two groups: pairs across
+/// which the event or the caption changes, and all other pairs.
 const SAMPLES: usize = 5;
 
 /// A progress report of an export.
@@ -40,7 +41,7 @@ impl Drop for Export {
     }
 }
 
-/// Estimates the size of a GIF.
+/// Estimates the size of the GIF in the background, and reports it as `Progress::About`.
 pub fn estimate_size(settings: Settings, notify: Callback<Progress>) -> Export {
     let stopped = CancelFlag::default();
     let making = Export(stopped.clone());
@@ -80,7 +81,7 @@ pub fn make(settings: Settings, notify: Callback<Progress>) -> Export {
     making
 }
 
-/// Saves a picture of what the page shows, for a slide.
+/// Saves the current moment as a PNG in the slide size, and calls `notify` with a status message.
 pub fn still(session: &Rc<Session>, notify: Callback<String>) {
     let (session, name) = (session.clone(), format!("{}.slide.png", session.link.pattern));
     spawn_local(async move {
@@ -93,7 +94,8 @@ pub fn still(session: &Rc<Session>, notify: Callback<String>) {
             let renderer = Renderer::new(&session, Size::Slide, from, to)?.like_page();
             let shot =
                 Frame { event, time: trace.record(event).time, percent: 0, caption: 0, ms: 0 };
-            // Use the caption of the current story part, even if a later part has the same event.
+            // Several story parts can share an event. Use the caption of the part that the page
+            // shows, not simply the event's last caption.
             let is_told = |caption: &Caption| {
                 caption.part.is_empty() || session.part().is_none_or(|it| it.id == caption.part)
             };
@@ -124,15 +126,17 @@ pub fn bytes(count: f64) -> String {
     }
 }
 
-/// Samples some frames. Returns an empty GIF with their palette and the estimated final size, or
-/// `None` if canceled.
+/// Encodes a few sample frames to build the palette and to estimate the file size. Returns an
+/// encoder that has begun a new file with that palette, and the estimate in bytes. Returns `None`
+/// if canceled.
 async fn sample(
     settings: &Settings,
     plan: &Plan,
     stopped: &CancelFlag,
 ) -> Result<Option<(Encoding, usize)>, JsValue> {
     let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
-    // Sample frame pairs at events separately from those between events, where fewer pixels change.
+    // Split the pairs of consecutive frames into two groups, and sample each separately. Many
+    // pixels change when the event or the caption changes, but few change during motion.
     let turns = |at: &usize| {
         let (one, next) = (plan.shots[*at], plan.shots[at + 1]);
         (one.event, one.caption) != (next.event, next.caption)
@@ -164,7 +168,7 @@ async fn sample(
         let mut changed = 0;
         for pair in pairs.by_ref().take(chosen.len()) {
             let before = length(&encoding.take(Step::Add(&pair[0], 0)).await?);
-            // The first frame is stored in full.
+            // The film's first frame is stored in full, so count the size of one full frame.
             sum = if sum == 0 { before } else { sum };
             changed += length(&encoding.take(Step::Add(&pair[1], 0)).await?) - before;
         }

@@ -1,6 +1,7 @@
-//! Renders one frame of a film: the caption, the stage and the diagram, as a single SVG.
+//! Renders one frame of a film. The caption, the stage (the picture of the nodes) and the
+//! space-time diagram are combined into one SVG, which is then drawn on a canvas.
 //!
-//! There is a layout for each frame size, chat and slide:
+//! Each of the two frame sizes has its own layout:
 //!
 //! ```text
 //! chat   caption          slide   caption │ stage
@@ -31,15 +32,18 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url
 
 /// Maximum zoom of the cards on the stage.
 const LARGEST: f64 = 1.6;
-/// With at most `FEW` nodes, cards are enlarged on a stage wider than `USUAL`.
+/// If a run has at most `FEW` nodes and the stage is wider than `USUAL` pixels, the cards are
+/// enlarged at least by the ratio of the two widths.
 const FEW: usize = 8;
 const USUAL: f64 = 700.0;
 /// Zoom of a diagram that has at most `LANES` lanes.
 const CLOSER: f64 = 1.2;
 const LANES: usize = 6;
-/// Maximum number of events for showing the whole run. Longer runs show only the film's range.
+/// The diagram shows the whole run if it has at most this many events. Otherwise, it shows only the
+/// events that the film covers.
 const WHOLE: u32 = 60;
-/// Margin at each end of that range, as a fraction of its length.
+/// Margin at each end of the diagram when it shows only the film's events, as a fraction of their
+/// time span.
 const MARGIN: f64 = 0.04;
 
 /// The frame size, by intended use.
@@ -51,19 +55,19 @@ pub enum Size {
     Slide,
 }
 
-/// The layout of a frame.
+/// The layout of a frame, in pixels.
 struct Layout {
     /// The caption's left, top, width and bottom.
     words: [f64; 4],
     /// Font sizes of the title and the text.
     font_sizes: [f64; 2],
-    /// Left, top, width and height.
+    /// The stage's left, top, width and height. `diagram` has the same form.
     stage: [f64; 4],
     diagram: [f64; 4],
 }
 
 impl Size {
-    /// Returns the width and the height.
+    /// Returns the width and the height, in pixels.
     pub fn pixels(self) -> (u32, u32) {
         match self {
             Size::Chat => (640, 640),
@@ -94,7 +98,7 @@ pub struct Renderer {
     session: Rc<Session>,
     size: Size,
     css: String,
-    /// The CSS for the caption only.
+    /// The CSS for the caption and the background, including the theme's colors.
     words: String,
     /// The font family.
     fonts: String,
@@ -150,7 +154,8 @@ impl Renderer {
         })
     }
 
-    /// Applies the page's selection, comparison and cut to the frames.
+    /// Makes the frames' diagram match the page's: the same selection, compared event, cut, clocks
+    /// and hidden events.
     pub fn like_page(mut self) -> Renderer {
         let session = &self.session;
         self.diagram = SpacetimeOptions {
@@ -166,7 +171,8 @@ impl Renderer {
         self
     }
 
-    /// Draws a frame on the canvas, yielding between its parts.
+    /// Draws a frame on the canvas. Yields to the browser after rendering the stage and after
+    /// rendering the diagram.
     pub async fn draw(&self, shot: Frame, caption: &Caption) -> Result<(), JsValue> {
         let stage = self.scene(shot, caption).unwrap_or_else(|| self.stage(shot));
         pause(0.0).await;
@@ -178,7 +184,8 @@ impl Renderer {
         self.context.draw_image_with_html_image_element(&image, 0.0, 0.0)
     }
 
-    /// Redraws the current frame, because a recorder only captures when something is drawn.
+    /// Redraws the current frame, because the video recorder captures the canvas only when
+    /// something is drawn on it.
     pub fn again(&self) -> Result<(), JsValue> {
         self.context.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0)
     }
@@ -199,7 +206,8 @@ impl Renderer {
         Ok(data.data().0)
     }
 
-    /// Returns the pattern's own scene, if it draws one that can be read at this size.
+    /// Returns the pattern's own scene as SVG, or `None` if it has no scene that is legible at this
+    /// size.
     fn scene(&self, shot: Frame, caption: &Caption) -> Option<String> {
         let (session, [left, top, wide, high]) = (&self.session, self.size.layout().stage);
         let at = |event: u32, room: Room| {
@@ -245,7 +253,7 @@ impl Renderer {
         self.placed(scene, shot, Sheet::Diagram, [left, top, closer])
     }
 
-    /// Returns a drawing as SVG, translated and scaled by `place`.
+    /// Returns a drawing as SVG, positioned by `place`, which is `[left, top, scale]`.
     fn placed(&self, mut scene: Scene, shot: Frame, sheet: Sheet, place: [f64; 3]) -> String {
         move_to(&mut scene.shapes, shot.time);
         let ([left, top, times], drawn) = (place, svg(&scene, sheet, &self.css));

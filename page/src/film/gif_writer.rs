@@ -10,7 +10,7 @@ const TRANSPARENT: u8 = 0;
 /// Bits per channel to which colors are quantized.
 const BITS: u32 = 6;
 
-/// A color histogram.
+/// A color histogram. Each bucket holds its pixel count and the first color that fell into it.
 pub struct Histogram(Vec<(u64, [u8; 3])>);
 
 /// Returns a color's histogram bucket.
@@ -47,8 +47,8 @@ impl Histogram {
         }
     }
 
-    /// Builds a palette greedily, always adding the color with the largest frequency-weighted
-    /// error.
+    /// Builds a palette greedily. Each round adds the color with the largest product of its pixel
+    /// count and its squared distance to the nearest color chosen so far.
     pub fn palette(self) -> Palette {
         let mut all: Vec<(u64, [u8; 3], u64)> = Vec::new();
         all.extend(
@@ -72,9 +72,9 @@ impl Histogram {
 /// The palette of a film.
 #[derive(Clone)]
 pub struct Palette {
-    /// The colors. Their indices start at 1.
+    /// The colors. `colors[i]` has the palette index `i + 1`, because index 0 is transparent.
     colors: Vec<[u8; 3]>,
-    /// Memoized palette index of each histogram bucket.
+    /// Memoized palette index of each histogram bucket, or `TRANSPARENT` if not yet looked up.
     known: Vec<u8>,
 }
 
@@ -97,7 +97,8 @@ pub struct GifWriter {
     width: usize,
     /// The previous frame, as palette indices.
     before: Vec<u8>,
-    /// The frame that is not yet written, and its duration.
+    /// The latest frame and its duration in ms. It is not written yet, because identical frames
+    /// that follow extend its duration.
     waiting: Option<(Frame<'static>, u32)>,
 }
 
@@ -147,7 +148,8 @@ impl GifWriter {
     }
 }
 
-/// Returns the delta frame between two images, or `None` if they are equal.
+/// Returns a frame with only the rectangle that changed, or `None` if the images are equal. Both
+/// images hold palette indices.
 fn changes(before: &[u8], now: &[u8], width: usize) -> Option<Frame<'static>> {
     let rows = || before.chunks_exact(width).zip(now.chunks_exact(width));
     let differ = |(one, other): (&u8, &u8)| one != other;
@@ -159,7 +161,8 @@ fn changes(before: &[u8], now: &[u8], width: usize) -> Option<Frame<'static>> {
     let mut last = TRANSPARENT;
     for (one, other) in rows().take(bottom + 1).skip(top) {
         for (one, other) in one[left..=right].iter().zip(&other[left..=right]) {
-            // Runs of one index compress well, so an unchanged pixel may continue the current run.
+            // An unchanged pixel is normally transparent. If it has the same index as the previous
+            // pixel, keep that index instead, because runs of one index compress well.
             last = if one == other && *other != last { TRANSPARENT } else { *other };
             buffer.push(last);
         }

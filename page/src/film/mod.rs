@@ -1,4 +1,5 @@
-//! Exports part of a run as a GIF or a video, or one moment as a PNG for a slide.
+//! Exports part of a run as a film (an animated GIF or a video), or one moment as a PNG for a
+//! slide.
 
 pub mod encoder;
 mod encoder_client;
@@ -43,13 +44,14 @@ pub enum Msg {
     Report(Progress),
 }
 
-/// The share dialog's rows for films and stills, with the film's form.
+/// The part of the share dialog that exports films and still images, including the form with the
+/// film's settings.
 pub struct Film {
     is_open: bool,
     /// Whether the form was just opened and may need scrolling into view.
     opens: bool,
     settings: Settings,
-    /// The film's duration.
+    /// The film's duration, in ms.
     ms: u32,
     /// The estimated file size, in bytes.
     about: Option<usize>,
@@ -263,7 +265,8 @@ impl Film {
             <>
                 <p class="hint" data-test="film-about">
                     { format!("It plays for about {seconds}\u{a0}s. {about}") }</p>
-                // One button starts and stops, because removing a button would lose the focus.
+                // Use one button for both starting and stopping, because replacing the focused
+                // button with another would lose the focus.
                 <div class="row">
                     if let Some(share) = self.share {
                         <ProgressBar label="Making the film" {share} />

@@ -12,21 +12,26 @@ use patternscope::session::{Session, Time};
 pub const LONGEST_MS: u32 = 90_000;
 /// Frame interval while something moves.
 const PICTURE_MS: u32 = 100;
-/// Film time for a message of median latency when nothing else happens.
+/// Playback time for a message with the median latency. This sets the film's speed.
 const FLIGHT_MS: u32 = 1_600;
-/// Film time for the median gap between events when no message is sent.
+/// Playback time for the median gap between events, which sets the speed of a film without
+/// messages. It is also the maximum for any gap in which no message is in flight.
 const ALONE_MS: u32 = 600;
-/// Minimum and maximum film time between two events. The minimum keeps each event visible.
+/// Minimum and maximum playback time between two events, before `MOVING_MS` is applied. The minimum
+/// keeps each event visible.
 const GAP_MS: (u32, u32) = (400, 1_500);
-/// Limit on the total time of motion, as long as every event stays visible.
+/// Limit on the total playback time between events. Above it, all gaps shrink in proportion, but
+/// none below half of `PICTURE_MS`, so that every event stays visible.
 const MOVING_MS: u32 = 40_000;
-/// Replaces `MOVING_MS` in a chapter, where motion does not count toward reading time.
+/// The same limit for a chapter. It is lower, because a chapter's captions are not shown during
+/// motion, so their full reading time adds to the film's length.
 const CHAPTER_MOVING_MS: u32 = 28_000;
-/// Minimum time that a caption is shown before motion resumes, and maximum reading time.
+/// Minimum and maximum time for which the film pauses at a caption.
 const READING_MS: (u32, u32) = (1_200, 8_000);
 /// Reading time per word, at 240 words per minute.
 const WORD_MS: u32 = 250;
-/// Above this duration, reading times shrink, down to the fraction `HURRY`. The film loops anyway.
+/// If a film is longer than `TARGET_MS`, its reading pauses shrink, but to no less than `HURRY`
+/// times their length. The film loops, so a viewer can read a caption again.
 const TARGET_MS: u32 = 75_000;
 const HURRY: f64 = 0.65;
 /// Duration of the last frame, in addition to its reading time.
@@ -54,16 +59,16 @@ pub struct Frame {
     pub event: u32,
     /// The simulated time, at the event or between it and the next.
     pub time: Time,
-    /// Progress toward the next event, in percent.
+    /// Progress toward the next event, in percent. It is 0 during a pause at the event.
     pub percent: u32,
-    /// Index of the caption.
+    /// Index into `Plan::captions`.
     pub caption: usize,
-    /// The frame's duration.
+    /// The frame's duration, in ms.
     pub ms: u32,
 }
 
 impl Frame {
-    /// Whether this is a motion frame rather than a pause for reading.
+    /// Whether this frame is too short to be a pause for reading, as all motion frames are.
     pub fn passes(&self) -> bool {
         self.ms < READING_MS.0
     }
@@ -76,7 +81,8 @@ pub struct Plan {
     pub captions: Vec<Caption>,
     /// The frames.
     pub shots: Vec<Frame>,
-    /// Whether it shows a chapter, whose texts each describe one moment.
+    /// Whether the film shows a chapter. A chapter's texts each describe one moment, so they are
+    /// hidden during motion.
     is_chapter: bool,
 }
 
@@ -93,15 +99,18 @@ impl Plan {
         }
     }
 
-    /// Returns the film's duration.
+    /// Returns the film's duration, in ms.
     pub fn ms(&self) -> u32 {
         self.shots.iter().map(|shot| shot.ms).sum()
     }
 }
 
-/// Returns the event range of the current story part: from the previous stop to this one, as "Next
-/// part" plays it. If that range involves no message, the part introduces what follows, so the next
-/// range is used. Without a story, returns the whole run.
+/// Returns the first and last event of the current story part, or of the whole run if no story is
+/// followed.
+///
+/// A stop is an event at which the story pauses. The range leads from the previous stop to the
+/// current one, as "Next part" plays it. If no message occurs in that range, the part only
+/// introduces what follows, so the range up to the next stop is preferred.
 pub fn part(session: &Session) -> (u32, u32) {
     let (first, last) = whole(session);
     if !session.follows() {
@@ -119,7 +128,8 @@ pub fn part(session: &Session) -> (u32, u32) {
     both().find(moves).or(both().next()).unwrap_or((first, last))
 }
 
-/// Returns the range from the run's opening event to its end, or to a chapter's last part.
+/// Returns the range from the event at which the page opens to the run's last event, or, in a
+/// chapter, to the event of its last part.
 pub fn whole(session: &Session) -> (u32, u32) {
     let chapter = session.part().and(session.chapter());
     if let Some(last) = chapter.and_then(|(_, chapter)| chapter.parts.last()) {
@@ -148,7 +158,8 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
             here = vec![caption];
         }
         let next = captions.iter().map(|one| one.at).find(|next| *next > at).unwrap_or(to).min(to);
-        // The last caption stays up during motion, which counts toward its reading time.
+        // The event's last caption stays visible during the motion up to the next caption. That
+        // time, `later`, is subtracted from its pause, except in a chapter.
         let later: u32 = gaps[(at - from) as usize..(next - from) as usize].iter().sum();
         for (place, number) in (1..).zip(&here) {
             let later = if place == here.len() && !is_chapter { later } else { 0 };
@@ -193,7 +204,8 @@ fn reading_ms(caption: &Caption) -> u32 {
     (words.min(100) * WORD_MS).clamp(READING_MS.0, READING_MS.1)
 }
 
-/// Returns the film time between consecutive events, in ms, slow enough to follow a message.
+/// Returns the playback time in ms of each gap between consecutive events. The speed is chosen so
+/// that a viewer can follow a typical message. `moving_ms` is the limit on the total.
 fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
     let passed = |at: u32, later: u32| trace.record(later).time.since(trace.record(at).time).0;
     let flights = trace.letters.iter().filter_map(|letter| match letter.ending {
@@ -230,9 +242,9 @@ fn median(all: impl Iterator<Item = u64>) -> Option<u64> {
     known.get(known.len() / 2).copied()
 }
 
-/// Returns all captions up to event `to`: the story, the link's notes and the interventions.
-/// Without a story, the events' announcements are used. Questions are omitted, since a film cannot
-/// be answered.
+/// Returns all captions up to event `to`: the story's parts, the link's notes, interventions and
+/// broken guarantees. If no story is followed, events at which a node announces something also get
+/// a caption. The story's questions are omitted, because a viewer cannot answer them.
 pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
     let trace = &session.trace;
     let stops = if session.follows() { session.stops() } else { Vec::new() };
@@ -244,8 +256,8 @@ pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
         let announced = !session.follows() && !record.notes.is_empty();
         let done = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
         let is_news = at == 0 || announced || done || !record.breaks.is_empty();
-        // In a chapter, add no captions for events after the start, because its parts cover all
-        // that matter.
+        // Describe a notable event that no story part covers. In a chapter, do so only for event 0,
+        // because the chapter's parts cover every event that matters.
         if parts.is_empty() && is_news && (session.part().is_none() || at == 0) {
             all.push(said(at, "", &happened(trace, at)));
         }
@@ -385,7 +397,7 @@ mod tests {
         }
     }
 
-    /// A part describes the events that lead up to its stop.
+    /// The range of a story part ends at the event where the story stops to show that part.
     #[test]
     fn a_part_leads_to_its_stop() {
         for (link, stretch) in [
@@ -416,7 +428,7 @@ mod tests {
         assert!(read >= reading_ms(last), "{read}: there is time to read what came of it");
     }
 
-    /// In free play, captions only describe events.
+    /// In free play, captions describe events and have no story titles.
     #[test]
     fn without_a_story_events_speak() {
         let free = open("quorum").update(&catalog(), Action::Explore);

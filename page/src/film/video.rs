@@ -12,9 +12,11 @@ use web_sys::{Blob, MediaRecorder, MediaRecorderOptions};
 /// MIME types in order of preference. Those that presentation software can open come first.
 const KINDS: [&str; 4] =
     ["video/mp4;codecs=avc1.42E01F", "video/webm;codecs=vp9", "video/webm", "video/mp4"];
-/// Approximate maximum bit rate per pixel, in bits per second.
+/// Requested bit rate, in bits per second for each pixel of the frame. Browsers treat it as an
+/// approximate maximum.
 const BITS: f64 = 1.0;
-/// Interval for redrawing a static frame, in ms, because recorders drop the last frame.
+/// Interval in ms at which an unchanged frame is drawn again. Recorders drop the last frame that
+/// was drawn, so a frame that is drawn only once could be lost.
 const AGAIN_MS: f64 = 250.0;
 
 /// Returns the first MIME type that the browser can record, if any.
@@ -34,7 +36,7 @@ fn bits(settings: &Settings) -> f64 {
     f64::from(width * height) * BITS
 }
 
-/// Returns the approximate maximum file size, in bytes.
+/// Returns the approximate maximum size in bytes of a video that lasts `ms`.
 pub fn most(settings: &Settings, ms: u32) -> usize {
     (bits(settings) / 8.0 * f64::from(ms) / 1_000.0) as usize
 }
@@ -61,7 +63,8 @@ pub async fn record(
     let mut due = 0.0;
     let mut shots = plan.shots.iter().peekable();
     while let Some(shot) = shots.next() {
-        // Drop frames if the browser draws slowly, so that the film keeps its announced duration.
+        // Skip motion frames if the browser draws too slowly, so that the video keeps the duration
+        // that the form showed.
         let is_late = played > 0.0 && due + f64::from(shot.ms) < Date::now();
         if is_late && shot.passes() && shots.peek().is_some() {
             due += f64::from(shot.ms);

@@ -1,6 +1,7 @@
-//! Word wrapping, which SVG text lacks.
+//! Word wrapping for a film's captions, because SVG does not wrap text itself.
 
-/// Wraps `text` to `width` in at most `most` lines. Truncated text ends with "…".
+/// Wraps `text` to `width` in at most `most` lines. `measured` returns the width of a string.
+/// Truncated text ends with "…".
 pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64) -> Vec<String> {
     let (mut all, mut line) = (Vec::new(), String::new());
     for word in terms(text) {

@@ -1,4 +1,5 @@
-//! "Compare settings": the current run with the same seed under every value of one parameter.
+//! The "Compare settings" panel. It repeats the current run with the same seed for every value of
+//! one parameter, and shows the outcomes side by side.
 
 use crate::browser::href;
 use crate::panel::Panel;
@@ -13,13 +14,13 @@ use patternscope::session::variants::{Cell, Line, Outcome, Variant, Variants};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// Number of findings that stay in view above the table, which has all of them.
+/// Maximum number of broken guarantees in the summary above the table. The table shows all of them.
 const FINDINGS_SHOWN: usize = 2;
 
 pub enum Msg {
     /// Open the comparison, or close it.
     Toggle,
-    /// The run with this index has this outcome.
+    /// A run of `making` has finished: its index and its outcome.
     Made(usize, Outcome),
     /// Compare the values of this parameter.
     Choose(String),
@@ -40,13 +41,16 @@ pub struct Compare {
     open: bool,
     /// Whether rows that are equal in all runs are shown.
     same: bool,
-    /// The displayed comparison. Only the first one is shown before it is complete.
+    /// The displayed comparison. While the same parameter is compared again, the old results stay
+    /// until the new ones are complete. For a newly chosen parameter, the table starts with
+    /// placeholders.
     shown: Option<Variants>,
     /// The comparison being computed to replace `shown`.
     making: Option<Variants>,
     /// The jobs for `making`.
     jobs: Vec<Job>,
-    /// Whether the user has seen the result, after which an open question no longer hides it.
+    /// Whether the user has already seen these results. If so, they stay visible when the story
+    /// asks a question.
     seen: bool,
     /// Whether the dialog is open.
     large: bool,
@@ -73,7 +77,8 @@ impl Component for Compare {
         }
     }
 
-    /// Recomputes when the experiment changes, reusing the columns whose runs are unchanged.
+    /// Recomputes when the link describes a different run, reusing the columns whose runs are
+    /// unchanged.
     fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
         let link = ctx.props().session.link.experiment();
         if link != self.link {
@@ -378,7 +383,8 @@ fn tone(cell: &Cell) -> Option<&'static str> {
     }
 }
 
-/// Lists the parameters, script lines and interventions that differ under another value.
+/// Lists the side effects of each value: other parameters that changed with it, and interventions
+/// that had no effect.
 fn remarks(variants: &Variants) -> Html {
     let line = |variant: &Variant| {
         let all = variants.remarks(variant);

@@ -25,7 +25,8 @@ pub fn state(panel: &Panel) -> Html {
     html! {
         <>
             { inspector(panel) }
-            // Hide the costs of the whole run while they could give an answer away.
+            // Hide the costs of the whole run while the story asks a question or still hides later
+            // events, because they could give an answer away.
             if !panel.session.asked() && panel.session.until().is_none() {
                 <Memo panel={panel.clone()} part={costs as fn(&Panel) -> Html} />
             }

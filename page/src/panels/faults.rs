@@ -11,7 +11,8 @@ use patternscope::session::Action;
 use patternscope::view::Target;
 use yew::prelude::*;
 
-/// Crash, restart, pause, resume, partition, heal; and the commands of the pattern.
+/// The controls that crash, restart, pause or resume a node, partition or heal the network, and
+/// send the pattern's commands. The list of interventions follows them.
 pub fn faults(panel: &Panel) -> Html {
     let session = &panel.session;
     let trace = &session.trace;

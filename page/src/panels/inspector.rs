@@ -1,4 +1,5 @@
-//! The inspector: a node's state after this event, with what this step changed.
+//! The inspector, which shows a node's state after the current event and highlights what that event
+//! changed.
 
 use crate::panel::{Highlight, Panel};
 use crate::panels::message_card::message_card;
@@ -128,7 +129,8 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
     }
 }
 
-/// Compares this node's row of cells with another node's, if the rows are comparable.
+/// Compares this node's row of cells, such as its log or vector clock, with that of a node that the
+/// user picks. Empty if no other node has a comparable row.
 fn beside(panel: &Panel, node: NodeId) -> Html {
     let session = &panel.session;
     let others = session.comparable(node);

@@ -1,4 +1,5 @@
-//! The list of scripted and manual interventions, with buttons to edit or remove them.
+//! The list of the run's interventions, both the story's and the user's, with buttons to edit or
+//! remove them.
 
 use crate::panel::{Highlight, Panel};
 use crate::text;

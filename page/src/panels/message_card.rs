@@ -8,7 +8,7 @@ use patternscope::session::Loss;
 use patternscope::view::Target;
 use yew::prelude::*;
 
-/// The card of message `at`.
+/// The details of the message with index `at` in the trace.
 pub fn message_card(panel: &Panel, at: u32) -> Html {
     let trace = &panel.session.trace;
     let Some(letter) = trace.letters.get(at as usize) else {

@@ -1,5 +1,5 @@
-//! The tool menu and the panels that it opens: settings, guarantees, the state of a node, and
-//! measurements and proofs. The same button closes a panel again.
+//! The tool menu and the panels that it opens: Settings, Guarantees, Inspect, Measure and, for some
+//! patterns, an operator tree. Pressing a panel's button again closes the panel.
 
 mod compare;
 pub mod contents;
@@ -27,13 +27,13 @@ use yew::prelude::*;
 /// A panel in the tool menu.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Which {
-    /// The algorithm, where it has no column of its own.
+    /// The default content (`Base`), for layouts in which it has no column of its own.
     Algorithm,
     /// Parameters, network settings, the seed and interventions.
     Settings,
     /// The guarantees and their verdicts.
     Guarantees,
-    /// A tree, such as the plan of a query, by its name.
+    /// An operator tree, such as a query plan. The field is the panel's label.
     Tree(&'static str),
     /// The state of a node.
     Inspect,
@@ -55,7 +55,7 @@ impl Which {
     }
 }
 
-/// The column's content when no panel is open.
+/// The content that is shown while no panel is open.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Base {
     /// The lines of the algorithm.
@@ -65,7 +65,7 @@ pub enum Base {
 }
 
 impl Base {
-    /// Returns the listing if the run has one, or else the node state.
+    /// Returns `Listing` if the run has an algorithm listing, and `State` otherwise.
     pub fn of(session: &Session) -> Base {
         if session.trace.algorithm.rows.is_empty() { Base::State } else { Base::Listing }
     }

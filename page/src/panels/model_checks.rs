@@ -1,4 +1,5 @@
-//! "All orderings": runs the pattern's bounded model checks and shows their results.
+//! The "All orderings" panel, which runs the pattern's bounded model checks and shows their
+//! results.
 
 use crate::browser::href;
 use crate::text::{capital, prose};
@@ -19,7 +20,7 @@ pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// The panel depends only on the pattern.
+/// Compares only the pattern, because the checks do not depend on the current run.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         self.session.trace.pattern == other.session.trace.pattern
@@ -27,13 +28,13 @@ impl PartialEq for Props {
 }
 
 pub enum Msg {
-    /// Begin this check, or stop it.
+    /// Start or stop the check with this index.
     Toggle(usize),
-    /// Progress of this check, and whether it has finished.
+    /// A progress report: the check's index, the report, and whether the check has finished.
     Progress(usize, News, bool),
 }
 
-/// The verdict of a check for each of its outcomes.
+/// The texts that report a check's result: `broken` if it finds a violation, and `held` otherwise.
 struct Headlines {
     broken: String,
     held: String,
@@ -52,7 +53,8 @@ impl Headlines {
     }
 }
 
-/// Returns a sentence with the settings of a check, which are not those of the current run.
+/// Returns a sentence that lists the check's own settings. A check ignores the current run's
+/// settings.
 fn settings(lesson: &dyn AnyLesson, check: &Check) -> String {
     let params = lesson.params();
     let link = Link::parse(&format!("{}?{}", lesson.about().name, check.params));
@@ -67,7 +69,7 @@ fn settings(lesson: &dyn AnyLesson, check: &Check) -> String {
 
 /// The panel of model checks.
 pub struct Checks {
-    /// Every check, with its two possible verdicts and its bounds in words.
+    /// Every check, with its result texts and the description of its bounds.
     all: Vec<(&'static Check, Headlines, AttrValue)>,
     running: SortedMap<usize, Job>,
     checked: SortedMap<usize, Checked>,
@@ -146,7 +148,8 @@ impl Checks {
                     <button class="button small" data-test="check-run" {onclick}
                         aria-label={format!("{word}: {}", check.title)}>{ word }</button>
                 </div>
-                // Progress is unknown for a check that is expected to find a violation.
+                // Only a check that is expected to hold declares its number of states, so only it
+                // gets a progress bar.
                 if let (true, Expected::Holds(all)) = (running, check.expected) {
                     <ProgressBar label="States tried" share={f64::from(states) / f64::from(all)} />
                 }

@@ -1,5 +1,6 @@
-//! Survey results as charts and tables: means with 95% confidence bands, and theoretical values.
-//! Each point links to a run close to its mean.
+//! Charts and tables for the results of a survey (many runs with different seeds). They show means
+//! with 95% confidence bands, and the values that theory predicts. Each point links to a run whose
+//! result is close to the mean.
 
 use crate::browser::href;
 use crate::widgets::svg::{number, overlaid, picture};
@@ -13,7 +14,8 @@ use yew::prelude::*;
 const WIDTH: f64 = 280.0;
 const HEIGHT: f64 = 160.0;
 
-/// The origin of a survey. An ad hoc survey shows its table unfolded.
+/// Whether the pattern declares the survey or the user set it up. The tables of a declared survey
+/// start collapsed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Asked {
     Declared,
@@ -35,10 +37,12 @@ impl PartialEq for Props {
     }
 }
 
-/// A row's summary for one chart, and the address of a run close to the mean.
+/// The statistics of one survey row for one plot, and the address of a run close to their mean.
+/// `None` if no run of the row has reported the plot's metric.
 type Seen = Option<(Summary, String)>;
 
-/// Summarizes every row of every series. This sorts all samples, so the chart and table share it.
+/// Summarizes every row of every series, indexed by series and then by row. This sorts all samples,
+/// so it is done once and shared by the chart and the table.
 fn seen(survey: &Survey, plot: &Plot) -> Vec<Vec<Seen>> {
     let one = |row: &SurveyRow| {
         let summary = row.summary(plot)?;
@@ -50,7 +54,7 @@ fn seen(survey: &Survey, plot: &Plot) -> Vec<Vec<Seen>> {
 /// The survey's results so far.
 #[component]
 pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
-    // Render the tables only once they have been unfolded, because they take half of the render
+    // Render the tables only once the user has expanded them, because they take half of the render
     // time.
     let was_opened = use_state_eq(|| false);
     let open = was_opened.setter();
@@ -119,7 +123,8 @@ fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
         let seen = seen.map(|seen| measured(&seen, plot)).unwrap_or_default();
         let name = if name.is_empty() { String::new() } else { format!("{name}, ") };
         let told = format!("{name}{}: {seen}. Opens a run near this mean.", row.value);
-        // Hit areas of neighboring points must not overlap.
+        // Limit the clickable radius to half the distance to the nearest point, so that neighbors
+        // do not overlap.
         let others = plotted.marks.iter().filter(|other| (other.0, other.1) != (*line, *value));
         let halves = others.map(|(.., other)| (other.x - at.x).hypot(other.y - at.y) / 2.0);
         let r = number(halves.fold(9.0, f64::min).max(2.0));

@@ -34,7 +34,8 @@ fn members(panel: &Panel, group: Group) -> Vec<&Param> {
     let declared = &panel.session.declared;
     let all = declared.params.iter().filter(|param| param.group == group);
     let typed = |param: &Param| panel.session.link.param(param.name).is_some();
-    // Rules are switched in the algorithm listing.
+    // Leave out the list of switched-off rules, because the algorithm listing has a switch for each
+    // rule.
     let all = all.filter(|param| !matches!(param.kind, Kind::Several(_)));
     all.filter(|param| param.applies(&declared.values) || typed(param)).collect()
 }
@@ -46,7 +47,7 @@ fn fields(panel: &Panel, group: Group) -> Html {
     }
 }
 
-/// A folded group that shows how many of its parameters were changed.
+/// A collapsible group of parameters, whose heading shows how many of them the link sets.
 fn folded(panel: &Panel, group: Group, title: &'static str) -> Html {
     let members = members(panel, group);
     let changed = members.iter().filter(|param| panel.session.link.param(param.name).is_some());

@@ -1,4 +1,5 @@
-//! "Many runs": the pattern's predefined surveys, and the current experiment over many seeds.
+//! The "Many runs" panel. A survey repeats a run with many seeds and summarizes the results. The
+//! panel offers the pattern's predefined surveys, and a survey of the user's current settings.
 
 use crate::browser::href;
 use crate::panels::plot::{Answer, Asked};
@@ -14,9 +15,9 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Number of runs per value in an ad hoc survey.
+/// Number of runs in the survey of the current settings, for each value of the varied parameter.
 const RUNS: u32 = 400;
-/// Number of findings that stay in view above the charts.
+/// Maximum number of broken guarantees in the summary above the charts.
 const FINDINGS_SHOWN: usize = 2;
 /// Minimum interval between redraws while results arrive.
 const PAINT_MS: f64 = 200.0;
@@ -26,7 +27,8 @@ pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// Identifies a survey: a predefined one by index, or the one of the current experiment.
+/// Identifies a survey: a predefined one by its index, or the survey of the current settings
+/// (`Own`).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Question {
     Declared(usize),
@@ -36,13 +38,14 @@ pub enum Question {
 pub enum Msg {
     /// Start or stop a survey.
     Toggle(Question),
-    /// Results for this row.
+    /// A job has reported results for this survey's row with this index.
     Measured(Question, usize, News),
     /// Show this metric.
     Metric(String),
     /// Vary this parameter, or none if the name is empty.
     Vary(String),
-    /// Run with or without the story's script.
+    /// Run with the story's scripted interventions if the text is empty, and without them
+    /// otherwise.
     Under(String),
 }
 
@@ -51,8 +54,8 @@ pub struct Surveys {
     catalog: Catalog,
     link: Link,
     surveys: SortedMap<Question, Survey>,
-    /// Each survey's last drawn snapshot and its time, so that one survey does not redraw the
-    /// others.
+    /// Each survey's last drawn snapshot, with the time in ms at which it was taken. A survey's
+    /// charts are redrawn only when its own snapshot is replaced.
     drawn: SortedMap<Question, (Rc<Survey>, f64)>,
     running: SortedMap<Question, Vec<Job>>,
     metric: Option<String>,
@@ -77,8 +80,8 @@ impl Component for Surveys {
         }
     }
 
-    /// Discards the results when the experiment changes, unless the new one is among the measured
-    /// runs.
+    /// Discards all surveys if the pattern changes. If only the run changes, discards the survey of
+    /// the current settings, unless the new run is one of that survey's runs, apart from its seed.
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let link = ctx.props().session.link.experiment();
         if link == self.link {
@@ -155,7 +158,7 @@ impl Surveys {
         self.running.contains_key(&asked)
     }
 
-    /// Discards the survey of the current experiment.
+    /// Discards the survey of the current settings.
     fn forget(&mut self) {
         self.surveys.remove(&Question::Own);
         self.drawn.remove(&Question::Own);
@@ -267,7 +270,8 @@ impl Surveys {
         }
     }
 
-    /// Returns the current link without the story's script, if the pattern has such a variant.
+    /// Returns the current link with the pattern's measuring workload in place of the story's
+    /// script, and without interventions. Returns `None` if that workload would change no setting.
     fn bare(&self, session: &Session) -> Option<Link> {
         Survey::bare(&self.link, session.declared.study.measure)
     }
@@ -320,7 +324,8 @@ impl Surveys {
         }
     }
 
-    /// Describes the experiment that was measured.
+    /// Says whether the survey measured the current run as it is, or without the story and the
+    /// user's interventions.
     fn measured(&self, survey: &Survey, session: &Session) -> Html {
         if survey.has(&self.link) {
             return html! { "Measured: this experiment as it is, with all that is done in it." };

@@ -1,4 +1,5 @@
-//! Keeps unfolded answers open while the reader looks at one of their runs.
+//! Remembers which answers the reader had expanded when following a link to a run, and expands them
+//! again when the reader comes back.
 
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;

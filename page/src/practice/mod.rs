@@ -1,5 +1,5 @@
-//! Interview practice: the reader answers a question, compares with the guide's answer, and rates
-//! the attempt. Poorly answered questions come up again.
+//! Interview practice: the reader answers a question, compares their answer with the guide's, and
+//! rates their own attempt. Questions that went badly come up again.
 
 pub mod folds;
 
@@ -23,14 +23,15 @@ struct Visit {
     address: String,
     /// The topic that the filter is set to.
     topic: String,
-    /// The id of the question.
+    /// The id of the current question.
     question: String,
     /// Whether its answer is shown.
     is_open: bool,
 }
 
 thread_local! {
-    /// The latest visit. It lasts until the reader goes home.
+    /// The state of the latest visit to the practice page. It is cleared when the reader opens the
+    /// home page.
     static ASKED: RefCell<Option<Visit>> = const { RefCell::new(None) };
     /// The reader's answers by question id, kept until the page is reloaded.
     static WRITTEN: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
@@ -41,7 +42,8 @@ pub fn leave() {
     ASKED.take();
 }
 
-/// A link back to the question whose run is shown, if any.
+/// A link back to the practice page, shown beside a run. Empty unless a practice visit is in
+/// progress.
 pub fn way_back() -> Html {
     let is_asked = ASKED.with_borrow(Option::is_some);
     html! {
@@ -110,7 +112,7 @@ pub struct Props {
 /// The practice page, which shows one question at a time.
 #[component]
 pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Props) -> Html {
-    // An address that asks for another topic starts afresh.
+    // Resume the earlier visit, unless the address asks for a different topic.
     let earlier = ASKED.with_borrow(Clone::clone);
     let earlier = earlier.filter(|visit| address.is_empty() || visit.address == *address);
     let earlier = earlier.as_ref();

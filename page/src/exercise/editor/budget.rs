@@ -1,4 +1,5 @@
-//! The editor's budget: the interventions that students may use, how often, and on which nodes.
+//! The budget section of the exercise editor: the interventions that students may use, how often,
+//! and on which nodes.
 
 use super::controls::{Select, problem, remove_button, suggestion, value};
 use super::state::Form;
@@ -8,7 +9,8 @@ use yew::prelude::*;
 
 const ADD: &str = "[data-test=add-budget]";
 
-/// Returns an event handler that edits the budget, which then no longer follows the suggestion.
+/// Returns an event handler that edits the budget. From the first edit on, the budget is no longer
+/// suggested from the author's solution.
 fn on_rows<E: 'static>(
     form: &Form,
     edit: impl Fn(&mut Vec<BudgetRow>, &Session, E) + 'static,

@@ -1,4 +1,5 @@
-//! Reports whether the exercise can be solved, by the author's solution or by a search.
+//! The "Check" section of the exercise editor. It reports whether the author's own solution works,
+//! and can search for a solution.
 
 use crate::exercise::solver::Solver;
 use crate::widgets::icon::icon;
@@ -20,7 +21,8 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
-    // Editing the task or a note does not outdate a search.
+    // Key the search result by the run, the goals and the budget only, so that it stays valid when
+    // the task's text or a note is edited.
     let exercise = Link { goal: link.goal.clone(), may: link.may.clone(), ..link.experiment() };
     let search = use_state(|| None::<(Link, Option<Sought>)>);
     let found = search.as_ref().filter(|(link, _)| *link == exercise).map(|(_, found)| *found);

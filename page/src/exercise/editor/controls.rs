@@ -25,7 +25,8 @@ pub(super) fn focus(css: &str) {
     }
 }
 
-/// A button that removes its own row. The focus would be lost with it, so it moves to `next`.
+/// A button that removes its own row. Because the button disappears too, it moves the focus to the
+/// element that matches the CSS selector `next`.
 pub(super) fn remove_button(label: String, next: &'static str, remove: Callback<()>) -> Html {
     let onclick = remove.reform(move |_: MouseEvent| focus(next));
     html! {
@@ -39,7 +40,9 @@ pub(super) fn problem(text: Option<String>) -> Html {
     html! { if let Some(text) = text { <p class="problem" data-test="problem">{ text }</p> } }
 }
 
-/// The line that says whether rows are suggested. Edited rows get a button that undoes the edits.
+/// Shows `text`, which says how the rows were suggested. Once the author has edited them, `reset`
+/// is `Some`, and a button that restores the suggestion is shown instead. That button moves the
+/// focus to the CSS selector `next`.
 pub(super) fn suggestion(
     text: &'static str,
     reset: Option<Callback<()>>,
@@ -67,12 +70,13 @@ pub(super) struct SelectProps {
     pub choose: Callback<String>,
 }
 
-/// A list that always shows `chosen`, even if that is not one of its options.
+/// A `<select>` that always shows `chosen`, even if that is not one of its options.
 #[component]
 pub(super) fn Select(SelectProps { label, test, options, chosen, choose }: &SelectProps) -> Html {
     let list = use_node_ref();
     {
-        // Browsers ignore the `selected` attribute of an option that the user has touched.
+        // Set the value after every render, because browsers ignore the `selected` attribute of an
+        // option once the user has changed the selection.
         let (list, chosen) = (list.clone(), chosen.clone());
         use_effect(move || {
             if let Some(list) = list.cast::<HtmlSelectElement>() {

@@ -1,4 +1,5 @@
-//! The editor's goals: a row for each, and the words that students will read.
+//! The goals section of the exercise editor: a row for each goal, with a preview of the sentence
+//! that students will read.
 
 use super::controls::{Select, problem, remove_button, suggestion, value};
 use super::state::Form;
@@ -10,7 +11,8 @@ use yew::prelude::*;
 
 const ADD: &str = "[data-test=add-goal]";
 
-/// Returns an event handler that edits the goals, which then no longer follow the suggestion.
+/// Returns an event handler that edits the goals. From the first edit on, they are no longer
+/// suggested from the author's solution.
 fn on_rows<E: 'static>(
     form: &Form,
     edit: impl Fn(&mut Vec<GoalRow>, &Session, E) + 'static,

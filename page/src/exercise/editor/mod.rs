@@ -1,5 +1,6 @@
-//! The panel that prepares a run for others. It takes the place of the story, so the run beside it
-//! can be played and changed while notes and an exercise are written.
+//! The editor ("Prepare this run for others"), in which an author adds notes to a run or turns it
+//! into an exercise. It replaces the story column, so the author can play and change the run while
+//! editing.
 
 mod budget;
 mod check;
@@ -23,7 +24,7 @@ use state::{Form, Store, use_drafts};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The two halves of the form.
+/// The editor's two tabs.
 #[derive(Copy, Clone, PartialEq)]
 enum Tab {
     Notes,
@@ -36,7 +37,8 @@ pub struct Props {
     pub close: Callback<()>,
 }
 
-/// Whether the run is a custom exercise, which has to be reopened before it can be edited.
+/// Whether the link defines its own exercise, as opposed to naming a built-in one. Its run is
+/// locked, so it has to be turned back into a draft (`Drafts::reopen`) before it can be edited.
 pub fn is_custom_exercise(session: &Session) -> bool {
     session.exercise.as_ref().is_some_and(|exercise| exercise.is_own())
 }
@@ -117,14 +119,15 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
     }
 }
 
-/// Opens a run as a new history entry, so that Back returns to the link that it replaces.
+/// Navigates to `link`, if there is one. This adds a history entry, so that Back returns to the
+/// current link.
 fn go(link: Option<Link>) {
     if let Some(link) = link {
         let _ = window().location().set_hash(&href(&link));
     }
 }
 
-/// A button that replaces the draft, and opens the run of the new one.
+/// A button that calls `replace` on the drafts, and opens the link that `replace` returns, if any.
 fn draft_button(
     store: &Store,
     panel: &Panel,

@@ -1,4 +1,5 @@
-//! The editor's notes: adding one at the current event, and editing the others in place.
+//! The editor's Notes tab, which adds a note at the current event and edits existing notes in
+//! place.
 
 use super::controls::{checked, focus, problem, remove_button, value};
 use super::state::Form;
@@ -64,7 +65,8 @@ fn new_note(form: &Form) -> Html {
             }
         }
     };
-    // The transport does the same, but it is far away in the tab order.
+    // These step buttons repeat those of the playback controls, which are far away in the tab
+    // order.
     let step = |label: &'static str, sign: &'static str, by: i32| {
         html! {
             <button class="button square small" aria-label={label} title={label}

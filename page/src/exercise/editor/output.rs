@@ -72,7 +72,8 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
     }
 }
 
-/// Says what the link holds, and repeats a failed check, which may be scrolled out of view.
+/// Says what the link contains. Also repeats the warning of the "Check" section, which may be
+/// scrolled out of view.
 fn summary(review: &Review, link: &Link) -> String {
     let kind = if link.goal.is_some() || link.exercise.is_some() { "exercise" } else { "run" };
     let notes = match review.notes {

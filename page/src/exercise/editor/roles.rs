@@ -1,4 +1,5 @@
-//! The author's interventions, each of which is either given or part of the solution.
+//! The editor's list of the author's interventions. The author marks each one as given (students
+//! start with it) or as part of the solution (it is left out of the link).
 
 use super::controls::remove_button;
 use super::state::Form;

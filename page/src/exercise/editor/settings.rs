@@ -1,4 +1,5 @@
-//! The settings that students may change, each with the value at which it starts.
+//! The section of the exercise editor that selects the settings that students may change, and sets
+//! their starting values.
 
 use super::controls::{problem, value};
 use super::state::Form;

@@ -12,7 +12,8 @@ use web_sys::Storage;
 use yew::prelude::*;
 
 thread_local! {
-    /// The drafts of each pattern. They outlive the panel, even if the browser refuses storage.
+    /// The drafts of each pattern. This in-memory copy keeps them after the editor is closed, even
+    /// if the browser blocks session storage.
     static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> = RefCell::new(SortedMap::new());
 }
 
@@ -56,7 +57,8 @@ impl Store {
     }
 }
 
-/// Returns the drafts of the session's pattern, and keeps them and the session in step.
+/// Returns the drafts of the session's pattern, and syncs them with the session in both directions:
+/// the draft follows the current run, and the draft's notes are written into the session's link.
 #[hook]
 pub(super) fn use_drafts(panel: &Panel) -> Store {
     let session = &panel.session;

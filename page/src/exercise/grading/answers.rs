@@ -8,8 +8,9 @@ use web_sys::HtmlInputElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// The points that the lecturer has typed. They are keyed by student, question and answer, so they
-/// survive another pass, and never apply to a changed answer.
+/// The points that the lecturer has entered, as raw text. They are keyed by student, question and
+/// answer, so they are kept when the class is graded again, but never apply to an answer that has
+/// changed.
 #[derive(Default)]
 pub(super) struct Marks(SortedMap<String, String>);
 
@@ -18,13 +19,14 @@ impl Marks {
         self.0.get(&key(book, student, item)).map_or("", String::as_str)
     }
 
-    /// Stores `typed`, and gives the student these points if they are valid.
+    /// Stores the entered text `typed`, and sets the student's points for the item from it. Invalid
+    /// text leaves the item ungraded.
     pub(super) fn set(&mut self, book: &mut Gradebook, student: usize, item: usize, typed: String) {
         book.students[student].grades[item].points = parse(&typed, &book.items[item].1);
         self.0.insert(key(book, student, item), typed);
     }
 
-    /// Returns `book` with the stored points.
+    /// Returns `book` with the stored points filled in for all answers that are graded by hand.
     pub(super) fn applied_to(&self, mut book: Gradebook) -> Gradebook {
         for student in 0..book.students.len() {
             for item in 0..book.items.len() {
@@ -46,7 +48,8 @@ fn key(book: &Gradebook, student: usize, item: usize) -> String {
     )
 }
 
-/// Parses points such as `2`, `1.5` or `0,25`, which must not exceed those of `item`.
+/// Parses points such as `2`, `1.5` or `0,25`. Returns `None` if the text is invalid or exceeds the
+/// item's maximum. An item that is worth no points always gets 0.
 fn parse(typed: &str, item: &Item) -> Option<f64> {
     if item.points == 0 {
         return Some(0.0);

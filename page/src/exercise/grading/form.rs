@@ -1,4 +1,5 @@
-//! The form of the grading page: the tasks, the hand-ins, and the state of the current pass.
+//! The form of the grading page: inputs for the assigned exercises and the students' hand-ins, and
+//! the button that starts grading, with its progress.
 
 use super::results::summary;
 use super::{Attachment, Grading, Msg, State};

@@ -32,7 +32,7 @@ const SLICE_MS: f64 = 12.0;
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub context: AppContext,
-    /// The link of the exercise that the user came from.
+    /// The link of the exercise that the user came from, which prefills the form. May be empty.
     pub exercise: String,
 }
 
@@ -41,25 +41,26 @@ pub enum Msg {
     Tasks(String),
     /// Files were chosen or dropped.
     Files(Vec<File>),
-    /// A file was read: its place in the order of choosing, its name and its text.
+    /// A file was read: its position among the chosen files, its name and its text.
     Read(usize, String, String),
     /// Forget the file with this index.
     Remove(usize),
     /// Start grading.
     Grade,
-    /// A pattern has loaded for the pass with this number, or failed to load.
+    /// A pattern has finished loading: the number of the grading pass that asked for it, and
+    /// whether loading succeeded.
     Loaded(u32, bool),
     /// Grade for one more time slice.
     Slice,
     /// Stop grading.
     Cancel,
-    /// Choose the rule for repeated hand-ins.
+    /// Choose which hand-in counts if a student has sent several.
     Repeats(Repeats),
     /// Read the student IDs from the column with this heading, and grade again.
     IdColumn(String),
     /// Show other rows of the results.
     List(Listing),
-    /// Set the typed points of a student for an item, both given by index.
+    /// The lecturer entered points: the student's index, the item's index and the entered text.
     Mark(usize, usize, String),
     /// Save a file.
     Save(Export),
@@ -78,7 +79,8 @@ pub enum Export {
 
 /// A file of hand-ins.
 struct Attachment {
-    /// Its place in the order of choosing. Files finish reading in any order.
+    /// The file's position in the order in which the user chose the files. It keeps them sorted,
+    /// although they finish reading in any order.
     place: usize,
     name: String,
     text: String,
@@ -86,9 +88,9 @@ struct Attachment {
 
 enum State {
     Idle,
-    /// Waiting for these patterns, the last one first.
+    /// These patterns still have to be loaded. They are taken from the end of the list.
     Loading(Plan, Vec<&'static str>),
-    /// The timer starts the next slice.
+    /// Grading is in progress. The timer starts the next slice.
     Grading(Box<Grader>, Option<Timeout>),
     Done(Box<Grader>, Gradebook),
 }
@@ -97,19 +99,21 @@ enum State {
 pub struct Grading {
     catalog: Rc<Catalog>,
     tasks: String,
-    /// The field for pasted hand-ins. It is uncontrolled, because a list can be very long.
+    /// The text area for pasted hand-ins. The text can be very long, so it is read from the DOM
+    /// when grading starts instead of being kept in the component's state.
     pasted: NodeRef,
     files: Vec<Attachment>,
     files_chosen: usize,
     ids: Ids,
     repeats: Repeats,
     state: State,
-    /// The number of the current pass, by which late callbacks of earlier ones are ignored.
+    /// The number of the current grading pass. It increases on every start and cancel, so that late
+    /// callbacks from an earlier pass can be ignored.
     pass: u32,
     marks: Marks,
     listing: Listing,
     error: Option<String>,
-    /// The result of the last download.
+    /// The status message of the last download.
     saved: String,
 }
 
@@ -149,7 +153,8 @@ impl Component for Grading {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let ondrop = ctx.link().batch_callback(|event: DragEvent| {
             let files = form::files(event.data_transfer()?.files());
-            // Dropped text goes into the field under the pointer.
+            // Handle only dropped files. The browser inserts dropped text into the field under the
+            // pointer.
             (!files.is_empty()).then(|| {
                 event.prevent_default();
                 Msg::Files(files)
@@ -241,7 +246,7 @@ impl Grading {
         self.load(ctx)
     }
 
-    /// Loads the next pattern, or starts to grade if all are there.
+    /// Loads the next pattern, or starts grading once all are loaded.
     fn load(&mut self, ctx: &Context<Self>) -> Result<(), String> {
         let State::Loading(plan, patterns) = &mut self.state else { return Ok(()) };
         if let Some(pattern) = patterns.pop() {

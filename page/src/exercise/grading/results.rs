@@ -1,4 +1,5 @@
-//! The table of grades: one row per student, which opens to show the reason for each item.
+//! The table of grades, with one row per student. A row expands to show why each item (an exercise
+//! or a question) got its points.
 
 use super::{Export, Grading, Msg};
 use crate::widgets::icon::icon;
@@ -13,7 +14,7 @@ use yew::prelude::*;
 /// Number of students that are shown at once.
 const PAGE_SIZE: usize = 50;
 
-/// The students that are listed.
+/// A filter on the students in the table.
 #[derive(Copy, Clone, Default, PartialEq, Eq)]
 pub enum Filter {
     #[default]
@@ -42,7 +43,7 @@ pub struct Listing {
 }
 
 impl Listing {
-    /// Returns the visible students, each with its index.
+    /// Returns the students on the current page, each with their index in the gradebook.
     pub(super) fn students(self, book: &Gradebook) -> impl Iterator<Item = (usize, &Student)> {
         let admitted =
             book.students.iter().enumerate().filter(move |(_, it)| self.filter.admits(it));
@@ -208,7 +209,8 @@ impl Grading {
         let is_open = listing.open == Some(at);
         let onclick = link
             .callback(move |_| Msg::List(Listing { open: (!is_open).then_some(at), ..listing }));
-        // With several items, the reasons are one click away.
+        // Show the reasons in the row itself if there is only one item, or if no item is right and
+        // all have the same reason. Otherwise, they appear when the row is expanded.
         let is_brief = book.items.len() == 1
             || student
                 .grades

@@ -13,7 +13,7 @@ use patternscope::view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Maximum run length at which every event gets a mark.
+/// Every event gets a mark on the scrubber if the index of the run's last event is at most this.
 const MARK_ALL: u32 = 80;
 /// Maximum number of marks that stay legible.
 const MARKS_MAX: usize = 240;
@@ -112,7 +112,7 @@ fn percent(event: u32, last: u32) -> String {
 
 #[derive(Properties, PartialEq)]
 struct MarksProps {
-    /// The event and the class of each mark.
+    /// The event index and the CSS class of each mark.
     all: Vec<(u32, &'static str)>,
     last: u32,
 }

@@ -9,13 +9,14 @@
 //!           ~0.hold.A-C.1 …      each move gets a time; undelivered messages are held
 //! ```
 //!
-//! Each move takes a few milliseconds, unless it waits for a timer or an fsync. A timer or fsync
-//! that would complete before its turn is postponed by slowing down the node's clock or disk. That
-//! does not always work, because the timers of one node fire in the order of its clock. Such events
-//! then happen early, and the run may deviate from the path along the way.
+//! Each move takes a few milliseconds of simulated time, unless it waits for a timer or an fsync.
+//! If a timer or fsync would complete earlier than the path has it, the link postpones it by
+//! slowing down the node's clock or disk. That does not always work, because slowing a clock cannot
+//! reorder the timers of one node. Such events are then allowed to happen early, so the run may
+//! deviate from the path.
 //!
-//! A path from the timed checker needs no postponing. Each move then takes a few microseconds, so
-//! that the moves within a tick stay in order.
+//! A path from the timed checker already respects the timers, so nothing is postponed. Each move
+//! then takes only some microseconds, which keeps the moves within one tick in order.
 //!
 //! Messages are known only once they are sent, so the link is built incrementally: run the link up
 //! to the current move, find the message, and set its arrival time. The link is returned only if
@@ -40,15 +41,16 @@ pub(crate) enum LinkMove {
     Deliver(String, String, String),
     /// A message is dropped: sender, receiver and label.
     Drop(String, String, String),
-    /// A message is duplicated. This needs no action, because the second delivery implies it.
+    /// A message is duplicated. This move adds nothing to the link: the duplicate is created when
+    /// the path delivers the message a second time.
     Duplicate,
-    /// A node's timer fires, or one of its fsyncs completes.
+    /// A node's timer fires, or one of its fsyncs completes: the node's code, and which of the two.
     Local(String, RecordKind),
     /// A fault's verb, such as `crash`, and the code of the affected node.
     Fault(&'static str, String),
     /// A node's initial clock setting, as node code, offset and rate: `A.0,60%`.
     Clock(String),
-    /// Time advances to this tick.
+    /// The timed checker advances to the next tick, which is at this time.
     Tick(Time),
 }
 
@@ -115,12 +117,14 @@ struct LinkBuilder<'d> {
     slow: SortedSet<(String, RecordKind)>,
     early: EarlyPolicy,
     now: Time,
-    /// The previous and the current tick, in a timed path.
+    /// The times of the previous and the current tick. `None` unless the path is from the timed
+    /// checker.
     ticks: Option<(Time, Time)>,
     step_us: u64,
 }
 
-/// Returns the verb that postpones events of `kind`, with its slow and its normal setting.
+/// Returns the intervention that postpones events of `kind`, as its verb and two arguments: the one
+/// that slows the disk or clock down, and the one that restores it.
 fn slowdown(kind: RecordKind) -> (&'static str, [&'static str; 2]) {
     match kind {
         RecordKind::Forced => ("disk", ["10s", "normal"]),
@@ -141,14 +145,14 @@ enum EarlyPolicy {
 /// default, which links omit.
 const SEEDS: std::ops::RangeInclusive<u32> = 1..=8;
 
-/// Candidate durations of one move, in microseconds. The longest one with which no timer fires out
-/// of turn is used.
+/// Candidate durations of one move, in microseconds. They are tried from the longest down, until
+/// one gives a run that violates the property.
 const STEPS_US: [u64; 4] = [10_000, 5_000, 2_000, 1_000];
 /// Candidate durations of one move in a path from the timed checker, in microseconds.
 const TIMED_STEPS_US: [u64; 2] = [100, 10];
 
-/// Builds a link whose run follows `path` and violates `property`. Returns the link, the violating
-/// event and the reason, or `None` if no such link is found.
+/// Builds a link whose run follows `path` and violates `property`. Returns the link, the index of
+/// the violating event and a description of the violation, or `None` if no such link is found.
 pub(crate) fn build_link(
     runner: &dyn Runner,
     base: &Link,
@@ -247,8 +251,8 @@ impl LinkBuilder<'_> {
                 let (name, _) = self.find_pending(&messages, from, to, label)?;
                 self.lost.insert(name);
             }
-            // In a timed path, a timer or fsync happens when it is due, possibly before earlier
-            // moves. So never set the time back.
+            // In a timed path, a timer or fsync happens when it is due. That can be earlier than
+            // the times already given to previous moves, so make sure that `now` does not go back.
             LinkMove::Local(..) if self.ticks.is_some() => {
                 self.now = self.now.max(next);
                 return Some(());

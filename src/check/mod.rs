@@ -52,8 +52,8 @@ pub struct Counterexample {
     pub why: String,
     /// A description of each move.
     pub moves: Vec<String>,
-    /// A link that reproduces the violation, and the violating event. `None` if no run could be
-    /// made to follow the path.
+    /// A link that reproduces the violation, and the index of the violating event in its run.
+    /// `None` if no run could be made to follow the moves.
     pub run: Option<(Link, u32)>,
 }
 
@@ -94,7 +94,7 @@ struct Plan<L: Lesson> {
 /// # Panics
 ///
 /// If the settings or commands are invalid, or the property does not exist. That is a bug in the
-/// pattern, which its first test finds.
+/// pattern's declaration, which any test that runs the check finds.
 fn plan<L: Lesson>(check: &Check) -> Plan<L> {
     let base = Link::parse(&format!("{}?{}", L::about().name, check.params));
     let (values, complaints) = L::params().resolve(&base.params);

@@ -24,9 +24,9 @@ pub struct Check {
 /// The initial state of a check, and the total number of faults that it may inject.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// The [codes](crate::sim::Move::code) of the moves that lead to the initial state. They do not
-    /// count against the bounds. Empty to begin at the start of a run. Not supported in timed
-    /// checks.
+    /// The [codes](crate::sim::Move::code) of the moves that lead from the start of a run to the
+    /// state where the search begins. Faults among them do not count against the limits below.
+    /// Empty to search from the start of a run. Not supported in timed checks.
     pub opening: &'static [&'static str],
     /// Maximum number of crashes.
     pub crashes: u8,
@@ -65,7 +65,7 @@ pub struct Pace {
     pub ticks: u32,
     /// The maximum duration of a message delivery or an fsync, in ticks.
     pub longest: u32,
-    /// The possible clock rates of each node, by node code, in parts per million.
+    /// Pairs of a node's code and the rates that its clock may have, in parts per million.
     pub rates: &'static [(&'static str, &'static [u32])],
     /// The codes of the nodes that may crash or pause. Empty means all nodes.
     pub failing: &'static [&'static str],

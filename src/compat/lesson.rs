@@ -1,4 +1,4 @@
-//! Released paths under `patternscope::lesson`.
+//! Re-exports that keep released paths under `patternscope::lesson` working.
 
 pub use crate::export::{document, mermaid, shiviz};
 #[allow(deprecated, reason = "the old name of `Durability`")]

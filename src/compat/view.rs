@@ -1,4 +1,4 @@
-//! Released paths under `patternscope::view`.
+//! Re-exports that keep released paths under `patternscope::view` working.
 
 pub use crate::view::chart::{histogram, sweep as graph};
 pub use crate::view::diagram::{dial, export as keepsake, fold, viewport as window};

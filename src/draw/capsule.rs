@@ -14,7 +14,7 @@ const DOT: f64 = 12.0;
 const CELL: f64 = 20.0;
 /// Room for the arrowhead or the cross in front of a capsule.
 const TIP: f64 = 17.0;
-/// Number of positions along a track that are tried when placing a capsule.
+/// Number of equal steps into which a track is divided when searching for a free position.
 const PLACES: u32 = 24;
 
 /// The delivery status of a message.
@@ -106,7 +106,9 @@ pub struct Capsule {
 }
 
 impl Capsule {
-    /// Creates a capsule at its preferred position, which leaves it clear of both ends.
+    /// Creates a capsule at its preferred position. Unless the track sets a resting position, that
+    /// is around the middle while the message is moving or held, and at the receiver's end
+    /// otherwise.
     pub(super) fn new(flight: Flight, track: Track, cargo: Cargo) -> Capsule {
         let share = match flight.progress {
             Progress::Moving(elapsed) => track.rest().unwrap_or(0.45 + 0.35 * elapsed),
@@ -147,7 +149,8 @@ impl Capsule {
         false
     }
 
-    /// Returns the box of its body and its tip.
+    /// Returns the bounding box of the capsule, including its tip: the arrowhead or sign in front
+    /// of it.
     pub fn bounds(&self) -> Rect {
         self.with_tip(self.body())
     }

@@ -14,15 +14,16 @@ pub enum Color {
     Panel,
     /// Text on a filled shape.
     On,
-    /// Requests, and the focus.
+    /// Requests, and highlighted items.
     Request,
     /// Replies, and good outcomes.
     Answer,
-    /// Waiting and doubt.
+    /// Things that are waiting or uncertain.
     Warn,
     /// Crashes, losses and wrong results.
     Bad,
-    /// The identity of a node or a role. There are five; higher numbers use [`Color::Ink`].
+    /// The color that identifies a node or a role. The numbers 0 to 4 have their own colors, and
+    /// higher numbers use [`Color::Ink`].
     Id(u16),
     /// A material, by the name of its CSS variable: `--wall`, `--roof`, `--metal`, `--skin`,
     /// `--gold`, `--banknote` or `--wood`.

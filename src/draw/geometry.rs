@@ -112,14 +112,14 @@ impl Rect {
         Rect::new(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
     }
 
-    /// Returns the area that both cover.
+    /// Returns the area of the intersection with `other`, or 0 if the two merely touch.
     pub fn overlap(self, other: Rect) -> f64 {
         let width = self.right().min(other.right()) - self.x.max(other.x);
         let height = self.bottom().min(other.bottom()) - self.y.max(other.y);
         if width > TOLERANCE && height > TOLERANCE { width * height } else { 0.0 }
     }
 
-    /// Returns whether both cover a common area.
+    /// Returns whether this rectangle intersects `other` by more than merely touching it.
     pub fn overlaps(self, other: Rect) -> bool {
         self.overlap(other) > 0.0
     }

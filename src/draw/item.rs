@@ -1,4 +1,5 @@
-//! Keyed groups of shapes: the units that are animated, clicked and checked.
+//! Items: groups of shapes with a stable key. Animation, clicks and layout checks all work on
+//! items.
 
 use super::geometry::Rect;
 use super::shape::Shape;
@@ -17,10 +18,10 @@ pub enum Subject {
 
 /// A group of shapes with a stable key. All coordinates are those of the scene.
 ///
-/// When two scenes have an item with the same key, the animation pairs its shapes by position in
-/// the list and its children by key. Unmatched items fade in or out. So anything that appears or
-/// disappears should be a child, and an item's key should change when it starts to represent
-/// something else.
+/// When two consecutive scenes have an item with the same key, the animation matches its shapes by
+/// their index and its children by their key. Items without a match fade in or out. So make
+/// anything that appears or disappears a child item, and change an item's key when it starts to
+/// represent something else.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
     /// Identifies the item among its siblings.
@@ -90,7 +91,7 @@ impl Item {
         Item { subject: Some(Subject::Node(node)), ..self }
     }
 
-    /// Makes a click on this item select `node`, which has another item of its own.
+    /// Makes a click on this item select `node`. The node's main item is a different one.
     pub fn part_of(self, node: NodeId) -> Item {
         Item { subject: Some(Subject::PartOf(node)), ..self }
     }

@@ -16,8 +16,8 @@ const LABELED_MAX: usize = 16;
 /// Only this many messages are drawn at all.
 const CAPSULES_MAX: usize = 80;
 
-/// Minimum rendered text size. A large layout is not used if scaling would shrink its text below
-/// this.
+/// Minimum size of text on the screen, in CSS pixels. A room other than `Room::Narrow` is not used
+/// if scaling would shrink its smallest text below this.
 const LEGIBLE_PX: f64 = 9.0;
 
 /// The area of a [poster](crate::lesson::Lesson::poster).
@@ -52,9 +52,9 @@ impl Room {
         (width / self.area().width).min(height / self.area().height)
     }
 
-    /// Returns the rooms that are legible when scaled into `width` × `height`, best first. Rooms
-    /// whose text is at least `text_px` high come first, largest first. The others follow by
-    /// descending text size.
+    /// Returns the rooms that are legible when scaled into `width` × `height` pixels, best first.
+    /// Rooms whose smallest text is then at least `text_px` high come first, the largest room
+    /// first. The others follow by descending text size. The narrow room is always included.
     pub fn fitting(width: f64, height: f64, text_px: f64) -> Vec<Room> {
         let size = |room: &Room| room.scale_in(width, height) * MIN_SIZE;
         let mut rooms = Room::ALL.to_vec();

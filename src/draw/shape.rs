@@ -46,7 +46,7 @@ pub struct Text {
     pub bold: bool,
     /// Its alignment.
     pub anchor: Anchor,
-    /// Whether its number counts up or down when it changes.
+    /// Whether a change of the number in the text is animated by counting up or down.
     pub counts: bool,
 }
 
@@ -187,7 +187,7 @@ impl Shape {
         self.with_text(|text| text.anchor = anchor)
     }
 
-    /// Makes the number in a text count up or down when it changes.
+    /// Animates changes of the number in a text by counting up or down.
     pub fn counting(self) -> Shape {
         self.with_text(|text| text.counts = true)
     }

@@ -1,6 +1,7 @@
 //! Text measuring and wrapping without a browser.
 
-/// The smallest font size in a scene. It stays above 13 px in the smallest supported window.
+/// The smallest font size in a scene, in scene units. In the smallest supported window, such text
+/// is still larger than 13 px.
 pub const MIN_SIZE: f64 = 13.5;
 
 /// Advance widths of printable ASCII in Noto Sans Bold, in hundredths of the font size. The other
@@ -24,15 +25,16 @@ pub fn width(text: &str, size: f64) -> f64 {
     f64::from(text.chars().map(advance).sum::<u32>()) * size / 100.0
 }
 
-/// Returns the first of `wordings` that fits into `room`, or the last if none does.
+/// Returns the first of `wordings` that is at most `room` wide at font size `size`, or the last one
+/// if none is.
 pub fn first_fitting<S: AsRef<str>>(wordings: &[S], size: f64, room: f64) -> &str {
     let mut all = wordings.iter().map(AsRef::as_ref);
     let shortest = all.clone().next_back().unwrap_or_default();
     all.find(|text| width(text, size) <= room).unwrap_or(shortest)
 }
 
-/// Breaks `text` into lines of at most `room`, at spaces and at every `\n`. A word that is wider
-/// than `room` gets a line of its own.
+/// Breaks `text` into lines that are at most `room` wide, at spaces and at every `\n`. A word that
+/// is wider than `room` gets a line of its own.
 pub fn wrap(text: &str, size: f64, room: f64) -> Vec<String> {
     let mut lines = Vec::new();
     for paragraph in text.split('\n') {

@@ -34,7 +34,8 @@ pub enum Outfit {
     Doctor,
 }
 
-/// Returns a person who stands on `feet`, 56 units high, with the name in the 22 units below.
+/// Returns a figure of a person, 56 units high, who stands at the point `feet`. The name takes
+/// another 22 units below that point.
 pub fn person(key: &str, feet: Point, name: &str, look: (Color, Outfit), mood: Mood) -> Item {
     let (color, outfit) = look;
     let width = text::width(name, MIN_SIZE).max(44.0);
@@ -194,8 +195,8 @@ pub fn record(key: &str, corner: Point, words: &str, color: Color, storage: Stor
         .shape(Shape::label(frame.center(), words, MIN_SIZE).fill(color))
 }
 
-/// Returns a titled panel in which the pattern's idea is worked out with the run's values. Its
-/// border is thin in [`Color::Edge`] and thick in any other color.
+/// Returns an empty titled panel, for a side calculation that shows the pattern's idea with the
+/// run's values. The border is thin if `border` is [`Color::Edge`], and thick otherwise.
 pub fn inset(key: &str, frame: Rect, title: &str, border: Color) -> Item {
     let width = if border == Color::Edge { 1.0 } else { 2.0 };
     Item::new(key, frame)

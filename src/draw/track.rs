@@ -14,7 +14,8 @@ pub struct Track {
     points: Vec<Point>,
     /// The distance of each point from the start, along the track.
     distances: Vec<f64>,
-    /// The fraction of the length at which in-flight messages are drawn between events.
+    /// If set, the fixed position at which messages on this track are drawn, as a fraction of its
+    /// length.
     rest: Option<f64>,
 }
 
@@ -43,8 +44,8 @@ impl Track {
         self
     }
 
-    /// Places in-flight messages at this distance from the end of the track, whatever their
-    /// progress. Capsules on tracks that fan out then line up side by side.
+    /// Draws messages in flight at this distance from the end of the track, however far they have
+    /// traveled. On tracks that fan out from one sender, the capsules then line up side by side.
     pub fn resting_before_end(mut self, distance: f64) -> Track {
         self.rest = Some(1.0 - distance / self.length());
         self

@@ -1,7 +1,9 @@
-//! Detects a link that has changed the exercise itself: its goal, budget or given interventions.
+//! Detects that a student's link has changed the definition of its exercise: the goal, the budget
+//! or the interventions that the exercise provides (`given`).
 //!
-//! Such a link is always run with the original exercise. To let the lab say so, the run keeps a
-//! record of what was changed, as one more entry of `goal`:
+//! Such a link is always run with the original exercise. So that the lab can still report the
+//! change, the link that is run lists the changed parts in an extra `altered.` entry of its `goal`
+//! parameter:
 //!
 //! ```text
 //! quorum?exercise=stale-read&goal=least.reads.0     as handed in
@@ -11,13 +13,14 @@
 use super::Exercise;
 use crate::link::Link;
 
-/// The start of the entry of `goal` that records the altered parts.
+/// The prefix of the `goal` entry that lists the altered parts, as in `altered.goal,may`.
 const PREFIX: &str = "altered.";
-/// The parts that define an exercise: their names in links, and in sentences.
+/// The parts that define an exercise, each as its name in a link and its name in messages.
 const PARTS: [(&str, &str); 3] =
     [("goal", "goal"), ("may", "budget"), ("given", "given interventions")];
 
-/// The parts of an exercise that a link has changed.
+/// The parts of an exercise that a link has changed: one flag each for the goal, the budget and the
+/// given interventions.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub struct Altered([bool; 3]);
 
@@ -72,7 +75,8 @@ impl Exercise {
             one.len() != other.len() || other.iter().any(|it| !one.contains(it))
         }
         let has_goal = goal_without_record(link).is_some();
-        // A link that defines an exercise in full can also change it by omission.
+        // A link that has a goal and names no built-in exercise must spell out the whole
+        // definition. For such a link, a missing `may` or `given` is a change too.
         let is_complete = has_goal && link.exercise.is_none();
         let said = Exercise::said(link);
         let Altered([goal, may, given]) = Altered::recorded(link);

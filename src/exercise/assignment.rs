@@ -20,12 +20,12 @@ pub const ID_LENGTH_MAX: usize = 100;
 
 /// The characters that a student ID may have besides letters and digits.
 const ID_PUNCTUATION: &str = ".-_@+/'";
-/// The suffix of an assignment's id.
+/// The suffix that turns an exercise's id into that of its assignment, as in `stale-read.assigned`.
 const ASSIGNED: &str = "assigned";
-/// The task of an assignment.
+/// The task text that an assignment shows until a student ID is entered.
 const ASSIGNED_TASK: &str =
     "Each student gets a variant of this exercise. Enter your student ID to see your task.";
-/// The text before the student ID in a variant's id.
+/// The prefix of the student ID within a variant's id, as in `stale-read.id.s1234567`.
 const STUDENT: &str = "id.";
 
 /// Returns the canonical form of a student ID: in lower case and without spaces. The error is a
@@ -85,8 +85,8 @@ pub fn student_of(id: &str) -> Option<&str> {
     id.split_once('.')?.1.strip_prefix(STUDENT)
 }
 
-/// Whether one solution fits so many variants of the exercise `name` that it should not be graded.
-/// `text` is the pattern's `exercises.txt`.
+/// Whether the exercise `name` is marked as practice only, because one solution fits too many of
+/// its variants for it to be graded. `text` is the content of the pattern's `exercises.txt`.
 pub fn is_practice_only(text: &str, name: &str) -> bool {
     practice_reason(text, name).is_some()
 }
@@ -107,8 +107,8 @@ pub fn variant_count(text: &str, name: &str) -> u32 {
     Section::find(text, base_name(name)).map_or(0, |one| Variants::of(&one).count())
 }
 
-/// Returns the index of the variant that the student in `id` gets. Students with the same index
-/// have the same task.
+/// Returns the index of the variant that `id`, such as `stale-read.id.s1234567`, selects. Students
+/// with the same index have the same task.
 pub fn variant_index(text: &str, id: &str) -> Option<u32> {
     let student = normalize_id(student_of(id)?).ok()?;
     let count = u64::from(variant_count(text, id));

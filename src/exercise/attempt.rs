@@ -33,8 +33,8 @@ impl Attempt {
         self.missing.is_none()
     }
 
-    /// Applies the conditions of `exercise`. A trace costs several times as much as an outcome, so
-    /// it is requested only if the goals are reached.
+    /// If the goals are reached, also checks the conditions (`need` lines) of `exercise`. `trace`
+    /// is called only then, because computing a trace costs several times as much as an `Outcome`.
     pub(super) fn checked<T: Borrow<Trace>>(
         self,
         exercise: &Exercise,

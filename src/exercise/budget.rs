@@ -8,7 +8,8 @@
 //! set.r,w          changes to R and W, which count 1 each; set.r:5 gives the original value
 //! ```
 //!
-//! Repairing one's own faults is free: a budget that allows a crash also allows the restart.
+//! Repairing a fault that the learner caused is free. For example, a budget that allows a crash
+//! also allows restarting that node.
 
 use super::Exercise;
 use crate::link::Link;
@@ -42,6 +43,7 @@ pub struct Words<'p> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spent {
     /// Total number of interventions and changed settings, including those that are not allowed.
+    /// Repairs of the learner's own faults and uses of unlimited entries are not counted.
     pub count: u32,
     /// Number of uses of each budget entry, in the exercise's order.
     pub each: Vec<u32>,
@@ -134,8 +136,10 @@ impl Allowed {
         let named = |code: &str| self.only.is_empty() || self.only.iter().any(|one| one == code);
         let list = |codes: &str| codes.split(',').all(&named);
         match verb {
-            // All sides but one count as cut off, so at most one side may contain nodes that the
-            // entry does not name. Nodes of other kinds than the named ones are ignored.
+            // One side of a split counts as the remaining network, and all other sides as cut off.
+            // So at most one side may contain nodes that this entry does not allow to be cut off.
+            // Only nodes of the same kinds as the allowed ones are considered. Nodes that the split
+            // does not list form one more side.
             "split" => {
                 let kind = |code: &str| cast.iter().find(|it| it.code == code).map(|it| it.kind);
                 let counts = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));
@@ -145,7 +149,8 @@ impl Allowed {
                 let sides = args.split('.').filter(|side| is_side(side)).count();
                 self.only.is_empty() || sides + usize::from(rest.any(is_side)) <= 1
             }
-            // The target of a connection or message fault is the sender.
+            // The first argument names the target. For a connection or a message, such as `A-B`,
+            // only the sender has to be allowed.
             _ => {
                 let target = args.split('.').next().unwrap_or_default();
                 list(target.split('-').next().unwrap_or_default())
@@ -190,7 +195,8 @@ impl Exercise {
     fn changed(&self, link: &Link, params: &Params) -> Vec<&'static str> {
         let (now, _) = params.resolve(&link.params);
         let (was, _) = params.resolve(&self.start.params);
-        // Ignore settings that changed only because their default depends on another setting.
+        // Consider only settings that one of the two links sets explicitly. Any other setting can
+        // differ only because its default depends on another setting.
         let typed = |link: &Link| params.exactly(&link.params);
         let (typed, before) = (typed(link), typed(&self.start));
         let is_typed = |name: &str| typed.iter().chain(&before).any(|(it, _)| it == name);
@@ -224,7 +230,8 @@ impl Spent {
             return;
         }
         let repairs = REPAIRS.iter().find(|(repair, _)| *repair == verb).map(|(_, breaks)| *breaks);
-        // A link need not list its interventions in order of time.
+        // A repair is free if the learner also caused a matching fault. Search all interventions,
+        // not only those listed earlier, because a link need not list them in order of time.
         let own = |&(done, to): &(&str, &str)| {
             let target = |text: &str| text.split('.').next().map(str::to_string);
             repairs.is_some_and(|breaks| breaks.contains(&done))
@@ -247,14 +254,15 @@ impl Spent {
         });
     }
 
-    /// Adds a violation that could only be detected by running the link.
+    /// Adds `refused`, if any: a violation of the budget that could only be detected by running the
+    /// link.
     pub(super) fn with(mut self, refused: Option<String>) -> Spent {
         self.refused.extend(refused);
         self
     }
 }
 
-/// Returns a refusal if the student repaired a fault that is part of the exercise.
+/// Returns an error message if the student repaired a fault that the exercise itself injects.
 pub(super) fn repaired(exercise: &Exercise, trace: &Trace) -> Option<String> {
     let source = |event: u32| {
         let act = trace.record(event).act?;
@@ -266,7 +274,9 @@ pub(super) fn repaired(exercise: &Exercise, trace: &Trace) -> Option<String> {
     let ended = trace.stretches.iter().find_map(|stretch| {
         let to = stretch.to?;
         let broken = match stretch.kind {
-            // A mid-step crash starts at that step's event, whose source is not the crash's source.
+            // A crash in the middle of a step begins at the event of that step, so the event's
+            // source does not say who caused the crash. Look for the crash among the exercise's
+            // given interventions instead.
             StretchKind::Down(node) if trace.record(stretch.from).kind.is_a_step() => {
                 let prefix = format!("{}.", trace.cast[node.index()].code);
                 let mut given = exercise.start.given.iter().filter_map(|it| verb_and_args(it));

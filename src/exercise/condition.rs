@@ -31,7 +31,7 @@ enum Kind {
 }
 
 impl Condition {
-    /// Parses a `need` line. `par` is the size of the best known solution.
+    /// Parses a `need` line. `par` is the number of interventions in the best known solution.
     pub(super) fn parse(line: &str, par: Option<u32>) -> Option<Condition> {
         let (text, reason) = line.split_once(" | ")?;
         let kind = match text.split('.').collect::<Vec<_>>()[..] {
@@ -52,7 +52,8 @@ impl Condition {
         matches!(self.kind, Kind::Fewest(_))
     }
 
-    /// Whether a run with `used` counted interventions meets the condition.
+    /// Whether the run `trace` meets the condition. `used` is its number of interventions that
+    /// count against the budget.
     pub(super) fn holds(&self, trace: &Trace, used: u32) -> bool {
         match &self.kind {
             Kind::Nodes { fact, count, before } => {

@@ -18,7 +18,7 @@ use std::fmt;
 pub enum Goal {
     /// The named guarantee is violated.
     Break(String),
-    /// The settings promise the named guarantee, and the run keeps or reaches it.
+    /// The named guarantee holds in the run, and not just by chance: the settings promise it.
     Keep(String),
     /// The named metric is at least this value.
     Least(String, f64),
@@ -45,12 +45,15 @@ impl Goal {
         goal.filter(|_| !rest.is_empty()).ok_or_else(form)
     }
 
-    /// Returns why the goal is not reached, without the pattern's own statements.
+    /// Returns why the goal is not reached, or `None` if it is. The message uses generic wording
+    /// instead of the pattern's own sentences (`Statements`).
     pub fn missing(&self, outcome: &Outcome<'_>) -> Option<String> {
         self.unmet(outcome, Statements::default(), &[])
     }
 
-    /// Returns a plain statement of why the goal is not reached. `all` are the exercise's goals.
+    /// Returns why the goal is not reached, in the pattern's own wording, or `None` if it is
+    /// reached. `all` is every goal of the exercise, so that two equal bounds can be reported as
+    /// "exactly".
     pub(super) fn unmet(
         &self,
         outcome: &Outcome<'_>,

@@ -5,7 +5,8 @@ use crate::lesson::metric::figure;
 use crate::run::trace::{Trace, Verdict};
 
 /// Describes `goals` as clauses that complete "Make a run in which …". Equal lower and upper bounds
-/// on a metric become one clause. Goals that name nothing in `trace` are left out.
+/// on a metric become one clause. A goal is left out if `trace` has no guarantee or metric with its
+/// name.
 pub fn describe_goals(goals: &[Goal], trace: &Trace) -> Vec<String> {
     let describe = |goal: &Goal| match goal {
         Goal::Break(name) => {

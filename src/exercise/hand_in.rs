@@ -6,7 +6,7 @@
 //! ```
 //!
 //! The grader's copy of the exercise is authoritative. A hand-in contributes only its interventions
-//! and the settings that may be changed.
+//! and its changes to the settings that the exercise allows to be changed.
 
 mod header;
 pub(crate) mod identity;
@@ -45,8 +45,8 @@ pub struct Row {
     pub interventions: Option<u32>,
     /// The reason that the exercise is not solved.
     pub reason: String,
-    /// The first earlier line with an identical solution. This suggests copying, but does not prove
-    /// it.
+    /// The line number of the first earlier hand-in with an identical solution. This suggests
+    /// copying, but does not prove it.
     pub same_as: Option<u32>,
     /// The hand-in's link, in its shortest form.
     pub link: String,

@@ -89,9 +89,9 @@ pub struct Exercise {
 /// like n=5&given=… | The network … | do=40ms.read.D
 /// ```
 ///
-/// A `like` line declares a variant for more practice. It has three parts: the differences from
-/// `run`, the task if its wording differs, and a solution in link syntax. The solution helps the
-/// [`solver`], which finds only short ones by itself.
+/// A `like` line declares a variant for more practice. It has three parts, separated by `|`: the
+/// parameters that differ from `run`, the task if its wording differs, and a solution in link
+/// syntax. The solution is for the [`solver`], whose own search finds only short solutions.
 ///
 /// The lines `vary`, `let`, `assign` and `practice` declare the variants of an [`assignment`].
 struct Section<'t> {
@@ -125,8 +125,8 @@ impl<'t> Section<'t> {
         self.every(name).next().unwrap_or_default()
     }
 
-    /// Returns the `like` line and the seed of a variant. Variants cycle through the lines, with a
-    /// new seed in each cycle.
+    /// Returns the `like` line and the seed of practice variant number `variant`, counted from 1.
+    /// The variants cycle through the `like` lines, with a new seed in each cycle.
     fn like(&self, variant: u32) -> Option<(&'t str, usize)> {
         let likes: Vec<&str> = self.every("like").collect();
         let turn = variant.checked_sub(1)? as usize;
@@ -179,7 +179,7 @@ impl<'t> Section<'t> {
             hints: self.every("hint").map(str::to_string).collect(),
             solved: self.one("solved").to_string(),
             known: self.one("known").to_string(),
-            // The par of a variant is not known.
+            // `least` was determined for the original exercise, so it does not apply to a variant.
             least: least.filter(|_| variant.is_none()),
             solution,
             ..exercise
@@ -207,7 +207,7 @@ pub fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
         .then(|| one.exercise(pattern, variant))
 }
 
-/// Whether the exercise `id` has variants.
+/// Whether the exercise `id` has practice variants, which `like` lines in `text` declare.
 pub fn has_more(text: &str, id: &str) -> bool {
     let one = Section::find(text, assignment::base_name(id));
     one.is_some_and(|one| one.every("like").next().is_some())
@@ -270,8 +270,8 @@ impl Exercise {
         self.id.is_empty()
     }
 
-    /// Whether the task is to find the fewest interventions. That number is then its answer, and
-    /// must not be shown before it is solved.
+    /// Whether the task is to solve the exercise with as few interventions as possible. That number
+    /// is then part of the answer, so it must not be shown before the exercise is solved.
     pub fn asks_for_fewest(&self) -> bool {
         self.conditions.iter().any(Condition::is_fewest)
     }
@@ -287,8 +287,8 @@ impl Exercise {
             run.skips.clone_from(&link.skips);
         }
         run.acts.clone_from(&link.acts);
-        // A link made outside the exercise repeats the given interventions. Do not apply them
-        // twice.
+        // A link that was made outside the exercise lists the exercise's given interventions among
+        // its own. Remove them there, so that they are not applied twice.
         if link.exercise.is_none() && link.given.is_empty() {
             for given in &self.start.given {
                 if let Some(at) = run.acts.iter().position(|act| act == given) {

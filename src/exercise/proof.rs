@@ -1,9 +1,10 @@
 //! Proves that an exercise cannot be solved with fewer interventions, by model checking it with
 //! fewer crashes and drops and with arbitrary delays.
 //!
-//! The check over-approximates what a student may do, so a property that holds in it holds for
-//! every hand-in. A counterexample proves nothing, because it may need delays that the budget does
-//! not allow.
+//! The check allows more than a student may do, such as any delay of any message. So if the
+//! guarantee that the exercise asks to break holds in the check, no hand-in within those bounds
+//! breaks it. A counterexample proves nothing, because it may need delays that the budget does not
+//! allow.
 
 use super::{Allowed, Exercise, Goal};
 use crate::check::{Bounds, Check, Expected, Timers};
@@ -13,10 +14,11 @@ use crate::link::intervention::{CommandSpec, split_time};
 use crate::run::trace::Source;
 
 /// Returns a check that, if it holds, proves that `count` interventions cannot solve `exercise`.
-/// Returns `None` if the exercise is about time, settings or metrics, which the check cannot
-/// decide.
+/// Returns `None` if a check cannot decide that: for example, if the exercise has no `break` goal,
+/// depends on timing, or allows changing settings or cutting the network.
 ///
-/// A command with unlimited uses is issued once to each node that accepts it.
+/// Each command in the budget is issued once to each node that accepts it, however many uses the
+/// budget allows.
 pub fn check(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> Option<Check> {
     let property = exercise.goals.iter().find_map(|goal| match goal {
         Goal::Break(name) => Some(name.as_str()),

@@ -1,8 +1,9 @@
 //! Searches for a solution to an exercise. Tries the declared solution, then each allowed
 //! intervention at many times, then pairs of interventions.
 //!
-//! The search is sound but incomplete: finding no solution proves nothing. The exact time between
-//! two events rarely matters, so it tries one time in each gap.
+//! The search is sound but incomplete: finding no solution does not prove that there is none. The
+//! exact time of an intervention between two events rarely matters, so the search tries at most one
+//! time between each two consecutive events.
 
 use super::{Allowed, Exercise, Outcome, Words, attempt};
 use crate::lesson::AnyLesson;
@@ -17,7 +18,7 @@ use rand_pcg::Pcg32;
 
 /// Maximum number of runs.
 const RUNS_MAX: u32 = 4_000;
-/// Number of runs to spend on finding a shorter solution than the declared one.
+/// Once a solution is known, the search for a shorter one stops after this many runs in total.
 const SHORTER_MAX: u32 = 200;
 /// Maximum number of times in a run at which an intervention is tried.
 const MOMENTS: usize = 24;
@@ -28,7 +29,8 @@ const DELAYS_US: [u64; 3] = [30_000, 300_000, 2_000_000];
 /// The time after the last event at which an intervention is also tried, in microseconds.
 const AFTER_US: u64 = 20_000;
 
-/// One candidate: interventions or changed settings.
+/// One thing to try: the declared solution, one intervention (possibly with its repair), or one
+/// changed setting.
 #[derive(Clone, Debug, Default)]
 struct Candidate {
     acts: Vec<String>,
@@ -89,7 +91,8 @@ impl Solver {
             self.keep_if_shorter(self.solves(lesson, &[&candidate]));
             return true;
         }
-        // A pair cannot be shorter than a solution that a single candidate gave.
+        // All single candidates have been tried. Go on with pairs only while there is no solution
+        // at all.
         if self.found.is_some() || at >= RUNS_MAX {
             return false;
         }
@@ -297,7 +300,8 @@ fn choices(param: &Param, values: &Values) -> Vec<String> {
         Kind::Number { .. } if most - least <= 20 => amounts(&(least..=most).collect::<Vec<_>>()),
         Kind::Number { .. } => amounts(&[least, (least + most) / 2, most]),
         Kind::Span => {
-            // 1 ms, 1.5 ms, 2 ms, 3 ms, 4 ms … up to a minute.
+            // Durations in microseconds: 1 ms, 1.5 ms, 2 ms, 3 ms, 4 ms, 6 ms and so on, up to
+            // about 49 s.
             let doubled = (0..16).map(|power| 1_000_i64 << power);
             amounts(&doubled.flat_map(|us| [us, us + us / 2]).collect::<Vec<_>>())
         }

@@ -17,7 +17,7 @@ fn is_formula(text: &str) -> bool {
         || text.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠'])
 }
 
-/// Returns a file with a byte order mark and one line for each record.
+/// Returns the content of a CSV file: a byte order mark, then one line for each record.
 pub(crate) fn table(records: impl IntoIterator<Item = Vec<String>>) -> String {
     let lines = records.into_iter().map(|fields| line(&fields));
     std::iter::once(BOM.to_string()).chain(lines).collect()
@@ -86,7 +86,8 @@ impl<'t> Reader<'t> {
 
     /// Returns the next record, split at any of `delimiters`.
     pub(crate) fn record(&mut self, delimiters: &[char]) -> Option<Vec<Field>> {
-        // Concatenated files have a byte order mark in the middle.
+        // Skip byte order marks before every record, because concatenated files have them in the
+        // middle.
         self.rest = self.rest.trim_start_matches([BOM, '\0']);
         if self.rest.is_empty() {
             return None;

@@ -39,7 +39,7 @@ pub struct Document<'t> {
     pub cards: &'t [Card],
     /// The parts of the story, as they occurred in this run.
     pub captions: Vec<Caption<'t>>,
-    /// Every property.
+    /// Every guarantee, with its verdict.
     pub properties: Vec<PropertyLine<'t>>,
     /// The run's costs.
     pub costs: Costs,
@@ -194,7 +194,8 @@ pub fn end_word(end: End) -> &'static str {
     }
 }
 
-/// Returns `name` as an id, or `None` if the pattern uses the title as the name.
+/// Returns `name` as the id of a story part, or `None` if the part has no id of its own, in which
+/// case `name` equals `title`.
 fn id<'t>(name: &'t str, title: &str) -> Option<&'t str> {
     Some(name).filter(|name| *name != title)
 }

@@ -15,7 +15,8 @@ use yew::prelude::*;
 pub struct Props {
     pub scene: Rc<Scene>,
     pub handles: Rc<[Handle]>,
-    /// The cursor and the story's page number. When they decrease, the transition plays in reverse.
+    /// The index of the current event and the number of the story's current page. When this pair
+    /// decreases, the user went back, so the transition plays in reverse.
     pub position: (u32, usize),
     /// How long the transition to this scene takes.
     pub duration_ms: f64,
@@ -25,11 +26,11 @@ struct Transition {
     from: Rc<Scene>,
     is_reverse: bool,
     duration_ms: f64,
-    /// Set by the first frame.
+    /// The time at which the transition began. `None` until its first animation frame.
     start_ms: Option<f64>,
 }
 
-/// The items of a scene, inside an `<svg>`.
+/// A component that draws the items of a scene. It must be placed inside an `<svg>`.
 pub struct Animation {
     shown: Rc<Scene>,
     transition: Option<Transition>,
@@ -37,7 +38,8 @@ pub struct Animation {
     /// The id of the pending animation frame.
     request: Option<i32>,
     root: NodeRef,
-    /// The backdrops, the items and the messages, each with its `<g>`.
+    /// The three layers, back to front: backdrops and message trails, other items, and messages.
+    /// Each is a `<g>` element with the groups that are currently drawn in it.
     layers: [(NodeRef, Vec<Group>); 3],
 }
 

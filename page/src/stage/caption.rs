@@ -7,7 +7,8 @@ use patternscope::session::Session;
 use patternscope::view::stage::cuts_in_words;
 use yew::prelude::*;
 
-/// Length above which the font shrinks, since there is room for only two lines.
+/// Length of the caption, in bytes, above which its font shrinks, since there is room for only two
+/// lines.
 const LONG: usize = 130;
 
 /// The caption of the current event.
@@ -65,7 +66,8 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     }
 }
 
-/// Returns text for screen readers: the story, question, verdicts and running line at this event.
+/// Returns the text that only screen readers get at this event: the link's notes, the story, the
+/// graded answers, the open question and the pseudocode line that runs.
 fn screen_reader_text(session: &Session) -> String {
     let mut all = String::new();
     for note in session.notes().iter().filter(|note| note.at == session.cursor) {
@@ -94,7 +96,7 @@ fn screen_reader_text(session: &Session) -> String {
     all
 }
 
-/// Capitalizes and punctuates an announcement.
+/// Turns a node's announcement into a sentence, with a capital letter and final punctuation.
 fn sentence(text: &str) -> String {
     let text = text::capital(text);
     if text.ends_with(['.', '?', ':']) { text } else { format!("{text}.") }

@@ -13,7 +13,7 @@ pub struct Props {
     pub session: Rc<Session>,
     pub send: Callback<Action>,
     pub spec: CommandSpec,
-    /// The target node. With `None`, the form has a field for it.
+    /// The node that receives the command. With `None`, the form has a field for choosing it.
     #[prop_or_default]
     pub to: Option<NodeId>,
     #[prop_or_default]
@@ -25,7 +25,8 @@ pub struct Props {
 pub enum Fields {
     #[default]
     All,
-    /// Only amounts and words, to fit into a node's menu. The others keep their usual value.
+    /// Only number and word arguments, so that the form fits into a node's menu. The other
+    /// arguments keep their default.
     Values,
 }
 
@@ -35,7 +36,8 @@ pub fn Command(props: &Props) -> Html {
     let Props { session, send, spec, .. } = props;
     let trace = &session.trace;
     let chosen = use_state(|| None::<NodeId>);
-    // A number is `None` until it is edited, so that its suggestion follows the run.
+    // The text in each argument's field. A number field is `None` until the user edits it. Until
+    // then its suggested value is recomputed on every render, as the run changes.
     let typed = use_state(|| defaults(session, spec, props.to));
     let fits = |node: &NodeId| trace.cast.get(node.index()).is_some_and(|a| a.kind == spec.to);
     let first = nodes(trace).find(|node| fits(node));
@@ -55,8 +57,8 @@ pub fn Command(props: &Props) -> Html {
         })
     };
     let offers: Vec<Vec<Offer>> = spec.args.iter().map(|arg| offers(session, to, arg)).collect();
-    // The text of each argument. If a chosen row is no longer on the node's card, use the first row
-    // on offer.
+    // The text to submit for each argument. If the chosen row is no longer on the node's card, fall
+    // back to the first row that can be chosen.
     let said = typed.iter().zip(spec.args).zip(&offers).map(|((text, arg), offers)| {
         let text = match (text, arg.kind) {
             (None, ArgKind::Number(least, _, usual)) => {
@@ -117,7 +119,7 @@ pub fn Command(props: &Props) -> Html {
     }
 }
 
-/// A row of a card that an argument may name.
+/// One option for an argument that names a row of the node's card (its displayed state).
 struct Offer {
     /// The row's name in a link.
     name: String,
@@ -125,7 +127,8 @@ struct Offer {
     value: String,
 }
 
-/// The rows that `arg` may name now, on the card of `to`; none for other arguments.
+/// Returns the rows on the card of node `to` that `arg` may name at the current event. Empty unless
+/// `arg` is an `ArgKind::Row`.
 fn offers(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<Offer> {
     let ArgKind::Row(first, _) = arg.kind else { return Vec::new() };
     let rows = session.trace.stage().card(session.cursor, to).rows.into_iter();
@@ -158,8 +161,9 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
     let default = |arg: &ArgSpec| match arg.kind {
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
         ArgKind::Number(..) | ArgKind::Row(..) => String::new(),
-        // Prefer the pattern's choice, then the clicked node, then the last node, because the first
-        // one receives the command.
+        // The argument is a node of the same kind as the receiver. Prefer the pattern's suggestion,
+        // then the clicked node. Otherwise take the last node of that kind, because the first one
+        // is the default receiver.
         ArgKind::Node(kind) if kind == spec.to => {
             let lesson = patternscope::patterns::catalog().get(trace.pattern);
             let usual = lesson.and_then(|it| it.usual_node(&session.declared.values, spec.verb));
@@ -168,8 +172,8 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
             meant.map_or_else(String::new, |actor| actor.code.clone())
         }
         ArgKind::Node(kind) => {
-            // Two arguments of one kind default to different nodes, as in a transfer between
-            // accounts.
+            // If several arguments are nodes of the same kind, each defaults to a different node,
+            // such as the two accounts of a transfer.
             let earlier = spec.args.iter().take_while(|other| other.label != arg.label);
             let same = earlier.filter(|other| other.kind == arg.kind).count();
             let mut fitting = trace.cast.iter().filter(|actor| actor.kind == kind);

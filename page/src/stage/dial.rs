@@ -17,10 +17,10 @@ const HAND: f64 = 29.0;
 const TRUE_HAND: f64 = 34.0;
 /// Radius beyond which a press turns the ring.
 const BETWEEN: f64 = 39.0;
-/// Debounce delay for keyboard changes.
+/// Time after the last key press until the previewed setting is applied, in ms.
 const REST_MS: u32 = 600;
 
-/// A clock's offset in microseconds and its rate in parts per million.
+/// A clock's offset in microseconds, and its rate in parts per million (1,000,000 is true speed).
 pub type Setting = (i64, u32);
 
 #[derive(Properties, Clone, PartialEq)]
@@ -49,7 +49,8 @@ enum Part {
     Ring,
 }
 
-/// A drag in progress: the part, the last angle and the total rotation.
+/// A drag in progress: the part being turned, the pointer's previous angle, and the total rotation
+/// since the press. Angles are in radians.
 type Grip = Option<(Part, f64, f64)>;
 
 /// The dial of a node's clock.
@@ -196,7 +197,8 @@ fn svg(x: f64) -> AttrValue {
     AttrValue::from(number(x))
 }
 
-/// Returns the path of an arc around the center.
+/// Returns the SVG path of an arc with radius `r` around the center. The angles are in radians,
+/// clockwise from the top.
 fn arc(r: f64, from: f64, to: f64) -> String {
     let (start, end) = (place(from, r), place(to, r));
     let large = u8::from((to - from).abs() > std::f64::consts::PI);

@@ -5,7 +5,7 @@ use patternscope::session::Action;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The form of a node's disk.
+/// The form that sets how long an fsync takes on one node.
 #[component]
 pub fn Disk(props: &Props) -> Html {
     let takes = use_state(|| "500ms".to_string());

@@ -1,4 +1,5 @@
-//! The few settings that matter most, above the scene, with their live verdict.
+//! The row above the scene with the pattern's most important settings, and a verdict that sums up
+//! their effect and updates as they change.
 
 use crate::panel::Panel;
 use crate::widgets::field::{Editor, STOPS_MAX, choice, off_switch, slider, switch};
@@ -8,7 +9,8 @@ use patternscope::lesson::{Choice, Kind, Switch, Value};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A number with more values than this gets a slider or a text field instead of a stepper.
+/// Maximum range of a number setting that gets − and + buttons. A wider range gets a text field and
+/// possibly a slider.
 const STEPS_MAX: i64 = 20;
 
 pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
@@ -82,7 +84,8 @@ fn setting(panel: &Panel, name: &'static str, label: &'static str) -> Option<Htm
     })
 }
 
-/// A text field, with a slider if the range allows one and a switch if the amount can be off.
+/// The editor of a number or duration: a text field, a slider if the range is small enough, and a
+/// switch if the setting can be turned off.
 fn amount(editor: Editor, value: Value, id: &str) -> Html {
     let (param, typed) = (&editor.param, editor.clone());
     let (least, most) = param.range_for(editor.values());

@@ -31,11 +31,12 @@ use std::rc::Rc;
 use verdict::VerdictBanner;
 use yew::prelude::*;
 
-/// Approximate size of the menu for a selection or a partition line.
+/// Approximate width and height of the menu for a selected message or a partition line, in CSS
+/// pixels.
 const TOOLBAR: (f64, f64) = (470.0, 44.0);
-/// The smallest text that a scene should have on a screen, in CSS pixels.
+/// The default for the minimum size of a scene's text on the screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
-/// Maximum zoom of the cards.
+/// Maximum zoom factor of the ring of cards, which is shown when there is no scene.
 const LARGEST: f64 = 1.5;
 
 /// The properties that the stage and the diagram share.
@@ -66,13 +67,14 @@ impl Props {
         })
     }
 
-    /// Returns the properties for an ordinary panel.
+    /// Returns the session and its action callback as a `Panel`.
     pub fn panel(&self) -> Panel {
         Panel { session: self.session.clone(), send: self.send.clone() }
     }
 }
 
-/// The pattern's scene, or its nodes on a ring, with the messages in flight.
+/// The stage. It shows the pattern's scene or, if there is none, the nodes as cards on a ring. Both
+/// include the messages in flight.
 #[component]
 pub fn Stage(props: &Props) -> Html {
     let container = use_node_ref();
@@ -179,7 +181,8 @@ pub fn Stage(props: &Props) -> Html {
     }
 }
 
-/// Returns the CSS class `no-mechanism` if the current chapter hides the pattern's mechanism.
+/// Returns the CSS class `no-mechanism` if the current chapter hides the caption and the diagram's
+/// labels, which would reveal a mechanism that the story has not introduced yet.
 pub fn hides_mechanism(session: &Session) -> Option<&'static str> {
     let chapter = session.part().and(session.chapter());
     chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")

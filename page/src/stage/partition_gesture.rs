@@ -18,7 +18,7 @@ pub struct CutLine {
     pub done: bool,
 }
 
-/// The line over the stage.
+/// Draws the partition line on top of the stage.
 pub fn drawn(line: &CutLine, (width, height): (f64, f64)) -> Html {
     let (from, to) = (line.from, line.to);
     html! {

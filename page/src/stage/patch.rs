@@ -12,7 +12,7 @@ use web_sys::Element;
 
 type Attributes = Vec<(&'static str, String)>;
 
-/// The presentation of a node or a message beyond its shapes.
+/// The CSS classes and the tooltip of a node or message that the user can select.
 #[derive(Clone, PartialEq)]
 pub struct Handle {
     pub target: Target,
@@ -54,11 +54,13 @@ impl Tag {
     }
 }
 
-/// The `<g>` of an item: its tooltip and halo if it has a handle, its shapes, then its children.
+/// The `<g>` element of an item. It contains, in this order: a tooltip and a halo if the item has a
+/// `Handle`, the item's shapes, and the groups of its children.
 pub struct Group {
     tag: Tag,
     key: String,
-    /// The inputs of the group's own attributes, or `None` before they are first written.
+    /// The subject, opacity and handle from which the attributes of the `<g>` were last written, or
+    /// `None` before the first write.
     look: Option<(Option<Subject>, f64, Option<Handle>)>,
     /// The tooltip, the halo, and the bounds that the halo surrounds.
     handle: Option<(Tag, Tag, Option<Rect>)>,
@@ -68,8 +70,8 @@ pub struct Group {
 
 /// Updates the DOM elements in `groups`, which are the last children of `parent`, to match `items`.
 pub fn sync(parent: &Element, groups: &mut Vec<Group>, items: &[&Item], handles: &[Handle]) {
-    // Remove stale groups first, so that the remaining elements need not move and keep the keyboard
-    // focus.
+    // Remove stale groups first, so that the remaining elements do not have to be moved. Moving an
+    // element would take the keyboard focus from it.
     groups.retain(|group| {
         let stays = items.iter().any(|item| item.key == group.key);
         if !stays {

@@ -12,14 +12,16 @@ use patternscope::view::{Target, labels, number};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Maximum enlargement of a scene's text, relative to the requested minimum text size.
+/// Limits the scale of a scene: its smallest text is at most this many times the requested minimum
+/// text size.
 const ENLARGEMENT_MAX: f64 = 1.7;
 /// The length of a transition after a single step, in ms.
 const STEP_MS: f64 = 800.0;
-/// Maximum length of a transition during playback, in ms. Otherwise it lasts until the next event.
+/// Maximum length of a transition during playback, in ms. If the next event comes sooner, the
+/// transition lasts only until then.
 const PLAYING_MS: f64 = 1_100.0;
 
-/// A scene, centered in a stage.
+/// A scene, scaled to fit the stage and centered in it.
 #[derive(Clone, PartialEq)]
 pub struct Fitted {
     pub scene: Rc<Scene>,
@@ -36,7 +38,8 @@ impl Fitted {
         Fitted { scene, scale, frame }
     }
 
-    /// Returns the nodes on either side of a line whose ends are measured from the stage's corner.
+    /// Returns the nodes on either side of a line. Its ends are in scene units, but relative to the
+    /// top left corner of the stage.
     pub fn sides(&self, from: Point, to: Point) -> (Vec<NodeId>, Vec<NodeId>) {
         sides_of_line(&self.scene, self.frame.at(from.x, from.y), self.frame.at(to.x, to.y))
     }

@@ -12,10 +12,11 @@ use patternscope::view::Target;
 use patternscope::view::ring::overlay::Side;
 use yew::prelude::*;
 
-/// Number of commands that the menu shows directly, each with its amount or value.
+/// Number of commands that the menu shows without opening "More", each as a short form.
 const QUICK: usize = 2;
 
-/// The selection's menu, at `place` on the stage or else at its `side`.
+/// The menu for the selected node or message. `place` is its position on the stage, in CSS pixels.
+/// Without a position, the menu is put at the edge `side`.
 pub fn toolbar(
     panel: &Panel,
     side: Side,
@@ -132,7 +133,8 @@ pub fn node_buttons(panel: &Panel, node: NodeId) -> Html {
     }
 }
 
-/// Cuts every connection of a node, or heals the network when one is cut.
+/// A button that cuts all connections of `node`. If any of them is cut already, the button heals
+/// the whole network instead.
 fn cut_off(panel: &Panel, node: NodeId) -> Html {
     let trace = &panel.session.trace;
     if trace.cast.len() < 2 {
@@ -151,7 +153,8 @@ fn cut_off(panel: &Panel, node: NodeId) -> Html {
     }
 }
 
-/// The fault buttons for a message. They apply now if it is in flight, or else when it is sent.
+/// The fault buttons for the message with index `at`. If the message is in flight, a fault is added
+/// at the current event. Otherwise it is added at the time when the message is sent.
 pub fn message_buttons(panel: &Panel, at: u32, letter: &Message) -> Html {
     let session = &panel.session;
     let trace = &session.trace;

@@ -15,10 +15,11 @@ use yew::prelude::*;
 /// The banner. It is empty until the cursor reaches a violation.
 #[derive(Default)]
 pub struct VerdictBanner {
-    /// The experiment that `blame` belongs to.
+    /// The run that `blame` belongs to, as the parts of its link that determine the trace.
     blamed: Option<Link>,
     blame: Blame,
-    /// The runs with a rule switched back on. Dropping a job cancels it.
+    /// The background jobs that repeat the run with a rule switched back on. Dropping a job cancels
+    /// it.
     jobs: Vec<Job>,
 }
 
@@ -72,8 +73,9 @@ impl Component for VerdictBanner {
 }
 
 impl VerdictBanner {
-    /// Starts the runs that show which rule is to blame, once per experiment. They start before the
-    /// cursor reaches the violation, so that the button appears together with the banner.
+    /// Starts the background runs that find out which switched-off rule causes the violation,
+    /// unless they were already started for this run. They start before the cursor reaches the
+    /// violation, so that the button "Switch the rule back on" appears together with the banner.
     fn follow(&mut self, ctx: &Context<Self>) {
         let session = &ctx.props().session;
         if self.blamed.as_ref().is_some_and(|link| link.same_experiment(&session.link)) {

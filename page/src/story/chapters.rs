@@ -1,4 +1,5 @@
-//! The chapter navigation bar, and the "More detail" text and run links below a chapter's part.
+//! The chapter navigation bar, and the extras below a part of a chapter: the "More detail" text and
+//! links to other runs.
 
 use crate::browser::href;
 use crate::panel::Panel;
@@ -9,7 +10,8 @@ use patternscope::session::Session;
 use patternscope::session::progress::Progress;
 use yew::prelude::*;
 
-/// A link to every chapter. The current one has `bars` below it, one for each part.
+/// The navigation bar, with a link to every chapter. `bars` is the progress bar of the current
+/// chapter, with one segment per part, and is shown below its link.
 pub fn chapters(session: &Session, bars: &Html) -> Html {
     let all = session.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
     let current = session.chapter().map(|(index, _)| index);
@@ -42,11 +44,13 @@ struct OtherBarsProps {
     pattern: &'static str,
     index: usize,
     parts: usize,
-    /// The open chapter. Saved progress is read again only when it changes.
+    /// The index of the open chapter. It is a property only so that the component renders again,
+    /// and so rereads the saved progress, when the user changes chapters.
     current: Option<usize>,
 }
 
-/// The bars of a chapter that is not open, which are colored if it was read to its end.
+/// The progress bar of a chapter that is not open. It is colored if the user has read that chapter
+/// to its end.
 #[component]
 fn OtherBars(props: &OtherBarsProps) -> Html {
     let saved = kept().unwrap_or_default();
@@ -59,7 +63,7 @@ fn OtherBars(props: &OtherBarsProps) -> Html {
     }
 }
 
-/// "More detail", and the other runs that a part offers.
+/// The extras below `part`: its "More detail" text and its links to other runs.
 pub fn extras(panel: &Panel, part: &Part) -> Html {
     let run = |(label, query): &(&'static str, &'static str)| {
         let link = Link::parse(&format!("{}?{query}", panel.session.link.pattern));

@@ -15,7 +15,8 @@ use yew::prelude::*;
 /// Number of story parts in the recap.
 const SEEN: usize = 3;
 
-/// Returns the story parts for the recap of a run that is not a chapter, with this run's texts.
+/// Returns the story parts to recap after a run that is not a chapter, worded as in this run. These
+/// are the pattern's highlights if all of them occurred, and otherwise the last few parts.
 fn seen(session: &Session) -> Vec<Seen> {
     let parts = seen_parts(session.declared.about.name);
     let told = |part: &patternscope::run::trace::NarratedPart| {

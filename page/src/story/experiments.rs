@@ -1,4 +1,5 @@
-//! Experiments: prepared runs that each show one thing. Three are suggested, and all are grouped.
+//! The lists of a pattern's experiments, which are prepared runs that each show one thing. Three
+//! are suggested first, followed by all of them in groups.
 
 use super::about::about;
 use crate::browser::href;
@@ -15,7 +16,7 @@ fn is_current(panel: &Panel, preset: &Preset) -> bool {
     panel.session.experiment().is_some_and(|own| std::ptr::eq(own, preset))
 }
 
-/// The title of the current experiment and the text on what to watch, above its story.
+/// The title of the current experiment and its hint about what to watch for, shown above the story.
 pub fn current_experiment(panel: &Panel) -> Html {
     let Some(preset) = panel.session.experiment() else { return html! {} };
     let story = Link::of(panel.session.declared.about.name);
@@ -79,7 +80,8 @@ fn group(panel: &Panel, title: &str, hint: &str, presets: &[&Preset]) -> Html {
     }
 }
 
-/// Every experiment under its topic. Those before the first topic are grouped by what they show.
+/// Returns all experiments in groups. A topic covers the experiments from the one that it names up
+/// to the next topic. Experiments before the first topic form two groups: claims and broken rules.
 fn groups(panel: &Panel) -> Vec<Html> {
     let declared = &panel.session.declared;
     let (mut before, mut all) = (declared.presets, Vec::new());

@@ -42,12 +42,13 @@ pub fn Column(panel: &Panel) -> Html {
 fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
-    // In a chapter, do not scroll to the verdict: the text above it answers the question and must
-    // stay in view.
+    // The number of graded answers on this page. In a chapter, use 0 so that the column does not
+    // scroll to them: the story text above them answers the question and must stay in view.
     let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
     let shown = (page.number, verdicts, page.question.is_some());
     use_effect_with(shown, move |&(part, verdicts, asks)| {
-        // Scroll the story text and the verdict into view, since a short screen can hide them.
+        // Scroll the story text and the graded answer into view, since a short screen can hide
+        // them.
         if part > 1 || asks {
             show(".column > .telling", (PROGRESS, 0.0));
         }
@@ -58,7 +59,7 @@ fn Story(panel: &Panel) -> Html {
     });
     let note = session.notes_now().first().map(|note| note.at);
     use_effect_with(note, |_| show(".column .own-note", (0.0, 12.0)));
-    // Notices about a change appear above the story.
+    // When the run changes, scroll to the notice about the change, which is above the story.
     use_effect_with(session.link.experiment(), |_| show(".notice", (0.0, 0.0)));
     html! {
         <>
@@ -131,7 +132,8 @@ fn free(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// The current part with its question and verdicts, or the task during an exercise.
+/// The current part of the story, with its question and graded answers. During an exercise, it
+/// shows the task instead.
 pub fn current_part(panel: &Panel, page: &Page) -> Html {
     if let Some(exercise) = &panel.session.exercise {
         return html! {
@@ -188,7 +190,8 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// A progress bar segment for each stop of the story, and the list of the parts reached so far.
+/// The story's progress bar, and the list of the parts reached so far. The bar has one segment for
+/// each stop, which is an event at which story parts are shown.
 pub fn progress(panel: &Panel, page: &Page) -> Html {
     let session = &panel.session;
     let stops = session.stops();
@@ -222,7 +225,8 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
     }
 }
 
-/// Returns the action that goes to `stop`, even if several stops share its event.
+/// Returns the action that goes to `stop`. In a chapter, several stops can share an event. The
+/// event number is then ambiguous, so the action opens a link that names the part.
 fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     match panel.session.link_to_part(stop.parts[0].name) {
         Some(link) => Action::Open(Box::new(link)),
@@ -230,7 +234,8 @@ fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     }
 }
 
-/// The part counter, which expands into the parts reached so far. It closes on a choice or Escape.
+/// The "Part 2 of 5" counter, which expands into a list of the parts reached so far. The list
+/// closes when the user picks a part or presses Escape.
 #[component]
 fn Parts(panel: &Panel) -> Html {
     let list = use_node_ref();
@@ -267,7 +272,8 @@ fn Parts(panel: &Panel) -> Html {
     }
 }
 
-/// Closes a list and refocuses its summary. Returns `false` if it was not open.
+/// Closes the `<details>` element `list` and moves the focus to its summary. Returns `false` if it
+/// was not open.
 fn fold(list: &NodeRef) -> bool {
     let Some(list) = list.cast::<Element>().filter(|list| list.has_attribute("open")) else {
         return false;

@@ -1,4 +1,5 @@
-//! The notes that came with a link, as plain text with an attribution.
+//! The notes that the author of a link has attached to events. They are shown as plain text, and
+//! marked as coming from that author.
 
 use crate::panel::Panel;
 use patternscope::lesson::text::many;

@@ -1,4 +1,4 @@
-//! A story's prediction questions, and their verdicts.
+//! The questions that ask the reader to predict what happens next, and the graded answers.
 
 use crate::browser::href;
 use crate::panel::{Panel, go_to};
@@ -9,7 +9,8 @@ use patternscope::session::tour::Judged;
 use patternscope::session::{Action, Guess};
 use yew::prelude::*;
 
-/// The open question, which waits for an answer or for the run to reveal it.
+/// The open question. It shows the options or, once the reader has chosen one, that choice until
+/// the run reveals the right answer.
 pub fn question(panel: &Panel, question: &Question) -> Html {
     let (name, order) = (question.told.name, panel.session.option_order(question.puzzle));
     let option = |(place, at): (usize, usize)| {
@@ -34,7 +35,7 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
     }
 }
 
-/// The verdict on an answer, with its reason.
+/// A graded answer: the right option, the reader's choice if it was wrong, and the reason.
 pub fn judged(panel: &Panel, judged: &Judged) -> Html {
     let Question { puzzle, guess, answer, .. } = judged.question;
     let Some((right, event)) = answer else { return html! {} };
@@ -75,7 +76,7 @@ pub fn judged(panel: &Panel, judged: &Judged) -> Html {
     }
 }
 
-/// A folded list of earlier verdicts.
+/// A collapsed list of the graded answers to earlier questions.
 pub fn earlier(panel: &Panel, all: &[Judged]) -> Html {
     html! {
         if !all.is_empty() {

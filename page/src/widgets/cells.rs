@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Number of cells from which a row may scroll and is therefore focusable.
+/// A row with at least this many cells may need scrolling, so it can take the keyboard focus.
 const MANY: usize = 24;
 
 #[derive(Properties)]
@@ -27,7 +27,7 @@ pub struct Props {
     pub asked: Callback<String>,
 }
 
-/// Ignores the callback, which is new on every render.
+/// Compares all properties except the callback, which is new on every render.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         let own = |props: &Props| (props.node, props.label.clone());
@@ -40,7 +40,8 @@ impl PartialEq for Props {
 pub fn Cells(props: &Props) -> Html {
     let list = use_node_ref();
     let row = &props.row;
-    // There is nothing to compare at the start, or for a new row.
+    // At the start of the run, or if the row is new, there is no old row. Compare the row with
+    // itself, so that nothing is marked as changed.
     let old = props.old.as_ref().unwrap_or(row);
     let all = beside(&old.cells, &row.cells);
     let first = all.iter().position(Beside::changed);
@@ -72,7 +73,8 @@ pub fn Cells(props: &Props) -> Html {
     }
 }
 
-/// The markers at cell `at`, grouped by name, as in "match B C".
+/// The position markers at cell `at` (1-based), or `None` if there are none. Markers with the same
+/// name are merged: "match B C" stands for the match indexes of nodes B and C.
 fn post(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
     let here: Vec<&Mark> = marks.iter().filter(|mark| mark.at == at).collect();
     let names = mark_names(here.iter().copied());
@@ -97,7 +99,8 @@ fn post(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
     })
 }
 
-/// Scrolls a long row to its first changed cell. A `log` without changes scrolls to its end.
+/// Scrolls a long row to its first changed cell. If no cell has changed and the row is a log
+/// (`log`), scrolls to its end.
 fn show_changed(list: &NodeRef, log: bool) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     if list.scroll_height() <= list.client_height() {
@@ -166,7 +169,7 @@ pub fn tone(tone: Tone) -> Option<&'static str> {
     }
 }
 
-/// Compares two rows entry by entry. `first` and `second` are their labels.
+/// A table that compares two vectors entry by entry. `first` and `second` are their labels.
 pub fn columns(all: &[Column], first: &str, second: &str) -> Html {
     let line = |name: &str, value: fn(&Column) -> String| {
         html! {

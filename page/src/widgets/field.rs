@@ -7,10 +7,10 @@ use patternscope::session::{Action, Session};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Maximum number of slider steps that can still be set by touch.
+/// Maximum number of steps of a slider. With more, a value could not be picked by touch.
 pub const STOPS_MAX: i64 = 1_000;
 
-/// A parameter and what is needed to change it.
+/// A parameter, and the panel through which changes to it are sent.
 #[derive(Clone)]
 pub struct Editor {
     pub panel: Panel,
@@ -32,7 +32,8 @@ impl Editor {
         self.send((value != default).then(|| self.param.text(value)));
     }
 
-    /// Sets the parameter to typed text, even if the text is invalid.
+    /// Sets the parameter to the text that the user entered. Invalid text goes into the link as it
+    /// is.
     pub fn set_text(&self, text: String) {
         match self.param.parse(&text, self.values()) {
             Ok(value) => self.set(value),
@@ -41,8 +42,8 @@ impl Editor {
     }
 }
 
-/// The field of one parameter. It is keyed, because the set of fields depends on the values and a
-/// field must not inherit text typed into another.
+/// The form field of one parameter. It has a yew `key`, because the set of fields depends on the
+/// current values, and a field must not inherit text that was entered into another one.
 pub fn field(panel: &Panel, param: &Param) -> Html {
     let declared = &panel.session.declared;
     let editor = Editor { panel: panel.clone(), param: param.clone() };
@@ -85,7 +86,9 @@ pub fn field(panel: &Panel, param: &Param) -> Html {
     }
 }
 
-/// Returns the label of the button that resets a changed parameter, and the text that it sets.
+/// Returns the label of the button that resets `param`, and the value that it sets, as text. A
+/// value of `None` removes the parameter from the link. During an exercise, the button restores the
+/// exercise's starting value. Returns `None` if there is nothing to reset.
 fn reset(session: &Session, param: &Param) -> Option<(String, Option<String>)> {
     let values = &session.declared.values;
     if let Some(start) = session.starting_value(param) {
@@ -118,7 +121,8 @@ pub fn switch(editor: Editor, value: Value, id: &str) -> Html {
     }
 }
 
-/// A list to choose from, described by the element `{id}-hint`. `names` renames some of its words.
+/// A drop-down list of `words`. `names` maps some of the words to the text to display. The element
+/// with the id `{id}-hint` is the list's accessible description.
 pub fn choice(
     editor: Editor,
     words: &'static [(&'static str, &'static str)],
@@ -188,7 +192,8 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
     }
 }
 
-/// A switch for an amount that can be off. It carries `id` only while the amount is off.
+/// The on/off switch of a number or duration that can be turned off. While it is off there is no
+/// text field, so the switch takes over the element id `id`, which the label refers to.
 pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
     let off = value == Value::Off;
     let label = format!("{}: on", editor.param.label);
@@ -209,7 +214,7 @@ pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
     }
 }
 
-/// A slider for a number. It is empty for any other value.
+/// A slider for a number from `least` to `most`. Renders nothing if `value` is not a number.
 pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
     let Value::Number(amount) = value else {
         return html! {};
@@ -230,7 +235,8 @@ pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
     }
 }
 
-/// A button that steps a duration to the next round value, or a number such as a seed by one.
+/// A plus or minus button. It moves a duration to the next round value, and changes a number, such
+/// as a seed, by one.
 fn nudge(editor: &Editor, value: Value, up: bool) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
@@ -264,7 +270,7 @@ fn nicer(amount: i64) -> i64 {
     all.into_iter().find(|next| *next > amount && nice(*next) == *next).unwrap_or(amount)
 }
 
-/// The largest of 1, 2, 5, 10, 20, 50, … that is not above `amount`; 0 below 1.
+/// The largest of 1, 2, 5, 10, 20, 50, … that is not above `amount`, or 0 if `amount` is below 1.
 fn nice(amount: i64) -> i64 {
     let mut ten = 1_i64;
     while ten.checked_mul(10).is_some_and(|next| next <= amount) {

@@ -1,4 +1,5 @@
-//! Node pickers: a list for small clusters, and an autocompleting text field for large ones.
+//! Node pickers: a drop-down list for small clusters, and an autocompleting text field for large
+//! ones.
 
 use crate::panel::Panel;
 use patternscope::lesson::SortedSet;
@@ -8,7 +9,7 @@ use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Maximum number of nodes in a list. Larger clusters get a text field.
+/// Maximum number of nodes in a drop-down list. Larger clusters get a text field.
 const LISTED_MAX: usize = 24;
 
 /// The nodes of a run, in order of ids.

@@ -1,7 +1,8 @@
 //! Pointing, clicking, dragging and pinching on a drawing, by mouse, pen or finger.
 //!
-//! A press that does not move is a click. One that moves drags the handle under it, or else the
-//! drawing. Events are delegated to the drawing, so its groups need no listeners.
+//! A press that does not move is a click. A press that moves drags the handle (`Grip`) under it,
+//! such as an arrowhead, or else the whole drawing. The listeners are on the drawing's root
+//! element, so the shapes inside it need none.
 
 use patternscope::session::NodeId;
 use patternscope::view::{Grip, Point, Target};
@@ -11,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A press that moves less than this is a click.
+/// A press that moves less than this distance, in drawing units, is a click.
 const SLACK: f64 = 4.0;
 
 /// A click, or its keyboard equivalent.
@@ -70,7 +71,7 @@ struct State {
     ignore_click: bool,
 }
 
-/// The handlers of a drawing.
+/// Creates the DOM event handlers of a drawing, which turn raw events into calls to `Gestures`.
 #[derive(Clone)]
 pub struct Handlers {
     root: NodeRef,
@@ -226,7 +227,8 @@ pub fn place_of(event: &MouseEvent, root: &NodeRef, width: f64) -> Point {
     }
 }
 
-/// Returns an event's position in the element's own pixels, which presentation mode scales.
+/// Returns an event's position relative to `element`, in the element's own CSS pixels. These differ
+/// from the viewport's pixels in presentation mode, which scales the page.
 pub fn within(element: &Element, event: &MouseEvent) -> Point {
     let bounds = element.get_bounding_client_rect();
     let own = f64::from(element.client_width()) / bounds.width().max(1.0);

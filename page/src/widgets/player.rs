@@ -1,7 +1,8 @@
 //! Animates the drawings from one `requestAnimationFrame` loop that only sets attributes.
 //!
-//! Between two events only simulated time passes, and no component re-renders. A drawing renders an
-//! event and registers its moving groups with the player, which moves them.
+//! Between two events, nothing changes except the simulated time, so no component needs to render
+//! again. A drawing renders once per event and registers its moving elements with the `Player`,
+//! which then positions them in every frame.
 
 use crate::browser::window;
 use patternscope::run::Trace;
@@ -15,10 +16,10 @@ use wasm_bindgen::closure::Closure;
 use web_sys::Element;
 use yew::Callback;
 
-/// Duration of the animation of a manual step.
+/// Duration of the animation when the user steps by one event, in ms.
 const STEP_MS: f64 = 300.0;
 
-/// The drawings whose groups move.
+/// The drawings that have animated elements. The player keeps a separate list for each.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Layer {
     Stage,
@@ -34,7 +35,8 @@ pub enum Animation {
     Dial(Dial),
 }
 
-/// An animated element, and its trail, whose far end stays fixed.
+/// An animated element. Its optional trail is a line from its starting point to its current
+/// position.
 pub struct Mover {
     pub element: Element,
     pub trail: Option<Element>,
@@ -68,9 +70,10 @@ struct Tween {
     to_us: f64,
     begin_ms: f64,
     length_ms: f64,
-    /// Whether reaching the end advances to the next event.
+    /// Whether this is playback, so that reaching the end calls `tick` to advance to the next
+    /// event.
     ticks: bool,
-    /// Whether the motion is suppressed.
+    /// Whether the elements stay in place until the end, because the user prefers reduced motion.
     still: bool,
 }
 
@@ -148,7 +151,8 @@ impl Player {
             let left = if same { ((to_us - from_us) / whole).max(0.1) } else { 1.0 };
             state.start(from_us, to_us, session.gap_ms() * left, true);
         } else if same {
-            // Pausing freezes the picture between two events, as in any player.
+            // If playback was just paused, freeze the picture where it is between two events, as a
+            // video player does.
             if state.tween.as_ref().is_some_and(|tween| tween.ticks) {
                 state.tween = None;
             }

@@ -16,8 +16,9 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
         let watched = node.cast::<Element>().and_then(|element| {
             let measured = element.clone();
             let measure = Closure::<dyn FnMut()>::new(move || {
-                // Ignore resizes while printing. The element then takes its drawing's size, so each
-                // would keep shrinking the other.
+                // Ignore resizes while printing. In print, the element takes the size of the
+                // drawing inside it, and the drawing is sized to the element, so each would keep
+                // shrinking the other.
                 if !is_printing() {
                     let (width, height) = (measured.client_width(), measured.client_height());
                     setter.set((f64::from(width), f64::from(height)));

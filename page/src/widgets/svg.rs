@@ -1,5 +1,5 @@
-//! Renders shapes as SVG elements. Each group carries its target and handle as attributes, which
-//! [`gesture`](crate::widgets::gesture) reads.
+//! Renders shapes as SVG elements. The attributes `data-target` and `data-grip` of a group say what
+//! a click selects and what a drag moves. [`gesture`](crate::widgets::gesture) reads them.
 //!
 //! Few shapes change from one event to the next. Each is its own component, so that only the
 //! changed ones are rebuilt and diffed.
@@ -18,7 +18,7 @@ use yew::virtual_dom::VNode;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub scene: Picture,
-    /// The player's slot for this drawing.
+    /// Identifies this drawing to the player.
     pub layer: Layer,
     /// Animates the moving shapes.
     pub player: Player,
@@ -75,7 +75,8 @@ impl Component for Piece {
 #[component]
 pub fn Drawing(props: &Props) -> Html {
     let root = use_node_ref();
-    // Unregister the elements, because this render may reuse them for other shapes.
+    // Unregister this drawing's moving elements from the player, because this render may reuse them
+    // for other shapes. The effect below registers the new ones.
     props.player.set_movers(props.layer, Vec::new());
     {
         let (root, player, layer) = (root.clone(), props.player.clone(), props.layer);
@@ -162,14 +163,16 @@ fn draw_group(group: &Group, reachable: bool) -> VNode {
     let (x, y) = (number(group.at.x), number(group.at.y));
     let transform = placed.then(|| format!("translate({x} {y})"));
     let moves = group.motion.map(|_| AttrValue::from(""));
-    // Unlabeled nodes, as in a crowd, are not tab stops. The N key still cycles through them.
+    // A node without a label, as in a large cluster, is not a tab stop. The N key still cycles
+    // through all nodes.
     let named = group.label.is_some();
     let button = reachable && named && matches!(group.target, Some(Target::Node(_)));
     html! {
         <g class={AttrValue::from(group.class.clone())} {transform} data-motion={moves}
             data-target={group.target.map(write_target)} data-grip={group.grip.map(write_grip)}
             role={button.then_some("button")} tabindex={button.then_some("0")}>
-            // The title is also the button's accessible name, which excludes the text drawn inside.
+            // The `<title>` is the tooltip and also the button's accessible name. Text that is
+            // drawn inside the group is not part of that name.
             if let Some(label) = &group.label {
                 <title>{ label.clone() }</title>
             }

@@ -3,12 +3,12 @@
 use crate::widgets::icon::icon;
 use yew::prelude::*;
 
-/// The available history moves.
+/// The directions in which the browser's history can be traveled without leaving the pattern.
 #[derive(Clone, PartialEq)]
 pub struct History {
-    /// Whether the previous entry belongs to this pattern.
+    /// Whether the previous history entry belongs to this pattern.
     pub back: bool,
-    /// Whether the next entry belongs to this pattern.
+    /// Whether the next history entry belongs to this pattern.
     pub forward: bool,
     /// Moves through the history by this many entries.
     pub travel: Callback<i32>,

@@ -8,14 +8,15 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{AddEventListenerOptions, Element, WheelEvent};
 use yew::prelude::*;
 
-/// Wheel distance that doubles the visible range.
+/// Wheel distance, in pixels, that doubles the visible time range.
 const DOUBLE: f64 = 320.0;
 const LINE: f64 = 30.0;
 
 /// A wheel gesture.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub enum Turn {
-    /// Scale the visible range by this factor, around this x position.
+    /// Zoom: the factor by which the visible range is scaled, and the x position in pixels that
+    /// stays fixed.
     Zoom(f64, f64),
     /// Pan right by this many pixels.
     Pan(f64),

@@ -26,9 +26,11 @@ const NAME: &str = "search";
 
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
-    /// Spawns a worker (static/boot.js) that calls `handler` with each reply and `lost` on failure.
-    /// Call the returned function with a pattern and a message to send it, or with no arguments to
-    /// terminate the worker.
+    /// Spawns a worker (static/boot.js). `handler` is called with each reply, and `lost` if the
+    /// worker fails.
+    ///
+    /// Returns a function. Call it with a pattern name and a message to send that message to the
+    /// worker, or without arguments to terminate the worker.
     #[wasm_bindgen(catch)]
     pub fn hire(handler: &JsValue, lost: &JsValue) -> Result<Function, JsValue>;
     /// Registers a worker's message handler (static/worker.js).
@@ -62,7 +64,8 @@ pub fn begin(order: Order, notify: OnProgress) -> Job {
     job
 }
 
-/// Starts the runs that a comparison still lacks. `notify` gets the index and the outcome of each.
+/// Starts the runs of "Compare settings" that have no result yet. `notify` gets the index and the
+/// outcome of each.
 pub fn compare(variants: &Variants, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
     outcomes(variants.open(), notify)
 }
@@ -92,7 +95,7 @@ pub fn serve_jobs() {
     serve(&take.into_js_value());
 }
 
-/// The only calls into the chunk.
+/// A call into the lazily loaded chunk. All calls go through the single split point below.
 #[derive(Copy, Clone)]
 enum Call<'c> {
     Begin(u32, &'c Order, &'c OnProgress),

@@ -28,7 +28,8 @@ pub fn cancel(number: u32) {
 
 struct Task {
     number: u32,
-    /// The remaining work.
+    /// The request, reduced to the work that remains, so that the job can be resumed if its worker
+    /// fails.
     order: Order,
     notify: OnProgress,
     /// Index of the worker, or `None` for the main thread.
@@ -39,7 +40,8 @@ struct Pool {
     tasks: Vec<Task>,
     /// The send function of each worker.
     workers: Vec<Function>,
-    /// Whether a worker was refused or has failed.
+    /// Whether all jobs run on the main thread, because the browser refused a worker or one has
+    /// failed.
     is_main_thread_only: bool,
     /// The scheduler for jobs on the main thread.
     desk: Desk,
@@ -59,7 +61,8 @@ thread_local! {
 }
 
 impl Pool {
-    /// Returns the least busy worker, spawning one if all are busy, or `None` without workers.
+    /// Returns the index of the least busy worker. If all are busy and the limit allows it, spawns
+    /// a new one. Returns `None` if jobs must run on the main thread.
     fn least_busy(&mut self) -> Option<usize> {
         let busy = |at: usize| self.tasks.iter().filter(|task| task.worker == Some(at)).count();
         let least = (0..self.workers.len()).min_by_key(|at| busy(*at));
@@ -87,7 +90,8 @@ impl Pool {
         match task.worker {
             Some(at) => self.send(at, task.order.pattern(), &(number, Some(&task.order))),
             None => {
-                // Defer, because a loaded chunk would call back while the pool is still borrowed.
+                // Defer with a timeout. If the chunk is already loaded, `when_loaded` calls back at
+                // once, which would borrow the pool while it is still borrowed.
                 let checks = format!("{}-checks", task.order.pattern());
                 let ask = move || when_loaded(&checks, move |loaded| begin_here(number, loaded));
                 Timeout::new(0, ask).forget();
@@ -130,8 +134,8 @@ fn pass_on(notify: (u32, News, bool)) {
     }
 }
 
-/// Handles a worker's reply. After any worker has failed, replies are ignored and the work is
-/// redone.
+/// Handles a worker's reply. Once any worker has failed, all replies are ignored, because the main
+/// thread has taken over the remaining work.
 fn handler(text: &str) {
     let is_main_thread_only = POOL.with_borrow(|pool| pool.is_main_thread_only);
     if let (false, Ok(report)) = (is_main_thread_only, serde_json::from_str(text)) {
@@ -150,7 +154,8 @@ fn lost() {
     });
 }
 
-/// Starts a job on the main thread, or fails it if its chunk did not load.
+/// Starts a job on the main thread. `can` says whether the chunk with the job's code has loaded. If
+/// it has not, the job ends with `News::Unknown`.
 fn begin_here(number: u32, can: bool) {
     if !can {
         return pass_on((number, News::Unknown, true));

@@ -1,4 +1,5 @@
-//! Expands the placeholders in the `let` and `assign` lines of an exercise.
+//! Expands the placeholders in the `let` and `assign` lines of an `exercises.txt`. These lines
+//! generate each student's variant of an exercise (see `variants.rs`).
 //!
 //! ```text
 //! {drug}                       a value
@@ -118,7 +119,7 @@ fn last_operator(expression: &str, operators: &str) -> Option<usize> {
     })
 }
 
-/// Returns the items of a list in the order of node codes, in which M2 comes before M10.
+/// Splits a `~`-separated list and sorts it by length first, so that M2 comes before M10.
 fn sorted_items(list: &str) -> Vec<&str> {
     let mut items: Vec<&str> = list.split('~').collect();
     sort_by_key(&mut items, |item| (item.len(), *item));

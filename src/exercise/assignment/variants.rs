@@ -22,7 +22,7 @@ pub(super) struct Variants<'d> {
 /// A `vary` line.
 struct Choice<'d> {
     names: &'d str,
-    /// The alternatives. Each has one word for each name.
+    /// The alternatives. Each holds one space-separated value for each name in `names`.
     rows: Vec<String>,
 }
 
@@ -34,7 +34,8 @@ impl<'d> Choice<'d> {
     }
 }
 
-/// Lists the numbers of `1..5` or `100..900 by 200`. Returns `None` for other text or no numbers.
+/// Expands a range such as `1..5` or `100..900 by 200`, including its end. Returns `None` if `text`
+/// is not a range or the range is empty.
 fn range(text: &str) -> Option<Vec<String>> {
     let (bounds, step) = text.split_once(" by ").unwrap_or((text, "1"));
     let (first, last) = bounds.split_once("..")?;
@@ -54,14 +55,15 @@ impl<'d> Variants<'d> {
         sizes.reduce(u32::saturating_mul).unwrap_or(0)
     }
 
-    /// Builds the variant with this index. An error in its templates is reported in `wrong`.
+    /// Builds the variant with this index. An error in its templates is added to `Exercise::wrong`.
     pub(super) fn exercise(&self, pattern: &str, index: u32) -> Exercise {
         let Section { id, title, lines } = self.section;
         let (assigned, error) = match self.assigned_lines(index) {
             Ok(assigned) => (assigned, None),
             Err(error) => (Vec::new(), Some(error)),
         };
-        // The par belongs to the original run.
+        // Drop the lines that `assign` replaces. Also drop `least`, because the fewest
+        // interventions that solve the original exercise may not apply to a variant.
         let is_kept = |word: &str| word != "least" && assigned.iter().all(|(it, _)| *it != word);
         let kept = lines.iter().copied().filter(|(word, _)| is_kept(word));
         let lines = kept.chain(assigned.iter().map(|(word, text)| (*word, &**text))).collect();
@@ -70,8 +72,9 @@ impl<'d> Variants<'d> {
         exercise
     }
 
-    /// Expands the `assign` lines. The index is a mixed-radix number whose lowest digit belongs to
-    /// the first `vary` line.
+    /// Expands the `assign` lines for variant `index`, and returns each as its keyword and its
+    /// text. The index is a mixed-radix number with one digit per `vary` line, the lowest digit
+    /// first. Each digit selects one alternative of its line.
     fn assigned_lines(&self, mut index: u32) -> Result<Vec<(&'d str, String)>, String> {
         let mut scope = Scope::default();
         for Choice { names, rows } in &self.choices {

@@ -1,11 +1,14 @@
 //! Finds hand-ins that are too similar to be a coincidence.
 //!
-//! Equal solutions prove little: most exercises have a natural one, and the page gives everyone the
-//! same times to choose from. Two kinds of evidence count:
+//! Equal solutions alone prove little: most exercises have one obvious solution, and the page
+//! offers everyone the same times for their interventions. Two kinds of evidence count:
 //!
-//! - **Shared choices.** Each is worth some bits, by its [`Origin`], and fewer if the rest of the
-//!   class makes it too. A larger class has more coincidences, so it needs more bits.
-//! - **A nudge.** The solutions are equal, except that a plain number was moved by a hair.
+//! - **Shared choices.** A choice is a setting, an intervention, or its time or duration. Each one
+//!   that two solutions share is worth some bits of evidence (n bits stand for a chance of 1 in
+//!   2^n). The number depends on the choice's [`Origin`], and is lower if other students make the
+//!   same choice. A larger class has more coincidences, so a match needs more bits.
+//! - **A nudge.** The solutions are equal, except that one has a tiny change to a time or duration,
+//!   such as 40.001 ms for 40 ms.
 //!
 //! Each solution is compared with a bounded number of others, found through an inverted index, so
 //! the work grows with the size of the class and not with its square.
@@ -13,15 +16,20 @@
 use crate::exercise::hand_in::solution::{Choice, Origin, Solution};
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 
-/// Bits of evidence that any match needs. One intervention with a typed time has fewer.
+/// Minimum bits of evidence for a match, however small the class is. Sharing a single intervention
+/// with a round time (`Origin::Typed`) is worth less than this.
 const BITS_MIN: f64 = 7.0;
-/// Bits that a match needs beyond those of the class size: 2^-5 is a chance of 3%.
+/// A match needs log2(class size) bits plus this margin. The chance of a coincidence with any other
+/// student is then about 2^-5, or 3%.
 const BITS_MARGIN: f64 = 5.0;
-/// Weight of a choice's origin against its frequency in the class, in students.
+/// The probability of a choice is estimated from its frequency in the class, and from a prior that
+/// depends on its origin. The prior weighs as much as this many students.
 const PRIOR_STUDENTS: f64 = 4.0;
-/// Number of the first and of the latest solutions with a choice that are compared with a new one.
+/// For each of its features, a group is compared with the earlier groups that have that feature,
+/// but only with this many of the first and this many of the most recent ones.
 const NEIGHBORS: usize = 3;
-/// A solution is natural if this many students, and one in this many, hand it in.
+/// A solution counts as the obvious one, so that sharing it is no evidence, if at least this many
+/// students and at least 1/`NATURAL` of the class hand it in, and it has no arbitrary number.
 const NATURAL: usize = 5;
 
 /// The reason that a hand-in is flagged.
@@ -33,7 +41,8 @@ pub(super) enum Evidence {
     Nudged,
 }
 
-/// For each `(student, solution)`, returns the index of a hand-in that it resembles, if any.
+/// Takes each hand-in as the index of its student and its solution. Returns, for each hand-in, the
+/// index of another student's hand-in that it resembles and the kind of evidence, if there is one.
 pub(super) fn find(hand_ins: &[(usize, &Solution)]) -> Vec<Option<(usize, Evidence)>> {
     let class = Class::new(hand_ins);
     let mut flags = vec![None; hand_ins.len()];
@@ -65,21 +74,23 @@ pub(super) fn find(hand_ins: &[(usize, &Solution)]) -> Vec<Option<(usize, Eviden
     flags
 }
 
-/// The hand-ins that have the same features.
+/// A set of hand-ins that have exactly the same features (see `Class`).
 struct Group {
     features: Vec<usize>,
     members: Vec<usize>,
     students: SortedSet<usize>,
 }
 
-/// All hand-ins for one exercise. A feature is a choice, with nearly equal numbers merged.
+/// All hand-ins for one exercise. They are compared by their features. A feature is a numbered set
+/// of choices that have the same subject and nearly the same value.
 struct Class<'c> {
     hand_ins: &'c [(usize, &'c Solution)],
-    /// The choices of each hand-in, in order of their features.
+    /// For each hand-in, its choices with their feature numbers, sorted by feature number.
     choices: Vec<Vec<(usize, &'c Choice)>>,
     /// The groups, in order of their first members.
     groups: Vec<Group>,
-    /// Number of students with each feature. A student counts once in each group.
+    /// Number of students who have each feature. A student with hand-ins in several groups is
+    /// counted once per group.
     frequency: Vec<usize>,
     size: usize,
 }
@@ -109,8 +120,10 @@ impl<'c> Class<'c> {
         self.choices[at].iter().any(|(_, choice)| choice.origin == Origin::Arbitrary)
     }
 
-    /// Whether the groups share most of their features. If the smaller one works, only its features
-    /// count, so that padding hides nothing.
+    /// Whether the groups share at least three quarters of their features. If the group with fewer
+    /// features solves the exercise, the share is taken of its features, so that adding
+    /// interventions to a copy does not hide it. Otherwise it is taken of the larger group's
+    /// features.
     fn is_alike(&self, one: &Group, other: &Group) -> bool {
         let shared = one.features.iter().filter(|it| other.features.binary_search(it).is_ok());
         let is_smaller = one.features.len() < other.features.len();
@@ -119,7 +132,8 @@ impl<'c> Class<'c> {
         4 * shared.count() >= 3 * whole.features.len()
     }
 
-    /// Whether hand-in `at` of `group` shares too much with the first one of `other`.
+    /// Whether hand-in `at`, a member of `group`, shares more with the first hand-in of `other`
+    /// than chance can explain.
     fn is_unlikely(&self, at: usize, group: &Group, other: &Group) -> bool {
         let first = other.members[0];
         let is_natural = |it: &Group| {
@@ -134,7 +148,9 @@ impl<'c> Class<'c> {
         let is_same_variant = self.hand_ins[at].1.variant == self.hand_ins[first].1.variant;
         let bits = self.choices[at].iter().filter_map(|(feature, own)| {
             let theirs = self.choices[first][other.features.binary_search(feature).ok()?].1;
-            // A time that only one of two variants offers did not come from the other's page.
+            // The two hand-ins may give the choice different origins. Within one variant, assume
+            // the less suspicious one. Across variants, assume the more suspicious one: if only one
+            // variant offers a time, the other student cannot have got it from their own page.
             let origin = if is_same_variant {
                 own.origin.min(theirs.origin)
             } else {
@@ -145,7 +161,8 @@ impl<'c> Class<'c> {
         bits.sum::<f64>() >= BITS_MIN.max(libm::log2(self.size as f64) + BITS_MARGIN)
     }
 
-    /// Whether hand-in `at` is `plain`, which is in the same group, with a number nudged.
+    /// Whether hand-in `at` equals hand-in `plain` except for tiny changes to its numbers. `plain`
+    /// is in the same group and has no arbitrary number.
     fn is_nudged(&self, at: usize, plain: usize) -> bool {
         let pairs = || self.choices[at].iter().zip(&self.choices[plain]).map(|(a, b)| (a.1, b.1));
         let is_hair = |own: u64, theirs: u64| own.abs_diff(theirs) <= (theirs / 5_000).max(10);
@@ -154,7 +171,8 @@ impl<'c> Class<'c> {
     }
 }
 
-/// Returns the bits of evidence in a shared choice that `count` of `others` students also made.
+/// Returns the bits of evidence that a shared choice is worth. `others` is the number of students
+/// outside the compared groups, and `count` is how many of them made the same choice.
 fn surprise(origin: Origin, count: usize, others: usize) -> f64 {
     let prior: f64 = match origin {
         Origin::Implied => return 0.0,
@@ -164,11 +182,13 @@ fn surprise(origin: Origin, count: usize, others: usize) -> f64 {
         Origin::Arbitrary => 10.0,
     };
     let expected = count as f64 + PRIOR_STUDENTS * libm::exp2(-prior);
-    // The choices of a solution depend on each other, so rarity alone adds little.
+    // Cap the result at one bit above the prior. The choices of a solution depend on each other, so
+    // being rare in the class adds little evidence.
     libm::log2((others as f64 + PRIOR_STUDENTS) / expected).min(prior + 1.0)
 }
 
-/// Numbers the features. Returns each hand-in's choices with theirs, and how many there are.
+/// Merges the choices of all hand-ins into numbered features. Returns each hand-in's choices with
+/// their feature numbers, and the total number of features.
 fn features<'c>(hand_ins: &[(usize, &'c Solution)]) -> (Vec<Vec<(usize, &'c Choice)>>, usize) {
     let owned = |(at, (_, solution)): (usize, &(usize, &'c Solution))| {
         solution.choices.iter().map(move |choice| (choice, at))

@@ -1,4 +1,5 @@
-//! Grades one entry of the list: its links to exercises, and its hand-ins of the worksheet.
+//! Grades one entry (row) of the lecturer's list of hand-ins. An entry can contain links that solve
+//! single exercises, and links that answer a whole worksheet.
 
 use super::{Grade, Grader, Status};
 use crate::exercise::assignment::normalize_id;
@@ -9,7 +10,7 @@ use crate::lesson::text::capital;
 use crate::link::Link;
 use crate::worksheet::{self, Answer, Item, Kind, Submission};
 
-/// An item that can earn points.
+/// A worksheet item that can earn points: an exercise or a question.
 pub(super) struct Task {
     /// The item's number in the worksheet, from 1.
     pub(super) number: usize,
@@ -22,25 +23,26 @@ pub(super) struct Task {
 pub(super) struct Attempt {
     /// The index of the task.
     pub(super) task: usize,
-    /// The index of the worksheet hand-in within the entry, or `None` for a link of its own.
+    /// The index, among the entry's links, of the worksheet hand-in that contains this answer.
+    /// `None` if the answer is a separate link to an exercise.
     pub(super) submission: Option<usize>,
     pub(super) grade: Grade,
     pub(super) judgment: Option<Judgment>,
 }
 
-/// The results for one entry of the list.
+/// The grading results for one entry of the list of hand-ins.
 pub(super) struct Entry {
     /// The index of the student.
     pub(super) student: usize,
     pub(super) identity: Identity,
-    /// The name in the list, or else in the hand-in.
+    /// The student's name, taken from the list of hand-ins or else from the worksheet hand-in.
     pub(super) name: String,
-    /// The ID in the worksheet hand-in, if there is one.
+    /// The student ID that the worksheet hand-in states, if the entry has such a hand-in.
     pub(super) claim: Option<String>,
     pub(super) attempts: Vec<Attempt>,
     pub(super) remarks: Vec<String>,
     pub(super) flags: Vec<String>,
-    /// The line of a hand-in that this one resembles.
+    /// The line, in the list, of another hand-in that this one may be copied from.
     pub(super) copy_of: Option<u32>,
 }
 
@@ -53,7 +55,7 @@ pub(super) fn claimed(text: &str) -> Option<String> {
 }
 
 impl Grader {
-    /// Grades the next entry of the list.
+    /// Grades the next entry of the list of hand-ins.
     pub(super) fn judge(&mut self, catalog: &Catalog) {
         let hand_in = self.list.hand_ins[self.entries.len()].clone();
         let identity = hand_in.identity(&claimed);
@@ -70,7 +72,8 @@ impl Grader {
         };
         let mut links = Vec::new();
         for (at, text) in hand_in.links.iter().enumerate() {
-            // A platform may repeat a link as its own label.
+            // Skip repeated links. A learning platform may export a link twice, as its target and
+            // as its label.
             if hand_in.links[..at].contains(text) {
                 continue;
             }
@@ -98,13 +101,15 @@ impl Grader {
         for link in links {
             let judges =
                 self.tasks.iter().enumerate().filter_map(|(at, it)| Some((at, it.judge.as_ref()?)));
-            // Reversed, because `max_by_key` returns the last of equal tasks.
+            // Reversed so that the first task wins a tie, because `max_by_key` returns the last
+            // maximum.
             let fitting = judges.rev().filter(|(_, judge)| judge.accepts(&link));
             match fitting.max_by_key(|(_, judge)| judge.likeness(&link)) {
                 Some((at, _)) => by_task[at].push(link),
                 None => {
                     entry.remarks.extend(stray_remark(catalog, &link, hand_in.line));
-                    // The table of hand-ins gives the reason for such a link, too.
+                    // With a single exercise, judge the link anyway, so that the CSV with one row
+                    // per hand-in says why it does not fit.
                     by_task[0].extend(self.plan.is_single().then_some(link));
                 }
             }
@@ -124,7 +129,7 @@ impl Grader {
         }
     }
 
-    /// Grades the worksheet hand-in that is link number `index` of `hand_in`.
+    /// Grades the worksheet hand-in in `hand_in.links[index]`. The error says why it is not graded.
     fn judge_submission(
         &mut self,
         catalog: &Catalog,
@@ -223,7 +228,8 @@ impl Task {
     }
 }
 
-/// Returns a sentence about a link that fits no task, unless it is not a link to the lab.
+/// Returns a remark about a link that fits no task, or `None` if the link names neither a pattern
+/// nor a worksheet.
 fn stray_remark(catalog: &Catalog, link: &Link, line: u32) -> Option<String> {
     let what = if link.pattern == worksheet::NAME {
         "a worksheet's link, not a hand-in".to_string()

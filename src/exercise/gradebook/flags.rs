@@ -1,4 +1,5 @@
-//! Flags the entries that deserve a second look. A flag never changes any points.
+//! Flags hand-ins that the lecturer should look at: altered exercises, another student's ID, and
+//! likely copies. A flag never changes any points.
 
 use super::Grader;
 use super::copies::{self, Evidence};
@@ -7,15 +8,16 @@ use crate::exercise::hand_in::identity::significant;
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::Kind;
 
-/// Number of words from which equal free-text answers are no coincidence.
+/// Minimum length of a free-text answer, in words, at which an identical answer is flagged.
 const WORDS_MIN: usize = 12;
 
 impl Grader {
-    /// Flags altered exercises, and hand-ins that were made for another ID.
+    /// Flags hand-ins that altered their exercise, or that were made for another student's ID.
     pub(super) fn flag_ids(&mut self) {
         let mut owners: SortedMap<String, usize> = SortedMap::new();
         for (at, entry) in self.entries.iter().enumerate() {
-            // If the list has no IDs, an ID belongs to the first student who uses it.
+            // If the list of hand-ins has no student IDs, an ID belongs to the first student whose
+            // hand-in states it.
             let id = if self.checks_ids { &entry.identity.id } else { &entry.claim };
             if let Some(id) = id {
                 owners.entry(significant(id).to_string()).or_insert(at);
@@ -63,7 +65,8 @@ impl Grader {
         }
     }
 
-    /// Returns each flagged entry, the entry that it resembles, and the start of a sentence.
+    /// Finds similar solutions to `task`. For each, returns the index of the flagged entry, the
+    /// index of the entry that it resembles, and the start of the flag's sentence.
     fn similar_solutions(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
         let (mut places, mut hand_ins) = (Vec::new(), Vec::new());
         for (at, entry) in self.entries.iter().enumerate() {
@@ -101,7 +104,8 @@ impl Grader {
         found
     }
 
-    /// Prefixes `sentence` with the number of `task`, unless there is only one.
+    /// Prefixes `sentence` with the item number of `task`, unless a single exercise is being
+    /// graded.
     fn about(&self, task: usize, sentence: &str) -> String {
         if self.plan.is_single() {
             return sentence.to_string();

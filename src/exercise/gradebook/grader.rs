@@ -12,15 +12,17 @@ use crate::run::trace::Actor;
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::{Kind, Submission};
 
-/// Number of records that are read in one step.
+/// Number of CSV records that are read in one step.
 const RECORDS_PER_STEP: usize = 50;
-/// Number of entries whose IDs are compared with their links to tell whether the list has IDs.
+/// Number of entries that are sampled to tell whether the list of hand-ins has student IDs. For
+/// each, the ID in the list is compared with the ID in its links.
 const SAMPLE: usize = 200;
 
 /// The source of the student IDs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Ids {
-    /// The column that fits best, or else the text around each link.
+    /// Detect the column that holds the IDs. If there is none, take them from the text around each
+    /// link.
     #[default]
     Detect,
     /// The column with this heading.
@@ -37,17 +39,18 @@ enum Phase {
     Comparing(usize),
 }
 
-/// A grading pass over one list.
+/// A grading pass over one list of hand-ins.
 pub struct Grader {
     pub(super) plan: Plan,
     pub(super) tasks: Vec<Task>,
     pub(super) list: List,
     pub(super) id_column: Option<usize>,
-    /// Whether a worksheet's hand-in must carry the ID that the list has for the student.
+    /// Whether the student ID in a worksheet hand-in must match the ID that the list has for that
+    /// row.
     pub(super) checks_ids: bool,
     /// The results, one for each entry of the list.
     pub(super) entries: Vec<Entry>,
-    /// The index of each student, by key.
+    /// The index of each student, by `Identity::key`.
     pub(super) students: SortedMap<String, usize>,
     pub(super) warnings: Vec<String>,
     ids: Ids,
@@ -109,8 +112,9 @@ impl Grader {
         self.text.push_str(&list);
     }
 
-    /// Appends the file called `name` to the list. If it holds only links to exercises, its name is
-    /// taken as the student's. The error is a message for the user.
+    /// Appends `text`, the content of the file called `name`, to the list of hand-ins. If the file
+    /// holds nothing but links to exercises, its name without the extension is taken as the
+    /// student's name. The error is a message for the user.
     pub fn load_file(&mut self, name: &str, text: &str) -> Result<(), String> {
         check_text(name, text)?;
         let words: Vec<&str> = text.split_whitespace().take(LINKS_MAX + 1).collect();
@@ -150,7 +154,7 @@ impl Grader {
         Ok(true)
     }
 
-    /// Returns the number of entries that are graded, and of those that were read.
+    /// Returns the number of entries graded so far, and the number of entries read so far.
     pub fn progress(&self) -> (usize, usize) {
         (self.entries.len(), self.list.hand_ins.len())
     }
@@ -222,7 +226,8 @@ pub(crate) fn check_text(name: &str, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Returns a sentence if the points of `task` cannot be computed or trusted.
+/// Returns a warning for the lecturer if `task` has no answer key, or is an assignment that is
+/// meant for practice only.
 fn task_warning(catalog: &Catalog, task: &Task) -> Option<String> {
     let number = task.number;
     if let Kind::Choice { key: None, .. } = task.item.kind {

@@ -54,7 +54,8 @@ fn test<'b>(((number, item), grade): (&'b (usize, Item), &Grade)) -> Test<'b> {
         name: &item.title,
         number: number.to_string(),
         score: grade.points,
-        // Without points, an answer that awaits the lecturer is not shown as failed.
+        // Omit the maximum while the lecturer has yet to grade the answer, so that Gradescope does
+        // not show it as failed.
         max_score: grade.points.map(|_| item.points),
         status: match grade.status {
             Status::Right => Some("passed"),

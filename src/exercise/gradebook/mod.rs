@@ -35,10 +35,11 @@ pub(crate) use grader::check_text;
 pub use grader::{Grader, Ids};
 pub use plan::Plan;
 
-/// Maximum size of a list, in bytes.
+/// Maximum size of a list of hand-ins, in bytes.
 pub const BYTES_MAX: usize = 64 * 1_024 * 1_024;
 
-/// The rule for a student who has handed in more than once. The order is that of the list.
+/// The rule for which hand-in counts if a student has several. "First" and "last" refer to the
+/// order in the list of hand-ins.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub enum Repeats {
     /// The hand-in with the most points counts. Among equals, the last one does.
@@ -88,7 +89,7 @@ impl Gradebook {
 /// The grades of one student.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Student {
-    /// The student's first line in the list, from 1.
+    /// The line of the student's first entry in the list of hand-ins, from 1.
     pub line: u32,
     /// The name. May be empty.
     pub name: String,
@@ -115,7 +116,7 @@ impl Student {
         self.grades.iter().filter(|grade| grade.points.is_none()).count()
     }
 
-    /// Returns the name, or else the ID, or else the line.
+    /// Returns a label for the student: the name, or else the ID, or else the line number.
     pub fn label(&self) -> String {
         let known = [&self.name, &self.id].into_iter().find(|text| !text.is_empty());
         known.cloned().unwrap_or_else(|| format!("Line {}", self.line))

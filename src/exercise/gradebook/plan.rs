@@ -1,4 +1,5 @@
-//! The lecturer's side of grading: a worksheet, or a list of exercises worth one point each.
+//! The definition of what to grade: either a worksheet, or a list of exercises worth one point
+//! each.
 
 use crate::exercise::hand_in::links::{LINKS_MAX, find_all};
 use crate::lesson::Catalog;
@@ -9,7 +10,8 @@ use crate::worksheet::{Item, Kind, Submission, Worksheet};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     pub(super) sheet: Worksheet,
-    /// The worksheet's fingerprint, or `None` for a list of exercises.
+    /// The hash by which hand-ins identify the worksheet, or `None` if the plan is a list of
+    /// exercises.
     pub(super) fingerprint: Option<String>,
 }
 
@@ -42,7 +44,8 @@ impl Plan {
                     "the link is a student's hand-in, but grading needs the worksheet".into()
                 );
             }
-            // A single link is parsed as a whole, which also repairs spaces and line breaks in it.
+            // If there is at most one link, parse the whole text, because `Link::parse` repairs
+            // spaces and line breaks within a link.
             match find_all(text).as_slice() {
                 [] | [_] => links.push(Link::parse(text)),
                 spans => links.extend(spans.iter().map(|span| Link::parse(&text[span.clone()]))),

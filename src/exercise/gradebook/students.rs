@@ -1,10 +1,12 @@
-//! Merges the entries of each student into one row, by the rule for repeated hand-ins.
+//! Builds the gradebook by merging all hand-ins of each student into one row. `Repeats` decides
+//! which hand-in counts.
 
 use super::entry::Attempt;
 use super::{Grade, Gradebook, Grader, Repeats, Status, Student};
 
 impl Repeats {
-    /// Returns the one of `all`, which are in the order of the list, that counts.
+    /// Returns the hand-in that counts under this rule. `all` must be in the order of the list of
+    /// hand-ins.
     fn pick<T>(self, mut all: impl Iterator<Item = T>, points: impl Fn(&T) -> f64) -> Option<T> {
         match self {
             Repeats::Best => all.max_by(|one, other| points(one).total_cmp(&points(other))),
@@ -15,7 +17,8 @@ impl Repeats {
 }
 
 impl Grader {
-    /// Returns the grades, once [`Grader::advance`] has finished. This runs nothing again.
+    /// Returns the grades. Call it after [`Grader::advance`] has finished. It reuses the stored
+    /// results, so calling it with another rule runs no simulation.
     pub fn gradebook(&self, repeats: Repeats) -> Gradebook {
         let mut rows = vec![Vec::new(); self.students.len()];
         for (at, entry) in self.entries.iter().enumerate().skip(self.list.preamble) {
@@ -32,7 +35,8 @@ impl Grader {
             students: rows.map(|own| self.student(own, &kept, repeats)).collect(),
             warnings: self.warnings.clone(),
         };
-        // Every row must say whose it is, even if the list's own columns do not.
+        // Every row must identify its student. Add an ID column and a name column if the list's own
+        // columns do not.
         let has_names = kept.iter().any(|at| columns[*at].is_name());
         let is_unnamed = |it: &Student| {
             !it.name.is_empty() && (!has_names || it.cells.iter().all(String::is_empty))
@@ -54,7 +58,8 @@ impl Grader {
         book
     }
 
-    /// Merges the entries with the indexes `own`, and keeps the cells of the columns `kept`.
+    /// Merges the entries of one student. `own` holds their indexes, and `kept` holds the indexes
+    /// of the list's columns that are copied into the gradebook.
     fn student(&self, own: &[usize], kept: &[usize], repeats: Repeats) -> Student {
         let entries = || own.iter().map(|at| &self.entries[*at]);
         let hand_ins = || own.iter().map(|at| &self.list.hand_ins[*at]);
@@ -90,11 +95,13 @@ impl Grader {
         }
     }
 
-    /// Returns the grade that counts for each task, and the most hand-ins that any task has.
+    /// Returns the grade that counts for each task, and the largest number of hand-ins that the
+    /// student made for any one task.
     fn grades(&self, own: &[usize], repeats: Repeats) -> (Vec<Grade>, usize) {
         let attempts = |at: &usize| self.entries[*at].attempts.as_slice();
         let points = |attempt: &&Attempt| attempt.grade.points.unwrap_or_default();
-        // A worksheet counts as a whole, or one hand-in per option would answer any question.
+        // Pick one worksheet hand-in as a whole, not the best answer to each question. Otherwise a
+        // student could get any multiple-choice question right by handing in once per option.
         let hand_ins =
             || own.iter().flat_map(|at| attempts(at).chunk_by(|a, b| a.submission == b.submission));
         let sheets = || hand_ins().filter(|all| all[0].submission.is_some());
@@ -124,7 +131,8 @@ impl Gradebook {
     }
 }
 
-/// Returns the first few different sentences.
+/// Returns the sentences without duplicates, in their original order, up to `SENTENCES_MAX` of
+/// them.
 fn distinct<'s>(sentences: impl Iterator<Item = &'s String>) -> Vec<String> {
     const SENTENCES_MAX: usize = 100;
     let mut all = Vec::new();

@@ -1,13 +1,15 @@
-//! The results as CSV: one row per student, or for a single exercise one row per hand-in.
+//! The grades as CSV, with one row per student. If a single exercise is graded, there is also a
+//! table with one row per hand-in.
 
 use super::{Gradebook, Grader, Status, Student, points_text};
 use crate::exercise::hand_in::{HEAD, Row};
 use crate::export::csv::table;
 use crate::worksheet::{Item, Kind};
 
-/// The columns that follow the points for the items.
+/// The last fixed columns of the table with one row per student. They follow the points of each
+/// item.
 const SUMMARY: [&str; 5] = ["total", "possible", "ungraded", "reasons", "flags"];
-/// The columns that follow those of [`HEAD`].
+/// The last columns of the table with one row per hand-in. They follow those of [`HEAD`].
 const ADDED: [&str; 3] = ["student_id", "copy_of", "flags"];
 /// Maximum length of an item's title in a heading, in characters.
 const TITLE_MAX: usize = 60;
@@ -67,7 +69,7 @@ fn is_graded_by_hand(item: &Item) -> bool {
 }
 
 impl Grader {
-    /// Whether there is a table with one row per hand-in.
+    /// Whether `hand_ins_csv` returns a table, which it does only if a single exercise is graded.
     pub fn has_hand_ins_csv(&self) -> bool {
         self.plan.is_single()
     }

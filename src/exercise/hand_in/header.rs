@@ -1,7 +1,9 @@
-//! Recognizes the header row of a list of hand-ins: its delimiter, and the columns with names.
+//! Recognizes the header row of a list of hand-ins, and finds its delimiter and the columns that
+//! hold student names and IDs.
 //!
-//! A student without a link must not be taken for a header, because that row would vanish. So a
-//! row counts as a header only on evidence: known headings, or a label above a column of IDs.
+//! The row of a student who gave no link must not be mistaken for a header, because that student
+//! would be missing from the results. So a row counts as a header only if it has known headings, or
+//! if it has a label above a column of IDs.
 
 use super::links;
 use crate::export::csv::{Field, Reader};
@@ -60,7 +62,9 @@ impl Header {
     }
 
     fn is_plausible(&self, below: Reader<'_>) -> bool {
-        // Quiz exports repeat the question, with its link, as a heading.
+        // A row with a link is usually a hand-in. But a quiz export uses the question, including
+        // its link, as a heading. Accept such a row if it has known headings and the link has no
+        // interventions (`do=`).
         if let Some(at) = link_column(&self.fields) {
             return self.known_headings() >= 2 && !self.fields[at].text.contains("do=");
         }
@@ -69,8 +73,8 @@ impl Header {
             || self.labels_ids(below)
     }
 
-    /// Whether a column before the links holds numbers, dates or email addresses in every row
-    /// except this one.
+    /// Whether this row has a text label above a column of IDs. Such a column is to the left of the
+    /// links, and holds a number, date or email address in every sampled row that has a link.
     fn labels_ids(&self, mut below: Reader<'_>) -> bool {
         let records = std::iter::from_fn(|| below.record(&[self.delimiter])).take(SAMPLE);
         let rows: Vec<(usize, Vec<Field>)> =
@@ -103,8 +107,9 @@ fn is_heading(text: &str) -> bool {
     words(text).next().is_some() && words(text).all(is_known)
 }
 
-/// Ranks a heading by how surely its column identifies a student; `None` if it does not. A plain
-/// "ID" ranks low, because forms use it for the number of the response.
+/// Ranks a heading by how surely its column identifies a student: 4 for a student number, 3 for an
+/// email address, 2 for a username and 1 for a plain "ID". Returns `None` for other headings. A
+/// plain "ID" ranks lowest, because online forms use it for the number of the response.
 pub(super) fn id_rank(heading: &str) -> Option<u8> {
     let has = |list: &str| words(heading).any(|word| is_among(&word, list));
     let is_student_number = has("matrikelnummer matriculation 学号")

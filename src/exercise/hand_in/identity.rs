@@ -1,7 +1,8 @@
-//! Decides which student an entry of the list belongs to.
+//! Decides which student an entry (row) of the lecturer's list of hand-ins belongs to.
 //!
-//! The list is authoritative. The ID in a link is only a claim, which at most helps to tell which
-//! of the list's columns the students were asked to enter.
+//! The list is authoritative. The student ID inside a link is only a claim, because a student can
+//! enter any ID. Claims are used to find out which of the list's columns holds the IDs that the
+//! students entered, and as a fallback for a row that does not name its student.
 
 use super::header::id_rank;
 use super::list::{Column, HandIn, List};
@@ -10,7 +11,7 @@ use crate::exercise::assignment::normalize_id;
 /// Number of entries from which the column of IDs is chosen.
 const SAMPLE: usize = 200;
 
-/// Returns the normalized student ID that a link claims, if any.
+/// A function that returns the normalized student ID that a link claims, if any.
 pub(crate) type Claim<'c> = &'c dyn Fn(&str) -> Option<String>;
 
 /// The student to whom an entry belongs.
@@ -20,11 +21,12 @@ pub(crate) struct Identity {
     pub(crate) key: String,
     /// The normalized ID, from which the student's variants are derived.
     pub(crate) id: Option<String>,
-    /// Whether the list does not name the student, so that the ID is the link's own claim.
+    /// Whether `id` was taken on trust from the link, because the row does not name the student.
     pub(crate) is_claimed: bool,
 }
 
-/// Whether two normalized IDs are the same. Spreadsheets drop the leading zeros of a number.
+/// Whether two normalized IDs are the same. Leading zeros of a numeric ID are ignored, because
+/// spreadsheets drop them.
 pub(crate) fn is_same_id(one: &str, other: &str) -> bool {
     significant(one) == significant(other)
 }
@@ -35,8 +37,9 @@ pub(crate) fn significant(id: &str) -> &str {
 }
 
 impl List {
-    /// Returns the column of IDs: the one that agrees with most links, or else the one whose
-    /// heading fits best.
+    /// Returns the index of the column of student IDs. This is the column whose cells most often
+    /// equal the ID claimed by the link in the same row. Ties are broken by the heading
+    /// (`id_rank`).
     pub(crate) fn id_column(&self, claim: Claim<'_>) -> Option<usize> {
         let sample = || self.hand_ins.iter().filter(|it| !it.cells.is_empty()).take(SAMPLE);
         let claims: Vec<Option<String>> = sample().map(|it| it.claim(claim)).collect();
@@ -46,14 +49,16 @@ impl List {
                 let both = normalize_id(cell).ok().zip(claim.as_ref());
                 both.is_some_and(|(id, claim)| is_same_id(&id, claim))
             };
-            // Anonymous forms fill their column of addresses with a placeholder.
+            // A heading counts only if its column has content. An email column (rank 3) must
+            // contain an `@`, because anonymous forms fill it with a placeholder.
             let is_filled =
                 |rank: &u8| cells().any(|it| it.contains('@') || *rank != 3 && !it.is_empty());
             let rank = id_rank(&self.columns[at].heading).filter(is_filled);
             (cells().zip(&claims).filter(agrees).count(), rank)
         };
         let columns = (0..self.columns.len()).filter(|at| self.columns[*at].is_about_student());
-        // Reversed, because `max_by_key` returns the last of equal columns.
+        // Reversed so that the first column wins a tie, because `max_by_key` returns the last
+        // maximum.
         let best = columns.rev().map(|at| (at, score(at))).max_by_key(|(_, score)| *score);
         best.filter(|(_, score)| *score != (0, None)).map(|(at, _)| at)
     }
@@ -83,7 +88,8 @@ impl List {
         (self.columns, self.preamble) = (Vec::new(), 0);
     }
 
-    /// Returns the student's name, unless it would only repeat columns that hold no names.
+    /// Returns the student's name. It is empty if the entry has an ID but the list has no name
+    /// column, because `hand_in.name` is then only a guess made from the other columns.
     pub(crate) fn name_of(&self, hand_in: &HandIn) -> String {
         let is_guess = hand_in.id.is_some() && !self.columns.iter().any(Column::is_name);
         if is_guess { String::new() } else { hand_in.name.clone() }
@@ -110,7 +116,10 @@ impl HandIn {
             let key = key.unwrap_or_else(|| format!("\n{}", self.line));
             return Identity { key, is_claimed: claimed.is_some(), id: claimed };
         }
-        // Only the first number and address count, because a student may write more beside a link.
+        // Without an ID column, look for the ID in the text beside the link. Try only the first
+        // word with a digit and the first email address, because a student may have written more
+        // there. Then try the whole text and, if it has neither, each word. Prefer the candidate
+        // that matches the link's claim.
         let name = words.join(" ");
         let address = words.iter().copied().find(|word| word.contains('@'));
         let number =

@@ -14,7 +14,8 @@ use crate::run::trace::{Actor, Trace};
 use crate::sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
 
-/// Number of variants of each kind whose nodes are expected in a list.
+/// Number of practice variants, and of per-student variants, that are sampled to collect the nodes
+/// that hand-ins may name.
 const CAST_SAMPLES: u32 = 12;
 
 /// The result for one link.
@@ -22,7 +23,8 @@ const CAST_SAMPLES: u32 = 12;
 pub(crate) struct Judgment {
     pub(crate) row: Row,
     pub(crate) altered: Altered,
-    /// The ID for which the link was made, if that is not the student's.
+    /// The student ID that the link was made for, if it differs from the ID of the student who
+    /// handed it in.
     pub(crate) made_for: Option<String>,
     /// The student's choices, if the link could be run.
     pub(crate) solution: Option<Rc<Solution>>,
@@ -49,11 +51,13 @@ pub(crate) struct Judge {
     /// The lecturer's link.
     definition: Link,
     lesson: &'static dyn AnyLesson,
-    /// Memoized results, by variant and run.
+    /// Memoized results, keyed by the variant's id and the parts of the link that determine the
+    /// run.
     outcomes: SortedMap<String, Outcome>,
-    /// Memoized baselines, by the variant's start.
+    /// Memoized baselines, keyed by the link of the variant's initial run.
     baselines: SortedMap<String, Rc<Baseline>>,
-    /// The first line with each set of interventions, in whatever order they are listed.
+    /// For each distinct solution, the line of the first hand-in that has it. The order in which a
+    /// link lists its interventions is ignored.
     first_lines: SortedMap<String, u32>,
 }
 
@@ -80,7 +84,8 @@ impl Judge {
         })
     }
 
-    /// Returns the nodes that hand-ins may name. A variant may have more than the exercise.
+    /// Returns the nodes that hand-ins may name. It includes those of sampled variants, because a
+    /// variant may have more nodes than the original exercise.
     pub(crate) fn cast(&self, catalog: &Catalog) -> Vec<Actor> {
         let name = base_name(&self.exercise.id);
         let numbers = (1..=CAST_SAMPLES).filter(|_| !name.is_empty());
@@ -109,7 +114,8 @@ impl Judge {
             || !own.is_empty() && base_name(id) == own.strip_suffix(".assigned").unwrap_or(own)
     }
 
-    /// Returns how closely `link` resembles this exercise, to tell it from others of its pattern.
+    /// Returns a score for how closely `link` resembles this exercise. It decides which exercise a
+    /// link belongs to when several of the same pattern are graded.
     pub(crate) fn likeness(&self, link: &Link) -> usize {
         let Exercise { id, start, .. } = &self.exercise;
         let is_given = |act: &String| link.given.contains(act) || link.acts.contains(act);
@@ -126,8 +132,9 @@ impl Judge {
         signs.into_iter().filter(|it| *it).count()
     }
 
-    /// Ranks the links of one entry: a quiz export has one per question, and a student may quote
-    /// the link of the task before the solution.
+    /// Returns a sort key for picking the solution among an entry's links; greater is better. An
+    /// entry can have several links, because a quiz export has one per question, and a student may
+    /// quote the task's link before the solution.
     fn relevance(&self, link: &Link) -> [bool; 4] {
         let start = &self.exercise.start;
         let is_changed = link.params.iter().any(|pair| !start.params.contains(pair));
@@ -139,7 +146,8 @@ impl Judge {
         ]
     }
 
-    /// Grades the most relevant of an entry's `links`. `student` is the ID in the list.
+    /// Grades the most relevant of an entry's `links`. `student` is the student ID that the list of
+    /// hand-ins has for this entry.
     pub(crate) fn grade(
         &mut self,
         catalog: &Catalog,
@@ -158,7 +166,8 @@ impl Judge {
         };
         let mut judgment =
             Judgment { row, altered: Altered::default(), made_for: None, solution: None };
-        // Reversed, because `max_by_key` returns the last of equally relevant links.
+        // Reversed so that the first link wins a tie, because `max_by_key` returns the last
+        // maximum.
         let Some(typed) = links.into_iter().rev().max_by_key(|link| self.relevance(link)) else {
             return judgment;
         };
@@ -180,7 +189,8 @@ impl Judge {
         catalog.exercise(&Link { exercise: Some(id), ..Link::of(&self.exercise.start.pattern) })
     }
 
-    /// Returns the exercise by which `typed` is judged, or the reason that it is not judged.
+    /// Returns the exercise or variant against which the student's link `typed` is judged. The
+    /// error says why the link is not judged.
     fn variant(
         &self,
         catalog: &Catalog,
@@ -190,7 +200,7 @@ impl Judge {
         if typed.param(TOO_LONG).is_some() {
             return Err(format!("the link is longer than {} KB", LENGTH_MAX / 1_024));
         }
-        // Another pattern's engine may not be loaded.
+        // Look up only the other pattern's title, because its engine may not be loaded.
         if typed.pattern != self.exercise.start.pattern {
             let listed = catalog.listed().iter().find(|it| it.about.name == typed.pattern);
             let title = listed.ok_or("no link found")?.about.title;
@@ -217,12 +227,14 @@ impl Judge {
         let altered = exercise.altered_by(&typed);
         let mut run = Link { at: None, run: None, ..exercise.run(&typed) };
         if exercise.is_own() {
-            // Opening the result must show the lecturer's exercise, not the student's version.
+            // The link in the results must open the lecturer's definition of the exercise, not the
+            // student's possibly altered one.
             let Link { goal, may, task, .. } = self.definition.clone();
             let goal = Some(goal.into_iter().chain(altered.record()).collect::<Vec<_>>().join("~"));
             run = Link { goal, may, task, ..run };
         }
-        // The order of simultaneous interventions can change the run, so it is part of the key.
+        // Build the memoization key before sorting the interventions, because the order of
+        // simultaneous ones can change the run.
         let mut done = run.experiment();
         let key = format!("{}{done}", exercise.id);
         let outcome = self.outcomes.get(&key).cloned().unwrap_or_else(|| self.run(exercise, &run));
@@ -254,7 +266,8 @@ impl Judge {
         let baseline = self.baseline(exercise, &words);
         let trace = self.lesson.run(link);
         let mut missing = exercise.judge(link, &trace, &words).missing;
-        // The lab skips such practice variants, so only an edited link names one.
+        // Reject a practice variant that is solved without any intervention. The lab never offers
+        // such a variant, so the student must have edited the link.
         if baseline.is_solved
             && exercise.id != self.exercise.id
             && !is_assignment(&self.exercise.id)
@@ -279,7 +292,9 @@ impl Judge {
     }
 }
 
-/// Returns the id of `student`'s variant of `assignment`, unless the hand-in has `named` another.
+/// Returns the id of `student`'s variant of `assignment`. `named` is the exercise id in the
+/// hand-in's link. Fails if that id is another student's variant or the practice exercise, or if
+/// `student` is `None`.
 fn assigned(
     assignment: &str,
     named: Option<&str>,
@@ -295,7 +310,8 @@ fn assigned(
         ));
     };
     match normalize_id(claim) {
-        // The link's spelling is used, because a spreadsheet may have dropped leading zeros.
+        // Use the ID as the link spells it, because a spreadsheet may have dropped its leading
+        // zeros in the list.
         Ok(id) if is_same_id(&id, student) => Ok(variant_id(assignment, &id)),
         _ => {
             Err(format!("the hand-in was made for the ID “{}”, not for “{student}”", brief(claim)))
@@ -303,7 +319,8 @@ fn assigned(
     }
 }
 
-/// Returns `acts` as the page spells them in a run with the settings of `link`.
+/// Returns the interventions `acts` in canonical form, as the page would write them in a run with
+/// the settings of `link`.
 fn canonical(lesson: &dyn AnyLesson, link: &Link, acts: &[String]) -> Vec<String> {
     if acts.is_empty() {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! Finds links in the text of a hand-in, and repairs those that an unquoted delimiter has split.
+//! Finds links in the text of a hand-in. A link can contain commas and semicolons, so in a list
+//! without quotes the CSV reader may split it into several fields. This module joins them again.
 //!
 //! ```text
 //! Ann,…&do=1ms.split.A,B.C,0.0      the first comma after the link's start belongs to it
@@ -12,9 +13,10 @@ use std::ops::Range;
 
 /// Maximum number of links that are examined in a field, and in a record.
 pub(crate) const LINKS_MAX: usize = 64;
-/// Maximum number of candidates that are examined for one link.
+/// Maximum number of occurrences of each marker (`http`, `#/` or `?`) that are examined when
+/// searching for the next link.
 const CANDIDATES_MAX: usize = 16;
-/// Maximum number of fields that are appended one by one to the end of a link.
+/// Maximum number of fields that are tested one by one with `fit` and appended to a link.
 const PIECES_MAX: usize = 256;
 /// HTML entities that stand for a character that ends a link.
 const ENTITY_BREAKS: [&str; 6] = ["&nbsp;", "&#160;", "&#xa0;", "&lt;", "&gt;", "&quot;"];
@@ -30,7 +32,9 @@ pub(crate) fn find_all(text: &str) -> Vec<Range<usize>> {
     all
 }
 
-/// Returns the first URL of a run, or else the first text that may be a link.
+/// Returns the byte range of a link in `text`. In order of preference, this is the first full URL
+/// that looks like a link to a run, the first text that starts with `#/`, or the first
+/// `name?key=value`.
 fn find(text: &str) -> Option<Range<usize>> {
     let from = |start: usize| start..start + token(&text[start..]).len();
     let starts =
@@ -63,8 +67,9 @@ fn token(text: &str) -> &str {
 
 /// Joins the fields into which a link with unquoted commas or semicolons was split.
 ///
-/// `columns` is the width of the header, if there is one. A record of exactly that width is valid
-/// CSV, so its fields are joined only where the link is plainly unfinished.
+/// `columns` is the number of fields in the header, if there is one. A record with exactly that
+/// many fields is valid CSV as it is, so its fields are joined only where they certainly continue
+/// the link.
 pub(super) fn rejoin(fields: &[Field], columns: Option<usize>, cast: &[Actor]) -> Vec<Field> {
     let mut spare = columns.and_then(|it| fields.len().checked_sub(it)).unwrap_or(usize::MAX);
     let (mut joined, mut rest) = (Vec::new(), fields);
@@ -80,7 +85,9 @@ pub(super) fn rejoin(fields: &[Field], columns: Option<usize>, cast: &[Actor]) -
     joined
 }
 
-/// Appends the fields that continue the link at `text[start..]`, and returns how many there are.
+/// Appends to `text` the leading fields of `next` that continue the link at `text[start..]`, and
+/// returns how many it appended. A field that only possibly continues the link is appended only if
+/// it is among the first `spare`, the number of fields by which the record exceeds the header.
 fn extend(text: &mut String, start: usize, next: &[Field], spare: usize, cast: &[Actor]) -> usize {
     let pieces = pieces(next);
     let inner = pieces.iter().rposition(|(delimiter, piece)| has_link_syntax(*delimiter, piece));
@@ -115,7 +122,8 @@ fn pieces(fields: &[Field]) -> Vec<(char, &str)> {
     pieces
 }
 
-/// Whether `piece` finishes one part of a link and starts another, as `B~5ms.heal` does.
+/// Whether `piece` contains the start of another parameter or intervention, as `B~5ms.heal` does.
+/// Such a field must be part of the link, and so must all fields before it.
 fn has_link_syntax(delimiter: char, piece: &str) -> bool {
     let is_param = |text: &str| {
         let name = text.trim_start_matches("amp;").split_once('=').map_or("", |(name, _)| name);
@@ -137,9 +145,9 @@ fn intervention(text: &str) -> Option<(&str, &str)> {
 /// The confidence that a field continues a link.
 enum Fit {
     No,
-    /// The link is valid with and without it.
+    /// The link is valid both with and without the field.
     Possible,
-    /// The link is invalid without it, or it has a form that only links have.
+    /// The link is invalid without the field, or the field has a form that occurs only in links.
     Certain,
 }
 
@@ -147,7 +155,7 @@ fn fit(link: &str, piece: &str, cast: &[Actor]) -> Fit {
     let part = link.rsplit(['?', '&']).next().unwrap_or_default();
     let (name, value) = part.trim_start_matches("amp;").split_once('=').unwrap_or_default();
     let last = value.rsplit('~').next().unwrap_or_default();
-    // The sentence around the link may end here.
+    // Ignore trailing punctuation, which may belong to the sentence around the link.
     let piece = piece.trim_end_matches(['.', ')', ']', '!']);
     let is_node = |code: &str| cast.iter().any(|actor| actor.code.eq_ignore_ascii_case(code));
     let is_nodes = piece.split(['.', '-']).all(is_node);
@@ -170,7 +178,8 @@ fn fit(link: &str, piece: &str, cast: &[Actor]) -> Fit {
     }
 }
 
-/// Whether the last of several comma-separated interventions takes a list of nodes.
+/// Whether the last intervention in `acts`, which may be separated by commas or semicolons, takes a
+/// list of nodes. Only `split` and `cut` do.
 fn lists(acts: &str) -> bool {
     let last = acts.rsplit([',', ';']).find_map(intervention);
     last.is_some_and(|(verb, _)| matches!(verb, "split" | "cut"))

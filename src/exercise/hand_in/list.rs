@@ -20,7 +20,8 @@ pub struct HandIn {
     pub(crate) line: u32,
     pub(crate) name: String,
     pub(crate) links: Vec<String>,
-    /// The cells without their links, by index in [`List::columns`]. Empty without a header.
+    /// The text of each cell with its links removed, in the order of [`List::columns`]. Empty if
+    /// the list has no header.
     pub(crate) cells: Vec<String>,
     /// The text in the column of student IDs, if the list has one.
     pub(crate) id: Option<String>,
@@ -32,7 +33,7 @@ pub(crate) struct Column {
     pub(crate) heading: String,
     /// Number of cells with a link.
     links: usize,
-    /// Number of other cells that are not blank.
+    /// Number of cells that have text but no link.
     texts: usize,
 }
 
@@ -43,7 +44,7 @@ impl Column {
         !is_unused && (self.links == 0 || self.links < self.texts && self.is_identifying())
     }
 
-    /// Whether the heading announces names or IDs.
+    /// Whether the heading says that the column holds student names or IDs.
     pub(crate) fn is_identifying(&self) -> bool {
         self.is_name() || id_rank(&self.heading).is_some()
     }
@@ -59,7 +60,8 @@ pub(crate) struct List {
     /// The columns of all tables in the list. Columns with the same heading are merged.
     pub(crate) columns: Vec<Column>,
     pub(crate) hand_ins: Vec<HandIn>,
-    /// Number of leading entries that stand above the header, such as a title.
+    /// Number of entries at the start of `hand_ins` that come before the header, such as a title
+    /// line.
     pub(crate) preamble: usize,
     header: Option<Header>,
     /// The index in `columns` of each field of `header`.
@@ -131,7 +133,8 @@ impl List {
 
     fn push(&mut self, line: u32, fields: &[Field], cast: &[Actor]) {
         let (mut hand_in, rest) = hand_in(line, fields, self.header.as_ref(), cast);
-        // A line without any delimiter was typed below the table, and has no columns.
+        // Fill in the cells only for a row of the table. If the table has several columns, a line
+        // without any delimiter was added by hand below it, and gets no cells.
         if rest.len() > 1 || self.places.len() == 1 {
             hand_in.cells = vec![String::new(); self.places.iter().max().map_or(0, |it| it + 1)];
             for (place, (text, has_link)) in self.places.iter().zip(rest) {
@@ -158,7 +161,8 @@ fn is_blank(fields: &[Field]) -> bool {
     fields.iter().all(|field| is_empty(field) || is_markup(field))
 }
 
-/// Returns the entry of a record, and for each field its other text and whether it had a link.
+/// Converts a CSV record into a hand-in. Also returns, for each field, its text with the links
+/// removed and whether it had a link.
 fn hand_in(
     line: u32,
     fields: &[Field],
@@ -191,16 +195,18 @@ fn name_by_header(fields: &[Field], header: &Header) -> String {
     words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-/// Guesses the name where no column is labeled as one.
+/// Guesses the student's name from the text around the link, for a row without a name column.
 fn name_around_link(fields: &[Field], link_column: Option<usize>) -> String {
     let Some(at) = link_column else { return plain_words(fields) };
     let (before, own, after) = (&fields[..at], &fields[at], &fields[at + 1..]);
     let has_letters = |field: &&Field| field.text.contains(char::is_alphabetic);
-    // In a quoted or HTML field, the text around the link is the student's message.
+    // In a quoted or HTML field, the text around the link is a message from the student, not a
+    // name.
     let is_message = own.is_quoted || own.text.contains("</") || own.text.contains("&nbsp;");
     let mut parts: Vec<&Field> = before.iter().chain((!is_message).then_some(own)).collect();
     if after.first().is_some_and(|field| field.text.starts_with(' ')) {
-        // A space after the delimiter suggests a typed line rather than further columns.
+        // A space after the delimiter suggests a line written by hand, in which the text after the
+        // link is part of the name and not further columns.
         parts.extend(after);
     } else if !parts.iter().any(has_letters) {
         parts.extend(after.iter().filter(has_letters));

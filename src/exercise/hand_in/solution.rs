@@ -12,16 +12,18 @@ use crate::sim::time::parse_us;
 /// Maximum number of interventions that are compared.
 const ACTS_MAX: usize = 64;
 
-/// The likely origin of a choice, from the least to the most telling.
+/// The likely origin of a choice. The variants are ordered by how suspicious it is if two students
+/// share such a choice, least suspicious first.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Origin {
     /// It follows from another choice, as the restart of a crashed node does.
     Implied,
-    /// It is one of a few: a node, a message or a setting.
+    /// It is picked from a few options: a node, a message or a setting.
     Picked,
-    /// It is the time of an event, which the page gives to an intervention at the cursor.
+    /// It is the time of an event. The page gives this time to an intervention that is added while
+    /// the cursor is at that event.
     Event,
-    /// It is a number with at most three significant digits.
+    /// It is a round number that a person might type: one with at most three significant digits.
     Typed,
     /// It is a number that the page does not offer, and that a person is unlikely to type.
     Arbitrary,
@@ -30,7 +32,8 @@ pub(crate) enum Origin {
 /// One choice in a solution.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Choice {
-    /// The subject, such as `crash.A`, or `crash.A at` for its time.
+    /// The thing that was chosen: `crash.A` for an intervention, `crash.A at` for its time,
+    /// `delay.A-B.1 by` for a duration, or `r=2` for a setting.
     pub(crate) subject: String,
     /// The time or duration in microseconds, or 0 if the subject has no number.
     pub(crate) value: u64,
@@ -40,15 +43,16 @@ pub(crate) struct Choice {
 /// The choices of one hand-in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Solution {
-    /// The start of the variant that was attempted.
+    /// Identifies the variant that was attempted, by the link of its initial run.
     pub(crate) variant: String,
     pub(crate) choices: Vec<Choice>,
     pub(crate) is_solved: bool,
 }
 
 impl Solution {
-    /// Extracts the choices of `link`, whose interventions are canonical and whose run is `trace`.
-    /// `start` is the exercise without any intervention, and `offered` are its event times.
+    /// Extracts the choices of `link`, whose interventions must be in canonical form and whose run
+    /// is `trace`. `start` is the exercise's run without any intervention, and `offered` are the
+    /// sorted event times of that run, in microseconds.
     pub(super) fn new(link: &Link, trace: &Trace, start: &Link, offered: &[u64]) -> Solution {
         let settings = link.params.iter().filter(|pair| !start.params.contains(pair));
         let setting = |(name, value): &(String, String)| Choice {
@@ -71,7 +75,8 @@ impl Solution {
             if let Some(amount) = amount {
                 choose(" by", amount, written(amount));
             }
-            // These take effect when the message is sent, whatever their own time is.
+            // The time of these message faults does not count as a choice. If one is scheduled
+            // before its message is sent, it takes effect at the sending, whatever its own time is.
             if matches!(verb, "drop" | "dup" | "hold" | "delay") {
                 continue;
             }
@@ -89,7 +94,8 @@ impl Solution {
     }
 }
 
-/// Returns the times of the events that are not the student's own interventions, in order.
+/// Returns the times of the events that are not the student's own interventions, in microseconds
+/// and in ascending order.
 pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
     let is_own = |act: u32| matches!(trace.acts[act as usize].source, Source::Link(_));
     let others = trace.records.iter().filter(|record| !record.act.is_some_and(is_own));
@@ -98,7 +104,8 @@ pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
     times
 }
 
-/// Returns the student's interventions that had an effect, in order of time.
+/// Returns the student's interventions that had an effect, each as its time in microseconds and its
+/// text, sorted by time.
 fn effective(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
     let was_sent = |name: &str| {
         let Some((ends, ordinal)) = name.split_once('.') else { return false };
@@ -112,7 +119,8 @@ fn effective(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
         let Source::Link(place) = planned.source else { return None };
         let text = link.acts.get(place as usize)?;
         let (time, act) = split_time(text).filter(|_| message(text).is_none_or(was_sent))?;
-        // The same partition can be written in many ways, but it has one description.
+        // The same partition can be written in many ways in a link. Use its description from the
+        // trace, which is the same for all of them.
         Some(match act.split_once('.') {
             Some((verb @ ("split" | "cut"), _)) => (time.0, format!("{verb}.{}", planned.text)),
             _ => (time.0, act.to_string()),
@@ -123,7 +131,8 @@ fn effective(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
     all
 }
 
-/// Splits the duration off a delay: `delay.A-B.1.8ms` gives `delay.A-B.1` and 8,000.
+/// Splits a delay into its subject and its duration in microseconds: `delay.A-B.1.8ms` gives
+/// `delay.A-B.1` and 8,000. Other interventions are returned whole.
 fn split_amount(act: &str) -> (&str, Option<u64>) {
     let dot = act.match_indices('.').nth(2).filter(|_| act.starts_with("delay."));
     dot.map_or((act, None), |(at, _)| (&act[..at], parse_us(&act[at + 1..])))

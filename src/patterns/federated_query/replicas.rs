@@ -11,8 +11,9 @@ use crate::sim::{Context, NodeId, Span};
 const MIN_SAMPLES: usize = 8;
 
 impl Federation {
-    /// Returns the nodes of a source in the order in which the engine tries them. Replicas rotate
-    /// round-robin, and the primary comes last to keep load off it.
+    /// Returns the nodes of a source in the order in which the engine tries them for query
+    /// `number`. The first replica changes round-robin from one query to the next. The primary
+    /// comes last, to keep load off it.
     fn replica_order(&self, source: u8, number: u32) -> Vec<NodeId> {
         let replicas = self.replicas - 1;
         let turn =
@@ -21,8 +22,8 @@ impl Federation {
         all.map(|replica| self.replica(source, replica)).collect()
     }
 
-    /// Sends a sub-query to the next untried replica. If there is none and no attempt is
-    /// outstanding, marks the sub-query as missing.
+    /// Sends sub-query `at` of query `number` to the next replica that has not been tried. If there
+    /// is none and no attempt is outstanding, marks the sub-query as missing.
     pub(super) fn send_next(
         &self,
         node: &mut Engine,
@@ -71,9 +72,11 @@ impl Federation {
         }
     }
 
-    /// Returns the hedging delay: the 95th percentile of the source's recent latencies. Until there
-    /// are enough samples, it allows three times the mean service time, which 1 in 20 exponential
-    /// service times exceeds.
+    /// Returns how long to wait before sending a hedged request: the 95th percentile of the
+    /// source's recent latencies.
+    ///
+    /// Until there are enough samples, it uses three times the mean service time plus four network
+    /// delays. The factor of three approximates the 95th percentile of exponential service times.
     fn hedge_delay(&self, node: &Engine, source: u8) -> Span {
         match node.times.get(&source) {
             Some(times) if times.len() >= MIN_SAMPLES => {
@@ -86,8 +89,8 @@ impl Federation {
         }
     }
 
-    /// Abandons an attempt and tries the next replica. Without one, the sub-query keeps waiting for
-    /// any hedged attempt that is still outstanding.
+    /// Abandons an attempt and tries the next replica. If no replica is left, the sub-query keeps
+    /// waiting for any other attempt that is still outstanding because of hedging.
     fn give_up(&self, node: &mut Engine, id: SubId, why: Why, io: &mut Context<'_, Self>) {
         let Some(running) = node.running.get_mut(&id.ask) else { return };
         let Some(branch) = running.branches.get_mut(id.branch as usize) else { return };

@@ -1,5 +1,5 @@
-//! Builds the pattern from its settings: generates the data and the catalog, plans the query, and
-//! determines the relevant sources.
+//! Builds a `Federation` (this pattern's main type) from its settings: generates the tables and the
+//! catalog, plans the query, and determines which sources are relevant to it.
 
 use super::algorithm::Line;
 use super::data::{Data, Generator, SECTORS, Setup};
@@ -17,7 +17,8 @@ use crate::sim::sorted::SortedMap;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The movers query covers the last 30 seconds before the run.
+/// Start of the period that the movers query (largest price changes) covers: 30 seconds before the
+/// run begins.
 const MOVERS_SINCE_US: i64 = -30_000_000;
 
 /// Returns the selected query in the planner's terms.
@@ -58,8 +59,8 @@ pub(super) fn federation(values: &Values) -> Federation {
     it
 }
 
-/// The inputs that determine the tables and the catalog: the setup, the catalog's freshness, and
-/// the expected sub-query latency in microseconds.
+/// The inputs that determine the tables and the catalog: the data generator's settings, whether the
+/// catalog is fresh or stale, and the expected sub-query latency in microseconds.
 #[derive(Copy, Clone, PartialEq)]
 struct DataKey(Setup, Known, u64);
 
@@ -67,11 +68,12 @@ struct DataKey(Setup, Known, u64);
 type Sources = (Rc<Data>, Rc<Catalog>);
 
 thread_local! {
-    /// Memoizes the last data set, because the page builds the pattern for one link several times
-    /// and large tables take milliseconds. The data depends only on the key, so the cache is not
-    /// observable.
+    /// The most recently generated data set. It is cached because the page builds the pattern
+    /// several times for one link, and generating large tables takes milliseconds. The data depends
+    /// only on the key, so the cache never changes a result.
     static LAST: RefCell<Option<(DataKey, Sources)>> = const { RefCell::new(None) };
-    /// A suspended data generator.
+    /// A data generator that ran out of its time slice. The next call with the same setup resumes
+    /// it.
     static GENERATOR: RefCell<Option<(Setup, Generator)>> = const { RefCell::new(None) };
 }
 
@@ -89,7 +91,8 @@ fn cached_sources(from: DataKey) -> Sources {
     }
     let mut data = generator.data;
     for source in &mut data.catalog.sources {
-        // The catalog has the sources' real speeds. Reading a row takes negligible time.
+        // Give the catalog the speeds that the simulated sources really have. The time to read a
+        // row is negligible, so it is entered as 0.
         (source.row_us, source.bytes_per_ms) = (0, BYTES_PER_US * 1_000);
         source.replicas.iter_mut().for_each(|replica| replica.latency_us = from.2);
     }
@@ -130,7 +133,8 @@ impl Federation {
                 Execution::Parallel => plan::Execution::Parallel,
                 Execution::Sequential => plan::Execution::Sequential,
             },
-            // Replicas know their own lag best, and reject sub-queries that they cannot serve.
+            // The planner does not filter replicas by lag. Each replica knows its own lag best, and
+            // rejects a sub-query if its data is too old.
             lag_us: None,
             mistake: off.fold(plan::Mistake::None, |all, (_, one)| all.and(one)),
         }
@@ -141,8 +145,9 @@ impl Federation {
         plan::federate(&self.question.plan().ok()?, &self.known, options).ok()
     }
 
-    /// Returns the comparable combinations of join strategy and pushdown, each with a label,
-    /// options and link parameters. Every link sets both parameters.
+    /// Returns the alternative plans that the user can compare: every combination of bind or hash
+    /// join with pushdown on or off. Each tuple holds a label, the planner options, and the link
+    /// parameters that select the plan (always both `join` and `pushdown`).
     pub(super) fn choices(&self) -> Vec<(String, Options, String)> {
         let joins = [(JoinChoice::Bind, Join::Bind), (JoinChoice::Hash, Join::Hash)];
         let mut all = Vec::new();
@@ -220,7 +225,8 @@ impl Federation {
         })
     }
 
-    /// Returns whether a feed is queried only by key.
+    /// Returns whether every sub-query to this source is the second half of a bind join, so that it
+    /// fetches only the rows for given keys.
     fn by_keys(&self, source: u8) -> bool {
         let mut parts = self.split.parts.iter().filter(|part| part.query.source == source);
         parts.all(|part| !part.needs.is_empty())
@@ -243,8 +249,8 @@ impl Federation {
         })
     }
 
-    /// Returns the symbol whose price appears on a feed's cards: the queried client's largest
-    /// holding, or else the feed's first symbol.
+    /// Returns the symbol whose price is displayed for a feed: the queried client's most valuable
+    /// holding among the feed's symbols, or else the feed's first symbol.
     fn shown_at(&self, feed: u8) -> Option<Name> {
         let quotes = self.data.sources.get(feed as usize)?.table("quotes")?;
         let mut held: SortedMap<&Name, i64> = SortedMap::new();

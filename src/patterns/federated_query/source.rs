@@ -1,5 +1,6 @@
-//! A data source node: either a primary, which produces updates and replicates them, or a replica.
-//! It serves one sub-query at a time, and reads its data when service starts.
+//! The data source nodes. A source consists of a primary, which produces updates, and replicas, to
+//! which the primary sends them. Each node serves one sub-query at a time, and reads its data at
+//! the moment when it starts to serve that sub-query.
 
 use super::algorithm::Line;
 use super::history::FIRST;
@@ -17,19 +18,20 @@ pub(super) const BYTES_PER_US: u64 = 10;
 /// The state of a primary or a replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Source {
-    /// All price updates so far. Durable.
+    /// All price updates so far. Their number is the version of the node's data. Survives a crash.
     pub ticks: Rc<Vec<Tick>>,
-    /// For a replica, the time up to which it has all updates. Durable.
+    /// For a replica, the time up to which it has all updates. Survives a crash.
     pub as_of: LocalTime,
     /// Sub-queries that wait for service.
     pub queue: Vec<Job>,
     /// The sub-query in service, with its result.
     pub serving: Option<(Job, Served)>,
-    /// Speed as a percentage of normal; 0 means 100.
+    /// Speed as a percentage of normal. The default value 0 stands for 100%.
     pub speed: i32,
     /// Number of sub-queries served.
     pub served: u32,
-    /// Executed orders by manager and order number, with the price paid. Durable.
+    /// The price paid for each executed sell order, in cents per share, keyed by the manager's node
+    /// id and the order number. Survives a crash.
     pub sold: SortedMap<(NodeId, u32), i64>,
 }
 
@@ -51,7 +53,7 @@ pub struct Job {
 pub struct Served {
     /// The rows.
     pub rows: Relation,
-    /// The version that was read.
+    /// The version that was read, as a number of price updates.
     pub version: u32,
     /// The time at which this version became current.
     pub since: LocalTime,
@@ -59,7 +61,8 @@ pub struct Served {
     pub as_of: LocalTime,
 }
 
-/// A number of updates, and the latest time at which that version is known to have been current.
+/// A version of a source's data: the number of price updates that it includes, and the latest time
+/// at which it is known to have been current.
 type Version = (usize, LocalTime);
 
 impl Source {
@@ -76,8 +79,8 @@ impl Source {
 }
 
 impl Federation {
-    /// Returns the maximum number of updates per feed. It depends on the row count, because all
-    /// past prices are retained.
+    /// Returns the maximum number of price updates per feed. Larger tables get fewer updates,
+    /// because every past version of the prices is kept in memory.
     fn ticks_max(&self) -> usize {
         (40_000 / self.rows.max(1)).clamp(40, 1_000) as usize
     }
@@ -121,14 +124,15 @@ impl Federation {
         }
     }
 
-    /// Arms a primary's first update timer, staggered by source.
+    /// Arms a primary's first update timer. The delay depends on the source's index, so that the
+    /// primaries do not all update at the same time.
     fn arm_first_tick(&self, io: &mut Context<'_, Self>) {
         let turn = u64::from(self.source_of(io.me())) + 1;
         io.arm(Timer::Tick, Span(self.tick.0 * turn / (u64::from(self.sources) + 1)));
     }
 
-    /// Runs a primary's periodic update: changes the prices if it is a feed, and sends its state to
-    /// the replicas.
+    /// Runs a primary's update, on its timer or on a user command. A feed changes its prices, with
+    /// an additional `jump` in percent. Every primary then sends its state to its replicas.
     fn tick(&self, node: &mut Source, jump: i32, io: &mut Context<'_, Self>) {
         io.line(Line::NewPrices);
         let (me, now) = (io.me(), io.now());
@@ -161,7 +165,8 @@ impl Federation {
         (node.ticks, node.as_of) = (ticks, as_of);
     }
 
-    /// Executes a sell order at the exchange's current price. An order may arrive twice.
+    /// Executes a sell order at this feed's current price. The network may deliver an order twice.
+    /// With the `sell-once` rule on, a duplicate gets the original reply and is not executed again.
     fn execute(
         &self,
         node: &mut Source,
@@ -181,8 +186,8 @@ impl Federation {
     }
 
     /// Returns the latest time at which this node's data is known to have been current: now for a
-    /// primary, and the last update's timestamp for a replica. The time of the last change is
-    /// irrelevant.
+    /// primary, and the last update's timestamp for a replica. Data that has not changed for a long
+    /// time can still be current, so the time of the last change does not matter.
     fn current_as_of(&self, node: &Source, io: &Context<'_, Self>) -> LocalTime {
         match self.replica_of(io.me()) {
             0 => io.now(),
@@ -190,8 +195,8 @@ impl Federation {
         }
     }
 
-    /// Returns the version that a job may read or, if the data is too stale, its timestamp as the
-    /// error.
+    /// Returns the version that a job may read. If the node's data is too old for the job, the
+    /// error holds the latest time at which that data is known to have been current.
     fn readable(
         &self,
         node: &Source,
@@ -201,7 +206,8 @@ impl Federation {
         let current_as_of = self.current_as_of(node, io);
         let old = io.now().since(current_as_of);
         let (version, is_fresh) = match job.bound.at {
-            // A feed's initial prices also apply to any time before the run began.
+            // Read the snapshot at time `at`. Always include the first tick, because a feed's
+            // initial prices also apply to any time before the run began.
             Some(at) => {
                 let first = node.ticks.len().min(1);
                 let ticks = node.ticks.iter().take_while(|tick| tick.at <= at).count().max(first);
@@ -253,8 +259,8 @@ impl Federation {
         self.serve(node, io);
     }
 
-    /// Returns the service time: a random base time, plus 0.1 µs per scanned row, plus the transfer
-    /// time.
+    /// Returns the service time: a base time drawn from the configured distribution, plus 0.1 µs
+    /// per scanned row, plus the transfer time, all scaled by the node's speed.
     fn service(&self, node: &Source, scanned: u64, bytes: u64, io: &mut Context<'_, Self>) -> Span {
         let mean = self.work.0;
         let drawn = match self.service {
@@ -263,8 +269,9 @@ impl Federation {
                 let share = (f64::from(io.roll(10_000)) + 0.5) / 10_000.0;
                 (-libm::log(share) * mean as f64) as u64
             }
-            // One request in 50 takes ten times as long as the others. Dividing by the mean factor
-            // of 1.18 preserves the configured mean.
+            // One request in 50 takes ten times the usual time, which would raise the mean by a
+            // factor of 0.98 + 0.02 · 10 = 1.18. Both arms divide by 1.18 to keep the configured
+            // mean.
             Service::Tail if io.roll(50) == 0 => mean * 1_000 / 118,
             Service::Tail => mean * u64::from(50 + io.roll(101)) / 118,
         };

@@ -1,5 +1,5 @@
-//! A planned query in the form that the engine executes: sub-queries (*parts*), their dependencies,
-//! and the final step. Each line below is one conversion:
+//! A planned query in the form that the engine executes: the sub-queries (called *parts*), their
+//! dependencies, and the final step that combines their rows. This module does three conversions:
 //!
 //! ```text
 //! Federated (plan)  ──▶  Split: parts, their dependencies, pruned sources
@@ -28,7 +28,8 @@ pub struct Request {
     pub text: Rc<str>,
     /// Number of keys shipped for a bind join; `None` if the sub-query needs no keys.
     pub keys: Option<u32>,
-    /// The eligible replicas, according to the catalog.
+    /// The numbers of the source's nodes that the catalog allows to serve the sub-query. The
+    /// primary is number 0.
     pub replicas: Vec<u32>,
 }
 
@@ -37,7 +38,8 @@ pub struct Request {
 pub struct Part {
     /// The request, without any bind join keys.
     pub query: Rc<Request>,
-    /// The parts that this one depends on.
+    /// Indices of the parts that must finish first, because their rows provide this part's bind
+    /// join keys.
     pub needs: Vec<u8>,
 }
 
@@ -50,7 +52,8 @@ pub struct Split {
     pub parts: Vec<Part>,
     /// The sources that are queried.
     pub asked: Vec<u8>,
-    /// Sources that hold fragments of the query's tables but cannot contribute.
+    /// Sources that are not queried, although they hold fragments of the query's tables, because
+    /// none of their rows can contribute to the result.
     pub pruned: Vec<u8>,
     /// The final step, instrumented to track the parts that contribute to each row.
     lineage: Option<Rc<Lineage>>,
@@ -88,7 +91,8 @@ impl Split {
         Split { plan: Rc::new(plan), parts, asked, pruned, lineage }
     }
 
-    /// Returns the sub-queries that copy every table from every source.
+    /// Returns the sub-queries that build the central copy: a full scan of every table at every
+    /// source.
     pub fn whole(catalog: &Catalog) -> Split {
         let mut parts = Vec::new();
         for table in &catalog.tables {
@@ -124,8 +128,8 @@ impl Split {
         Split { plan, parts, asked, pruned, lineage: None }
     }
 
-    /// Returns the request for part `at`, with its keys computed from the `rows` of the parts that
-    /// it depends on.
+    /// Returns the request for the part at index `at`. For a bind join, it fills in the keys, which
+    /// it computes from `rows`: the replies of the parts that this one depends on.
     pub fn bound(&self, at: u8, rows: &[Option<&Relation>], protocol: &Federation) -> Rc<Request> {
         let part = &self.parts[at as usize];
         let Some(sub) = self.plan.parts.get(at as usize) else { return part.query.clone() };
@@ -152,8 +156,9 @@ impl Split {
         Rc::new(Request { plan, text, keys: Some(count), ..(*part.query).clone() })
     }
 
-    /// Computes the result from the parts' replies. A part may have no reply, or several. Also
-    /// returns each row's bit mask of contributing parts.
+    /// Computes the query's result. `inputs` holds the replies of each part, of which there may be
+    /// none or several. Returns the rows and, for each row, a bit mask of the parts that
+    /// contributed to it.
     pub fn finish(&self, inputs: &[Vec<Relation>]) -> (Relation, Rc<[u32]>) {
         let traced = self.lineage.as_ref().and_then(|it| self.traced(it, &self.answers(inputs)));
         traced.unwrap_or_else(|| (nothing(), Rc::new([])))
@@ -209,8 +214,9 @@ fn admits(range: &Range, row: &Row) -> bool {
 }
 
 impl Federation {
-    /// Returns the range outside of which a fragment has no rows. A stale catalog yields `None`,
-    /// unless the `prove-first` rule is off.
+    /// Returns the key range that the catalog lists for a fragment, given as a table name and a
+    /// fragment index. Returns `None` if the catalog is stale, unless the `prove-first` rule is
+    /// off.
     fn trusted_range(&self, fragment: &(Name, u32)) -> Option<&Range> {
         let trusts = !self.known.is_stale() || !self.is_enabled(Line::ProveFirst);
         let table = self.known.table(&fragment.0).filter(|_| trusts)?;

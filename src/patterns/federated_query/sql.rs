@@ -11,10 +11,13 @@
 //! assert_eq!(sql(&rich.build().unwrap()), "SELECT e.ename\nFROM emp AS e\nWHERE e.sal > 2000");
 //! ```
 //!
-//! Operators are merged into one query block as long as they follow SQL's clause order (a
-//! projection only redefines labels). Otherwise the block becomes a derived table in FROM. In
-//! SQLite, decimals are REAL, booleans are 0 and 1, and times are integer microseconds. An output
-//! column is named by its unqualified label, or `table_column` if that is not unique.
+//! Consecutive operators are merged into one query block (a single SELECT) as long as they follow
+//! the order in which SQL evaluates its clauses. A projection usually merges too, because it only
+//! changes the select list. When an operator cannot be merged, the block so far becomes a subquery
+//! in the FROM clause of a new block.
+//!
+//! In SQLite, decimals are REAL, booleans are 0 and 1, and times are integer microseconds. An
+//! output column is named by its unqualified label, or `table_column` if that is not unique.
 
 use super::plan::{Join, JoinKind, Plan, Scan, Window};
 use super::relation::{Aggregate, Expr, Name, Named, Schema, bare};
@@ -72,7 +75,8 @@ struct Block {
     window: Option<Window>,
     /// Whether the select list is `*`, meaning all columns of the only table in FROM.
     list: List,
-    /// The SQL of a union, as long as no operator has been applied to it.
+    /// The block's complete SQL if it is a union to which no further operator has been applied.
+    /// Such a union is printed as is, without a surrounding SELECT.
     whole: Option<String>,
 }
 
@@ -171,8 +175,9 @@ fn joined(join: &Join, nested: &mut u32) -> Block {
     if !free(&left) {
         left = left.nested(nested);
     }
-    // A left join pads the right side with NULLs afterward, so computed columns must stay in a
-    // derived table.
+    // A left join must return NULL in all right-hand columns of an unmatched row. An expression
+    // that is inlined into the select list would be evaluated after the join and might not be NULL,
+    // so a right side with computed columns must become a derived table.
     let computed = right.columns.iter().any(|(_, text)| text.shape != Shape::Plain);
     let filled = join.kind == JoinKind::Left && computed;
     let clash = right.aliases.iter().any(|alias| left.aliases.contains(alias));
@@ -246,7 +251,8 @@ impl Block {
         }
     }
 
-    /// Returns a block that has a SELECT as its derived table.
+    /// Returns a block whose FROM clause is the subquery `select`. `nested` counts the subqueries
+    /// so far, to give each a unique alias.
     fn of(select: &str, labels: &[Name], nested: &mut u32) -> Block {
         *nested += 1;
         let alias = format!("nested_{nested}");
@@ -282,7 +288,7 @@ impl Block {
         Text { sql, shape: Shape::Computed }
     }
 
-    /// Renders an expression as an operand of AND.
+    /// Renders an expression as an operand of AND, with parentheses if it is an OR.
     fn part(&self, expr: &Expr) -> String {
         let text = self.written(expr).sql;
         if matches!(expr, Expr::Or(_)) { format!("({text})") } else { text }
@@ -372,7 +378,8 @@ impl Block {
     }
 }
 
-/// Wraps an integer literal in a CAST, because SQL would read a bare integer as a column position.
+/// Wraps an integer literal in a CAST, because GROUP BY and ORDER BY would read a bare integer as a
+/// column position.
 fn avoid_ordinal(sql: &str) -> String {
     match sql.parse::<i64>() {
         Ok(number) => format!("CAST({number} AS INTEGER)"),

@@ -1,6 +1,8 @@
-//! The manager's story: the scripted events, the trigger of each story part, and the questions.
+//! The story of a run: the scripted interventions, the condition that triggers each story part, and
+//! the prediction questions for the learner.
 //!
-//! A story part is triggered only by events, so it can narrate any run. The wording is in `text`.
+//! A story part is triggered by what happens in the run, not by the script, so the story can
+//! narrate any run. The wording is in `text`.
 
 use super::algorithm::broken;
 use super::answer::{Answer, Moments};
@@ -21,9 +23,11 @@ pub(super) type Now<'m> = crate::lesson::Moment<'m, Federation>;
 /// The price change in percent that happens while the replica is cut off.
 const FALL: i32 = -8;
 
-/// Returns the default script, timed in update intervals. The manager queries, the last feed is cut
-/// off from its replicas, and its prices fall. She queries again and trades on the result. Then the
-/// connection heals, and she queries once more.
+/// Returns the default script. Its times are in tenths of the update interval.
+///
+/// The manager sends a query. Then the last feed's primary is cut off from its replicas, and its
+/// prices fall. She queries again and sells based on the result. Finally the connection heals, and
+/// she queries once more.
 pub(super) fn script(it: &Federation) -> Vec<Cue<Federation>> {
     if it.workload != Workload::Story {
         return Vec::new();
@@ -92,8 +96,8 @@ fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
     }
     if it.hedge == Hedge::P95 && is_replicated {
         let hedge = part("hedge", hedges);
-        // Ask the question only if `count-once` is on. Otherwise the result may be computed before
-        // the second reply arrives.
+        // Ask whose rows count only if the `count-once` rule is on. With the rule off, the answer
+        // depends on timing, because the result may be computed before the second reply arrives.
         all.push(match it.is_enabled(Line::CountOnce) {
             true => hedge.asking(text::WHOSE_ROWS, |_| true, whose_rows),
             false => hedge,
@@ -233,8 +237,8 @@ fn split(now: &Now) -> Option<String> {
 }
 
 fn from_copy(now: &Now) -> Option<String> {
-    // One step may finish a query and take the next, so check that the answered query is the one
-    // planned in this step.
+    // Narrate only a query that is planned and answered within this step. Compare the query
+    // numbers, because a step may also finish one query and plan the next.
     let is_planned = |of: u32| {
         now.notes().any(|(_, note)| matches!(note, Note::Planned { number, .. } if *number == of))
     };
@@ -325,7 +329,8 @@ fn missing(now: &Now) -> Option<String> {
 
 // Results.
 
-/// Returns the caption for a result: its claims, and whether they are true.
+/// Returns the caption for a result: its rows, latency and age, what it reports as missing or
+/// stale, and whether its prices are really from one moment.
 fn result_caption(now: &Now, result: &Answer, turns: Turns) -> String {
     let it = now.protocol;
     let prices = result.reads.iter().filter(|read| it.is_feed(read.source)).count();
@@ -367,8 +372,9 @@ fn waits(now: &Now, result: &Answer) -> Option<(Span, Span)> {
     Some((Span(took.sum()), result.done.since(running.begun)))
 }
 
-/// Returns how the scheduling of sub-queries explains a complete result's latency. Bursts are
-/// excluded, because their queries also wait for each other.
+/// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially. Only a
+/// complete result gets one. A burst gets none, because the latency of its queries also includes
+/// waiting for each other.
 fn turns(now: &Now, result: &Answer) -> Turns {
     let it = now.protocol;
     let is_alone = it.centralised == Switch::Off && it.workload != Workload::Burst;
@@ -382,7 +388,7 @@ fn turns(now: &Now, result: &Answer) -> Turns {
     }
 }
 
-/// Narrates the violation of an applicable guarantee.
+/// Narrates the first violation of a guarantee that the settings promise.
 fn rule_off(now: &Now) -> Option<String> {
     now.notes().next()?;
     breach(now.protocol, now.world).map(|why| text::rule_off(&why))
@@ -429,7 +435,7 @@ fn jump(now: &Now) -> Option<String> {
     })
 }
 
-/// Returns the feed whose prices in a result predate a jump, and the age of those prices.
+/// If a result has prices from before a price jump, returns their feed and their age.
 fn behind(now: &Now, result: &Answer) -> Option<(u8, Span)> {
     let history = now.world.history();
     result.reads.iter().find_map(|read| {
@@ -447,7 +453,8 @@ fn old_prices(now: &Now) -> Option<String> {
         _ => None,
     })?;
     let history = now.world.history();
-    // Do not compare totals if the result is also wrong for reasons other than its prices.
+    // Compare the total with the one at current prices only if the result is otherwise correct. If
+    // it is not, old prices are not the only cause of the difference.
     let is_right = now.protocol.check_result(result, history).is_ok();
     let is = now.protocol.current_total(result, history).filter(|_| is_right);
     let says_so = result.stale.contains(&feed);
@@ -478,16 +485,19 @@ fn pays(now: &Now) -> Option<String> {
 
 /// Returns a freshness bound that would have prevented this sale at a stale price, if there is one.
 ///
-/// Such a bound exists only if the primary already had newer prices when a replica served this
-/// result. The value is at most the age that the replica's prices had then.
+/// Such a bound exists only if a replica served the prices while its primary already had newer
+/// ones. The returned value is the age of those prices when the query arrived, rounded down to a
+/// tenth of a second.
 fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
     let (exchange, history) = (now.arrived()?.0, now.world.history());
     let source = now.protocol.source_of(exchange);
     let read = result.reads.iter().find(|read| read.source == source)?;
     let next = *history.version(source, u32::MAX).get(read.version as usize)?;
-    // Rows that arrived before the query was sent came from the cache.
+    // The rows must have been read from a replica for this query. Rows that the engine had before
+    // the query arrived came from the cache.
     let read_for_it = now.protocol.replica_of(read.from) > 0 && read.came >= result.asked;
-    // A bound keeps the replica out only if it knows its age and rejects the sub-query.
+    // A bound only helps if the replica reports the true age of its data and rejects sub-queries
+    // when that is too old, so both of these rules must be on.
     let rules = Lines::from(Line::RejectOld).with(Line::TimeAtSource.into());
     let is_enforced = !broken(now.protocol).meets(rules);
     let bounded = now.protocol.cut == Moment::Latest && !history.skewed && is_enforced;
@@ -517,15 +527,16 @@ fn again(now: &Now) -> Option<String> {
     (has_sold && behind(now, result).is_none()).then(|| result_caption(now, result, Turns::Unsaid))
 }
 
-// The questions' preconditions and correct answers. An answer is an index into the options in
-// `text`.
+// Preconditions and correct answers of the prediction questions. An answer is an index into the
+// question's options, which are in `text`.
 
 fn has_several(now: &Now) -> bool {
     now.protocol.split.parts.len() > 2 && now.protocol.cache.is_none()
 }
 
-/// Returns the correct option for the question whether the query is faster than the sum of its
-/// sub-queries. Returns `None` until the result arrives, which is when the story explains it.
+/// Returns the correct option for the question of whether the query is faster than running its
+/// sub-queries one after another. "Yes" requires a saving of more than 5%. Returns `None` until the
+/// result arrives, because the result's caption explains the answer.
 fn is_faster(now: &Now) -> Option<usize> {
     const YES: usize = 0;
     const NO: usize = 1;
@@ -546,7 +557,8 @@ fn whose_rows(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns whether the next result is read from the sources and reports missing ones.
+/// Returns whether the next result will be read from the sources, without a cache or a central
+/// copy, and will report any missing source.
 fn reads_from_sources(now: &Now) -> bool {
     let it = now.protocol;
     it.centralised == Switch::Off && it.cache.is_none() && it.is_enabled(Line::SayMissing)
@@ -579,7 +591,8 @@ fn sale_answer(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns the caption for a command or timer for which the generic caption does not fit.
+/// Returns a custom caption for a user command or a sub-query's timer, or `None` to use the generic
+/// caption.
 pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some(Event::Timer { timer, .. }) = &now.step.event {
         let is_done = now.step.applied.outcome == Outcome::Done;

@@ -1,4 +1,5 @@
-//! Computes a source's tables after a given number of updates.
+//! Computes a source's tables after a given number of price updates, and evaluates sub-queries on
+//! them.
 //!
 //! Tables are not part of a node's state. A source stores only its updates, and its tables are
 //! derived from those and the seed on every read.
@@ -16,9 +17,9 @@ use crate::sim::{Random, SortedMap};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// Memoized price versions for the most recently read data set, so that two reads of one version
-/// share their rows. The prices depend only on the data and the updates, so the cache is not
-/// observable.
+/// A cache of the price versions of the most recently read data set, so that two reads of one
+/// version share their rows. The prices depend only on the data and the updates, so the cache never
+/// changes a result.
 #[derive(Default)]
 struct Prices {
     data: Option<Rc<Data>>,
@@ -36,7 +37,7 @@ thread_local! {
     static LAST: RefCell<Prices> = RefCell::default();
 }
 
-/// Number of millionths in a cent.
+/// One cent in the units of `Decimal`, which are millionths of a dollar.
 const CENT: i64 = 10_000;
 
 impl Federation {
@@ -50,7 +51,8 @@ impl Federation {
     }
 
     /// Evaluates a sub-query on the central copy, or returns `None` if a table has not been copied.
-    /// The rows get the source node, version and timestamps of the oldest table that was read.
+    /// The result takes its metadata (serving node, version and timestamps) from the oldest copied
+    /// table that it reads.
     pub(super) fn read_copies(&self, node: &Engine, query: &Request) -> Option<Got> {
         let mut tables = Snapshot::new();
         let mut oldest: Option<&Got> = None;
@@ -85,7 +87,8 @@ impl Federation {
         self.versions(source, base, ticks, |all| all[all.len() - 1].clone())
     }
 
-    /// Returns the full price history of a feed.
+    /// Returns the full price history of a feed: the rows in `old`, which predate the updates,
+    /// followed by the prices after each update. `base` holds the initial prices.
     fn archive(&self, source: u8, base: &Relation, old: &Relation, ticks: &[Tick]) -> Relation {
         let mut parts = vec![old.clone()];
         self.versions(source, base, ticks, |all| parts.extend_from_slice(&all[1..]));
@@ -101,7 +104,7 @@ impl Federation {
         ticks: &[Tick],
         inspect: impl FnOnce(&[Relation]) -> T,
     ) -> T {
-        // The first tick is not a change. It only dates the initial prices.
+        // Skip the first tick. It changes no price, and only gives the initial prices a timestamp.
         let moves = ticks.get(1..).unwrap_or_default();
         LAST.with_borrow_mut(|last| {
             let known = last.data.as_ref().is_some_and(|data| Rc::ptr_eq(data, &self.data));
@@ -126,8 +129,8 @@ impl Federation {
         })
     }
 
-    /// Returns the prices after one more update. Each price moves randomly by up to 1%, and all
-    /// move by the tick's jump.
+    /// Returns the prices after one more update. Each price moves randomly by up to 1%, and then
+    /// all prices change by `tick.jump` percent.
     fn moved(&self, source: u8, before: &[Relation], tick: &Tick) -> Relation {
         let (number, last) = (before.len() as u64, &before[before.len() - 1]);
         let mut rng = Random::stream(self.seed, Tag::Test, [7, u64::from(source), number]);
@@ -149,7 +152,8 @@ impl Federation {
     }
 
     /// Returns the catalog that the engine plans with. For `Known::Stale`, this also changes
-    /// `data`: some symbols move to another feed, while the returned catalog keeps the old layout.
+    /// `data`: some symbols move to another feed, while the returned catalog still lists them at
+    /// their old feed.
     pub(super) fn catalog_of(data: &mut Data, known: Known) -> Catalog {
         if known == Known::Fresh {
             return data.catalog.clone();
@@ -160,7 +164,8 @@ impl Federation {
     }
 }
 
-/// Moves the lower half of the last feed's symbols to the previous feed, if there is one.
+/// Moves the alphabetically first half of the last feed's symbols to the previous feed, if there is
+/// one.
 fn move_symbols(data: &mut Data) {
     let feeds: Vec<usize> =
         (0..data.sources.len()).filter(|at| data.sources[*at].table("quotes").is_some()).collect();
@@ -187,7 +192,7 @@ fn quote(row: &Row, cents: i64, tick: &Tick) -> Row {
     [row[0].clone(), price, Value::Time(tick.at.0)].into()
 }
 
-/// Returns a numeric value in cents.
+/// Converts a numeric value in dollars to cents.
 pub(super) fn cents(value: &Value) -> Option<i64> {
     match value {
         Value::Decimal(Decimal(millionths)) => Some(millionths / CENT),

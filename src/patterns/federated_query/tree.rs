@@ -1,4 +1,5 @@
-//! The plan tree view: each operator's output so far, with its origin, latency and age.
+//! Builds the plan tree view, which shows the query plan with each operator's progress, the node
+//! that runs it, the size of its output, its latency and the age of its data.
 
 mod detail;
 mod memo;
@@ -22,7 +23,8 @@ struct View<'w> {
     protocol: &'w Federation,
     world: &'w World<Federation>,
     now: LocalTime,
-    /// The query's number and the time at which a worker took it.
+    /// The displayed query's number and the time at which a worker took it; `None` if there is no
+    /// such query yet.
     question: Option<(u32, LocalTime)>,
     branches: &'w [Branch],
     answer: Option<&'w Answer>,
@@ -34,7 +36,7 @@ struct View<'w> {
 struct Place {
     depth: u16,
     node: Node,
-    /// The sub-queries in its subtree.
+    /// Indices of the sub-queries in the operator's subtree.
     parts: Vec<u32>,
 }
 
@@ -113,7 +115,8 @@ impl<'w> View<'w> {
                 Operator {
                     label,
                     depth,
-                    // Only the root is labeled, because the engine is the default site.
+                    // Operators without a location label run in the engine, so only the root states
+                    // it.
                     place: if depth == 0 { words::AT_ENGINE.to_string() } else { String::new() },
                     node: Some(ENGINE),
                     progress: self.progress(place),
@@ -199,8 +202,8 @@ impl<'w> View<'w> {
         got.map(|got| got.as_of).min().filter(|_| self.closed(place))
     }
 
-    /// Returns the output of all operators at this operator's site, or `None` if its own output is
-    /// not ready.
+    /// Returns the output of every operator in the same plan as this one: either the engine's final
+    /// step or one sub-query. Returns `None` if this operator's output is not ready.
     fn rows(&self, place: &Place) -> Option<Operators> {
         match place.node.site {
             Site::Engine => self.closed(place).then(|| self.engine.clone()),
@@ -236,8 +239,9 @@ impl<'w> View<'w> {
     }
 }
 
-/// Flattens a subtree into `all` and returns its sub-queries. Operators that only pass on a
-/// sub-query's rows are omitted, because the edge represents them.
+/// Appends a subtree's operators to `all` in preorder, and returns the indices of its sub-queries.
+/// Omits engine operators that only pass on the rows of a single input, because the edge to that
+/// input already represents them.
 fn place(node: Node, depth: u16, all: &mut Vec<Place>) -> Vec<u32> {
     let hands_on = node.site == Site::Engine
         && node.inputs.len() == 1

@@ -1,4 +1,5 @@
-//! A builder for guarantees, so that each states only how it differs from the defaults.
+//! A builder for a pattern's guarantees. `guarantee` creates one with default options, and chained
+//! methods override them:
 //!
 //! ```text
 //! guarantee(FRESH, Always, fresh).of_history().given(quorums_meet)
@@ -7,8 +8,8 @@
 use crate::sim::protocol::{judged, promised};
 use crate::sim::{Property, Protocol, Scope, When, World};
 
-/// Creates the guarantee `id`, whose wording comes from the pattern's `phrases`. By default it is
-/// promised under all settings and reads the whole cluster.
+/// Creates the guarantee `id`, whose wording comes from the pattern's `phrases`. By default the
+/// guarantee applies under all settings, and `holds` may read the state of the whole cluster.
 pub fn guarantee<P: Protocol>(
     id: &'static str,
     when: When,
@@ -18,19 +19,20 @@ pub fn guarantee<P: Protocol>(
 }
 
 impl<P: Protocol> Property<P> {
-    /// Makes the guarantee depend only on the history, so it is checked only when the history
-    /// changes.
+    /// Declares that the guarantee depends only on the history. It is then checked only when the
+    /// history changes, not after every step.
     pub fn of_history(self) -> Property<P> {
         Property { scope: Scope::History, ..self }
     }
 
-    /// Limits the guarantee to the settings that `promised` accepts. Its error says why other
-    /// settings do not qualify.
+    /// Limits the guarantee to the settings for which `promised` returns `Ok`. For other settings,
+    /// the error of `promised` says why the guarantee does not apply.
     pub fn given(self, promised: fn(&P) -> Result<(), String>) -> Property<P> {
         Property { promised, ..self }
     }
 
-    /// Declares that some runs cannot be checked to the end. The error of `judged` says why.
+    /// Declares that checking the guarantee can reach a limit, such as a maximum history length. In
+    /// that case `judged` returns an error that names the limit.
     pub fn within(self, judged: fn(&P, &World<P>) -> Result<(), String>) -> Property<P> {
         Property { judged, ..self }
     }

@@ -4,13 +4,14 @@ use crate::lesson::text;
 use crate::sim::linearizable::{History, Model, Verdict, judge};
 use std::hash::{Hash, Hasher};
 
-/// Step limit of each check. Enough for any history that a user creates by hand.
+/// Maximum number of search steps in one linearizability check. It is enough for any history that a
+/// user creates by hand.
 const BOUND: u32 = 5_000;
-/// A history of up to this many operations is always checked completely. Six operations and their
-/// subsets have 1,957 orderings, which is below the step limit, and the search never repeats a
-/// step.
+/// A history of up to this many operations never reaches the step limit. There are 1,957 ways to
+/// order a subset of six operations, which is below the limit, and the search visits each at most
+/// once.
 pub const SHORT: usize = 6;
-/// Maximum length of a history that is checked, in operations.
+/// Maximum number of operations in a history that is checked for linearizability.
 pub const JUDGED: usize = 150;
 
 /// A wrapper for display-only data. `Eq` and `Hash` ignore it, so histories that differ only in
@@ -30,9 +31,9 @@ impl<T> Hash for Shown<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-/// Returns the indices of the smallest set of operations that is not linearizable. The result is
-/// empty if the history is linearizable, or if the check reached its step limit, which [`judged`]
-/// reports.
+/// Returns the indices of a minimal set of operations that is not linearizable. The result is empty
+/// if the history is linearizable. It is also empty if the check reached its step limit; call
+/// [`judged`] to tell the two cases apart.
 pub fn unexplained<M: Model>(model: &M, history: &History<M>) -> Vec<usize> {
     match judge(model, history, BOUND) {
         Verdict::Linearizable | Verdict::Unknown => Vec::new(),

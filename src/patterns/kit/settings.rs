@@ -1,5 +1,6 @@
-//! The `settings!` macro. One declaration per setting generates the struct field, the parameter for
-//! links and forms, and the conversion between them.
+//! The `settings!` macro, which declares a pattern's settings. From one declaration per setting, it
+//! generates a struct field, the `Param` that describes the setting in links and forms, and the
+//! code that reads the field from the parsed values.
 //!
 //! ```text
 //! settings! {
@@ -13,15 +14,18 @@
 //! }
 //! ```
 //!
-//! The calls after the type are methods of [`Param`]. A setting's wording comes from the phrase
-//! whose id is the field's name, or the name after `as`: `delivery as causal: Delivery;`.
+//! The calls after the type, such as `range` and `default`, are methods of [`Param`]. A setting's
+//! name in links is the field's name, unless `as` gives another: in `delivery as causal: Delivery;`
+//! the field is `delivery` and links use `causal`. The setting's label and description come from
+//! the phrase with that name as its id, in the table named after `with`.
 
 use crate::lesson::{Choice, Param, Phrase, Values};
 use crate::sim::Span;
 
 /// A type that can be the value of a setting.
 pub trait Setting: Sized {
-    /// Returns the parameter for a setting of this type, worded by `phrase`.
+    /// Returns the parameter for a setting of this type, with its id, label and description taken
+    /// from `phrase`.
     fn param(phrase: &Phrase) -> Param;
     /// Reads the setting `name` from `values`.
     fn read(values: &Values, name: &str) -> Self;
@@ -102,9 +106,11 @@ macro_rules! name {
 
 pub(crate) use name;
 
-/// Declares a pattern's settings; see the module documentation. Settings with a custom parameter go
-/// in `and { … }`, each as a field, its parameter and a function that reads it. Derived fields come
-/// last, in `so { … }`.
+/// Declares a pattern's settings; see the module documentation.
+///
+/// Settings that need a custom `Param` go in an `and { … }` block, each as `field: Type = param,
+/// read_fn;`. Fields that are computed from the settings go in an optional last block, `so { … }`,
+/// each as `field: Type = compute_fn;`.
 macro_rules! settings {
     (
         $(#[$about:meta])*

@@ -1,5 +1,5 @@
-//! Constructors for the tables that every pattern declares: trade-offs, experiments, checks and
-//! rules.
+//! Constructors for the constant lists that every pattern declares: trade-offs, citations,
+//! experiments, model checks and rules.
 //!
 //! ```text
 //! const WORDS: Experiments = Experiments(EXPERIMENTS);
@@ -26,8 +26,9 @@ pub const fn cited(authors: &'static str, title: &'static str, year: u16) -> Cit
     Citation { authors, title, year }
 }
 
-/// Declares that in `run`, the correct answer to the question of story part `part` is the option at
-/// index `answer`. The link must open at the event where the question is asked.
+/// Declares that in the run with the link query `run`, the correct answer to the question of story
+/// part `part` is the option at index `answer`. The link must open at the event where the question
+/// is asked.
 pub const fn when(part: &'static str, answer: usize, run: &'static str) -> Elsewhere {
     Elsewhere { part, answer, run }
 }
@@ -48,13 +49,15 @@ impl Experiments {
     }
 }
 
-/// Builds rules whose explanations come from this table of line ids and texts.
+/// Builds rules. Holds a table that maps the id of each pseudocode line to the explanation of why
+/// it is needed.
 #[derive(Copy, Clone, Debug)]
 pub struct Rules(pub &'static [(&'static str, &'static str)]);
 
 impl Rules {
-    /// Creates the rule for `line`. In `run`, the guarantee `breaks` holds with the rule and is
-    /// violated without it.
+    /// Creates the rule for the pseudocode line `line`. `breaks` is the id of a guarantee, and
+    /// `run` is a link query in which that guarantee holds with the rule on and is violated with it
+    /// off.
     pub const fn rule(self, line: &'static str, breaks: &'static str, run: &'static str) -> Rule {
         let why = described_by(line, self.0);
         Rule { line, on: None, off: None, why, breaks, run, check: None }
@@ -71,8 +74,8 @@ pub const CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..Bounds::CALM };
 /// The user commands of a check. Each is issued once, in this order, at any moment.
 pub type Commands = &'static [&'static str];
 
-/// Creates a check that expects the guarantee to hold in every interleaving, with `states` distinct
-/// states.
+/// Creates a model check that expects the guarantee `property` to hold in every interleaving, and
+/// expects the search to visit `states` distinct states.
 pub const fn holds(
     title: &'static str,
     params: &'static str,
@@ -85,7 +88,8 @@ pub const fn holds(
     Check { title, params, commands, bounds, property, expected }
 }
 
-/// Creates a check that expects a violation, with a shortest counterexample of `moves` moves.
+/// Creates a model check that expects the guarantee `property` to be violated, and expects the
+/// shortest counterexample to have `moves` steps.
 pub const fn breaks(
     title: &'static str,
     params: &'static str,

@@ -1,5 +1,5 @@
-//! Names for the pseudocode lines that the engine reports, and the rules: the lines that can be
-//! switched off. The pseudocode itself is in `pseudocode.rs`.
+//! The ids of the pseudocode lines, which the protocol reports as it executes them, and the rules:
+//! the lines that the user can switch off. The pseudocode itself is in `pseudocode.rs`.
 
 use super::guarantees::{
     CRASHING, FORGETS, FRESH, HIGHEST, HOLDER, LATE, ONE, PAUSED, PROMPT, SLOW, TOKENS, counted,
@@ -52,7 +52,8 @@ lines! {
     }
 }
 
-/// Returns the lines that are switched off, whether through `off` or through `mistake`.
+/// Returns the lines that are switched off, whether by the `off` setting or by the `mistake`
+/// setting.
 pub(super) fn switched_off(lease: &Lease) -> Lines {
     if lease.coordination == Coordination::None {
         return Lines::NONE;
@@ -69,18 +70,19 @@ pub(super) fn switched_off(lease: &Lease) -> Lines {
     lease.off.with(mistake)
 }
 
-/// The values that `off` accepts in links.
+/// The values that the `off` setting accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
-/// Node A is cut off while it holds the lease.
+/// A run in which Node A is cut off from the coordinator while it holds the lease.
 const CUT_OFF: &str = "latency=constant&skip=all&do=1s.cut.A-L";
-/// Node A is paused between its lease check and its write, until Node B holds the lease.
+/// A run in which Node A pauses between its lease check and its write, and resumes only after Node
+/// B holds the lease.
 const ASLEEP: &str = "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~8s.resume.A~\
                       9s.read.T1.B";
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off, from top to bottom.
+/// Every line that can be switched off, in the order of the pseudocode.
 pub(super) static RULES: [Rule; 12] = [
     Rule {
         off: Some(("mistake", "from-answer")),

@@ -1,5 +1,5 @@
-//! Node state for display: each node's price and remaining time, the lease as seen by its holder
-//! and by a coordinator, and the store's highest token.
+//! Prepares node state for display: the badges, the lease intervals in the diagram, and the
+//! inspector's cards.
 
 use super::algorithm::Line;
 use super::client::{Client, Holding, Leaving};
@@ -49,14 +49,16 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
     }
 }
 
-/// Returns the monotonic reading of `clock` at the time of the last note. A paused holder has not
-/// yet noticed that its lease has expired.
+/// Returns the monotonic reading of `clock` at the time of the last note. Callers check a lease
+/// against this reading instead of trusting the node's state, because a paused holder has not yet
+/// noticed that its lease has expired.
 fn stopwatch(world: &Cluster, clock: &Clock) -> LocalTime {
     clock.stopwatch(world.history().now())
 }
 
-/// Returns the late write that set the current price, if it replaced a newer write or left the
-/// holder with an outdated copy. A write that the next holder loads afterward does no harm.
+/// Returns the write that set the current price, if it was late (from a former holder) and did
+/// harm: it replaced a newer write, or it left the current holder with an outdated copy. A late
+/// write is harmless if the next holder loads the price afterward.
 pub(super) fn harmful_write(lease: &Lease, world: &Cluster) -> Option<LateWrite> {
     let late = world.history().late_write()?;
     let is_misled = |id: NodeId| {
@@ -68,8 +70,8 @@ pub(super) fn harmful_write(lease: &Lease, world: &Cluster) -> Option<LateWrite>
     (late.is_out_of_order || lease.clients().any(is_misled)).then_some(late)
 }
 
-/// Returns the tone for a node with an outdated copy: only a warning if another node's late write
-/// caused it.
+/// Returns the tone for a node with an outdated copy of the price: `Warn` if another node's late
+/// write caused it, and `Bad` otherwise.
 fn stale_tone(lease: &Lease, world: &Cluster, id: NodeId) -> Tone {
     let is_innocent = harmful_write(lease, world).is_some_and(|late| late.by != id);
     if is_innocent { Tone::Warn } else { Tone::Bad }
@@ -80,8 +82,8 @@ fn is_current(world: &Cluster, shown: i64) -> bool {
     shown == world.history().price()
 }
 
-/// Returns the lease interval for the lane of a holder or a coordinator. Each interval ends
-/// according to that node's own clock.
+/// Returns the bar that shows the lease in a holder's or a coordinator's lane of the diagram. The
+/// bar ends when the lease expires on that node's own clock.
 pub(super) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting> {
     let slot = world.slot(id);
     if slot.status == Status::Down {
@@ -110,8 +112,8 @@ pub(super) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting
     }
 }
 
-/// Returns the timer that ends the interval from [`lasting`]. It is armed for exactly the lease's
-/// duration on that node's clock.
+/// Returns the timer for which the node shows a countdown. It fires when the interval from
+/// [`lasting`] ends on that node's own clock.
 pub(super) fn awaits(world: &Cluster, id: NodeId) -> Option<Timer> {
     let slot = world.slot(id);
     match &slot.node {
@@ -201,7 +203,8 @@ fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> C
         (None, Some(own)) => words::shows(own, is_stale),
         (None, None) => words::HAS_TO_ASK.to_string(),
     };
-    // Without the lease a node learns the price only when a trader asks for it.
+    // Show the price as unknown at a node that has neither a usable copy nor the lease. Such a node
+    // fetches the price from the store only when a trader asks for it.
     let is_known = own.is_some() || holds;
     let price = if is_known { price(shows) } else { words::UNKNOWN.to_string() };
     let time = lease.is_leased().then(|| words::time(holds).to_string());
@@ -305,7 +308,8 @@ fn trader_card(world: &Cluster, trader: &Trader, id: NodeId) -> Card {
         (None, None) => words::NO_TRADE.to_string(),
     };
     let tone = if stale.is_some() { Tone::Bad } else { Tone::Plain };
-    // After a stale trade, the card's text shows the loss instead.
+    // After a stale trade, omit the price picture, so that the card shows its line of text with the
+    // trader's loss.
     let bought = trader.last.filter(|_| stale.is_none());
     let picture = bought.map(|(paid, _)| Picture::Price { price: price(paid), time: None });
     Card { line, tone, rows, picture, ..Card::default() }

@@ -1,4 +1,5 @@
-//! The three chapters: two prices for one stock, a lease, and a pause that outlasts the lease.
+//! The lease pattern's three chapters: the problem (two nodes show different prices for one stock),
+//! the solution (a lease), and its limit (a pause that outlasts the lease).
 
 use super::scene::cue;
 use crate::draw::Color;
@@ -214,7 +215,7 @@ const PATTERN: Chapter = Chapter {
     ],
 };
 
-/// Expands to the link query of the third chapter, with `$params` in front.
+/// Expands to the link query of the third chapter, prefixed with the extra parameters `$params`.
 macro_rules! paused {
     ($params:literal) => {
         concat!(

@@ -1,14 +1,15 @@
-//! The lease client: a node that serves the price, and that acquires, renews and gives up the
-//! lease.
+//! The lease client: a node that serves the stock price to traders. This module covers how it
+//! acquires, renews and gives up the lease.
 //!
 //! The node sends `Acquire` and receives a `Grant` with a fencing token. It may use the lease for
-//! the duration `deadline`, counted from just before its request. Each granted `Renew` restarts
-//! that period in the same way.
+//! the time set by `deadline`, counted from just before it sent the request. When a `Renew` is
+//! granted, that period starts again, counted from just before the node sent the `Renew`.
 //!
-//! With three coordinators, acquiring a lease takes two rounds. First a majority reserves the lease
-//! for the node, and each member reports the highest token that it knows. The node's token is the
-//! maximum plus one, and a majority confirms it before the node uses it. Any two majorities
-//! intersect, so tokens increase.
+//! With three coordinators (the replicated setup), acquiring a lease takes two rounds. In the
+//! first, a majority promises the lease to the node, and each member reports the highest token that
+//! it knows. The node takes the maximum plus one as its token. In the second round, a majority
+//! confirms that token, and only then does the node use it. Any two majorities intersect, so the
+//! next holder learns of this token and picks a higher one.
 
 use super::algorithm::Line;
 use super::coordinator::next_token;
@@ -19,17 +20,18 @@ use super::{Coordination, Keeping, Lease, Workload};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId, OpId, Span};
 
-/// A pending request that too few coordinators have answered so far.
+/// A request to acquire or renew the lease that has not yet been granted or rejected by enough
+/// coordinators.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Asking {
     /// The node's monotonic time just before it sent the request.
     pub sent: LocalTime,
     /// The token of the lease to renew; `None` for a new lease.
     pub renews: Option<u32>,
-    /// Replicated only: the coordinators that have promised the lease, each with its highest known
-    /// token.
+    /// With replicated coordinators only: those that have promised the lease, each with its highest
+    /// known token.
     pub promised: SortedMap<NodeId, u32>,
-    /// Replicated only: the token that is being confirmed.
+    /// With replicated coordinators only: the token that is being confirmed in the second round.
     pub confirming: Option<u32>,
     /// The coordinators that granted the request.
     pub granted: SortedSet<NodeId>,
@@ -94,10 +96,11 @@ pub enum Leaving {
 pub struct Client {
     /// Whether the node has restarted after a crash.
     pub boot: Boot,
-    /// The number of the last request. It survives a crash; otherwise an old reply could match a
-    /// new request. Numbers are reserved in advance, so that disk write is not modeled.
+    /// The sequence number of the last lease request. It survives a crash, because otherwise an old
+    /// reply could match a new request. Numbers are assumed to be reserved on disk in advance, so
+    /// no disk write is simulated for them.
     pub requests: u32,
-    /// The number of the last update. It also survives a crash.
+    /// The sequence number of the last price update. Like `requests`, it survives a crash.
     pub updates: u32,
     /// Pending requests, by number.
     pub asking: SortedMap<u32, Asking>,
@@ -112,8 +115,8 @@ pub struct Client {
 }
 
 impl Client {
-    /// Whether an update under the current lease is pending: being prepared, or awaiting the
-    /// store's reply.
+    /// Whether an update under the current lease is pending: it is being prepared, or the node does
+    /// not yet know whether the store accepted it.
     pub fn is_writing(&self) -> bool {
         self.holding.is_some_and(|held| self.writes_with(held.token))
     }
@@ -173,12 +176,14 @@ impl Lease {
         }
     }
 
-    /// Returns how long a holder uses its lease.
+    /// Returns how long a holder uses its lease: `deadline`, or the full `lease` if the `Margin`
+    /// rule is off.
     pub fn term(&self) -> Span {
         if self.is_enabled(Line::Margin) { self.deadline } else { self.lease }
     }
 
-    /// Whether a holder steps down when its lease expires.
+    /// Whether a holder stops using its lease when it expires, which is true unless the `StepDown`
+    /// rule is off.
     pub(super) fn stops(&self) -> bool {
         self.is_enabled(Line::StepDown)
     }
@@ -193,10 +198,11 @@ impl Lease {
         client.holding.filter(|holding| self.uses(holding, now))
     }
 
-    /// Requests or renews the lease. The term is counted from this moment.
+    /// Requests or renews the lease. If the request is granted, the holder's time is counted from
+    /// this moment.
     fn ask(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         let now = io.stopwatch();
-        // Only marks the line as reached. The rule takes effect when the grant arrives.
+        // This call only highlights the pseudocode line. `on_grant` checks whether the rule is on.
         io.line(Line::CountFromRequest);
         let open = self.term();
         client.asking.retain(|_, asking| now.since(asking.sent) < open);
@@ -261,8 +267,8 @@ impl Lease {
         }
     }
 
-    /// Returns the token for the next grant. With the `GrowingToken` rule off, this is always the
-    /// first token.
+    /// Returns the token for the next grant, which is `highest` plus one. With the `GrowingToken`
+    /// rule off, every grant gets the same token as the first.
     pub(super) fn token_after(&self, highest: u32, io: &mut Context<'_, Self>) -> u32 {
         match io.line(Line::GrowingToken) {
             true => next_token(highest),
@@ -288,8 +294,8 @@ impl Lease {
         io.line(Line::OwnClock);
         io.line(Line::Margin);
         let window = match until {
-            // A grant carries an expiry time only in the broken variant that compares two nodes'
-            // clocks.
+            // A grant carries an expiry time only if the `OwnClock` rule is off. The holder then
+            // compares the coordinator's wall clock with its own.
             Some(until) => Window { since: now, span: until.since(io.now()) },
             None if self.is_enabled(Line::CountFromRequest) => Window::believed(sent, term),
             None => Window::believed(now, term),
@@ -340,7 +346,8 @@ impl Lease {
         }
     }
 
-    /// Handles a rejection. The request fails once a majority is out of reach.
+    /// Handles a rejection from one coordinator. The request fails once so many have rejected it
+    /// that the rest cannot form a majority.
     fn on_refuse(
         &self,
         client: &mut Client,
@@ -358,7 +365,8 @@ impl Lease {
         let kept = asked.as_ref().is_some_and(|asking| !asking.promised.is_empty());
         let renewed = asked.and_then(|asking| asking.renews);
         let held = client.holding.map(|holding| holding.token);
-        // A node that holds the lease from an earlier request must not release it.
+        // Release the promises that the failed request collected. Skip this if the node holds the
+        // lease through an earlier request, because `Release` would give that up as well.
         if kept && held.is_none() {
             self.give_up(client, request, io);
         }
@@ -367,12 +375,13 @@ impl Lease {
                 self.step_down(client, Loss::Refused, io);
                 return;
             }
-            // Report no rejection, because the node holds the lease through another request.
+            // Do not emit `Denied`, because the node holds the lease through another request.
             (_, Some(_)) => return,
             _ => io.note(Note::Denied { why }),
         }
         if last {
-            // The coordinator sends `Free` when the lease is free, but that message may be lost.
+            // Schedule a retry. The coordinator sends `Free` when the lease becomes free, but that
+            // message may be lost.
             let wait = if kept { self.retry } else { self.lease };
             io.arm_between(Timer::Ask, wait, Span(wait.0.saturating_add(self.retry.0 / 5)));
         }
@@ -406,8 +415,9 @@ impl Lease {
         }
     }
 
-    /// Handles `Free` from a coordinator: asks again, unless that coordinator has yet to reject the
-    /// last request.
+    /// Handles `Free` from a coordinator by asking for the lease again. Does nothing if the node
+    /// holds the lease, or if its last request is still pending and that coordinator has not
+    /// rejected it.
     fn on_free(&self, client: &mut Client, from: NodeId, io: &mut Context<'_, Self>) {
         if self.valid(client, io.stopwatch()).is_some() {
             return;
@@ -423,9 +433,10 @@ impl Lease {
         }
     }
 
-    /// Handles a command to release the lease. A pause can separate a write from its lease, but a
-    /// release is voluntary, so the node first finishes its pending updates. If the store never
-    /// replies, the lease expires, because the node has stopped renewing it.
+    /// Handles a command to release the lease. The node first finishes its pending updates, so that
+    /// none of its writes reaches the store after the release. (A pause can still make a write
+    /// outlast its lease, but a voluntary release need not.) If the store never replies, the lease
+    /// simply expires, because the node has stopped renewing it.
     pub(super) fn give_back(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         if self.valid(client, io.stopwatch()).is_none() {
             io.note(Note::NothingToRelease);
@@ -469,14 +480,15 @@ impl Lease {
             io.note(Note::Dropped { op: OpId { at: io.me(), number }, price });
         }
         match (why, leaving) {
-            // Wait a full lease, to give another node a chance.
+            // Wait one full lease duration before asking again, to give another node a chance.
             (Loss::Released, _) => {
                 let last = client.requests;
                 self.give_up(client, last, io);
                 io.arm(Timer::Ask, self.lease);
             }
-            // A release was requested, but one of this node's writes may still reach the store. So
-            // the coordinator must keep the lease until it expires.
+            // The lease was lost while a release was waiting for pending writes. One of them may
+            // still reach the store, so do not send `Release`. The coordinator must keep the lease
+            // reserved until it expires.
             (_, Leaving::Yes) => {
                 client.asking = SortedMap::new();
                 io.arm(Timer::Ask, self.lease);

@@ -1,8 +1,9 @@
-//! The coordinator: grants and renews the lease, rejects competing requests, and waits out the
-//! lease after losing its state in a crash.
+//! The lease coordinator: the server that grants and renews the lease, and rejects competing
+//! requests.
 //!
 //! When a lease expires, the coordinator sends `Free` to the nodes that it rejected. If a crash
-//! erased its record, it waits for one full lease after the restart before it grants a new one.
+//! erased its record of the lease, an earlier holder may still be active. The coordinator therefore
+//! waits one full lease duration after the restart before it grants a new lease.
 //!
 //! The coordinator reserves the lease for longer than the holder uses it, and starts counting later
 //! (at the grant, not at the request). So the reservation ends after the holder has stopped.
@@ -28,8 +29,10 @@ pub enum Table {
 }
 
 impl Table {
-    /// Checks whether `asker` may get a new lease at monotonic time `now`, which requires that no
-    /// other node holds it. A holder that asks for a new lease has forgotten its old one.
+    /// Checks whether `asker` may get a new lease at monotonic time `now`. That requires that no
+    /// other node holds the lease, and that the coordinator is not waiting after a crash. The
+    /// current holder may get a new lease, because its request shows that it no longer uses the old
+    /// one.
     ///
     /// # Errors
     ///
@@ -67,21 +70,23 @@ impl Table {
 pub struct Kept {
     /// The node that the lease is reserved for.
     pub holder: NodeId,
-    /// The number of the holder's last answered request.
+    /// The sequence number of the holder's request that was last granted or promised.
     pub request: u32,
-    /// The fencing token; `None` while the lease is only promised.
+    /// The fencing token. It is `None` after a replicated coordinator has promised the lease and
+    /// before the holder confirms its token.
     pub token: Option<u32>,
     /// The interval during which the lease is reserved.
     pub window: Window,
 }
 
-/// Whether a coordinator has seen any lease, including its token, since it booted.
+/// Whether a coordinator has accepted a `Confirm` or a `Renew` since it booted. A replicated
+/// coordinator that has not may adopt a running lease; see `on_renew`.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Known {
-    /// No lease has been seen.
+    /// The coordinator has accepted neither message.
     #[default]
     Nothing,
-    /// A lease has been seen.
+    /// The coordinator has accepted at least one.
     Lease,
 }
 
@@ -90,18 +95,20 @@ pub enum Known {
 pub struct Coordinator {
     /// Whether the coordinator has restarted after a crash.
     pub boot: Boot,
-    /// The highest token issued or seen. It is durable even if the table is not: tokens are
-    /// reserved in advance, and those fsyncs are left out of runs and costs.
+    /// The highest token issued or seen. It survives a crash even if `table` does not. Tokens are
+    /// assumed to be reserved on disk in advance, so those fsyncs are neither simulated nor counted
+    /// in the costs.
     pub highest: u32,
     /// The record of the lease.
     pub table: Table,
-    /// Whether the coordinator has seen a lease since it booted.
+    /// Whether the coordinator has accepted a `Confirm` or a `Renew` since it booted.
     pub known: Known,
     /// The holder and token of the last lease written to disk, if any.
     pub disk: Option<(NodeId, u32)>,
     /// Leases that await their fsync, by token, each with its holder and request number.
     pub forcing: SortedMap<u32, (NodeId, u32)>,
-    /// The highest request number seen from each node. A request that is not higher is a duplicate.
+    /// The highest request number seen from each node. A request whose number is not higher is a
+    /// duplicate or outdated, and is ignored.
     pub seen: SortedMap<NodeId, u32>,
     /// Rejected nodes, to be notified when the lease is free.
     pub waiters: SortedSet<NodeId>,
@@ -150,8 +157,9 @@ impl Lease {
         }
     }
 
-    /// Recovers from a crash. A lease found on disk is honored for a full term from now. A
-    /// coordinator that keeps no leases on disk waits for a full term instead.
+    /// Recovers from a crash. A durable coordinator that finds a lease on disk reserves it for its
+    /// holder for one full lease duration from now. A coordinator that keeps no leases on disk
+    /// grants nothing for that long instead.
     fn recover(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         io.line(Line::TokenSurvives);
         let window = self.window(io);
@@ -259,8 +267,8 @@ impl Lease {
         self.send_grant(to, (request, token), io);
     }
 
-    /// Sends a grant. It includes the wall-clock expiry only in the broken variant where the holder
-    /// compares two clocks.
+    /// Sends a grant. It includes the wall-clock expiry time only if the `OwnClock` rule is off, in
+    /// which case the holder compares that time with its own clock.
     fn send_grant(
         &self,
         to: NodeId,
@@ -285,8 +293,9 @@ impl Lease {
             return;
         }
         io.line(Line::OnRenew);
-        // A replica that was down does not know this lease, and adopts it. A single coordinator
-        // must not, because it could not tell the lease from an expired one.
+        // A replicated coordinator that was down when this lease was granted has no record of it,
+        // and adopts it now. A single coordinator must not do that, because it could not tell a
+        // running lease from an expired one.
         let joins = self.keeping == Keeping::Replicated
             && coordinator.table == Table::Free
             && coordinator.known == Known::Nothing;
@@ -306,8 +315,8 @@ impl Lease {
         self.send_grant(from, (request, token), io);
     }
 
-    /// Replicated only: handles the second round, in which a node that has a majority of promises
-    /// announces its token.
+    /// Handles `Confirm`, the second round with replicated coordinators: a node that has a majority
+    /// of promises announces its token.
     fn confirm(
         &self,
         coordinator: &mut Coordinator,
@@ -372,7 +381,8 @@ impl Lease {
         request: u32,
         io: &mut Context<'_, Self>,
     ) {
-        // Record the number, so that a released request is ignored if it arrives late.
+        // Record the request number, so that the request being released is ignored if it arrives
+        // after this `Release`.
         coordinator.is_new(from, request);
         if let Table::Kept(kept) = &coordinator.table
             && kept.holder == from
@@ -386,8 +396,8 @@ impl Lease {
         }
     }
 
-    /// Expires an overdue lease or wait before a message is handled. After a pause, the timer may
-    /// be queued behind the message.
+    /// Ends a lease, or the wait after a crash, if its time is already up. This runs before each
+    /// message is handled, because after a pause the expiry timer may be queued behind the message.
     fn expire_overdue(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         match &coordinator.table {
             Table::Kept(kept) if !kept.window.is_open(io.stopwatch()) => {

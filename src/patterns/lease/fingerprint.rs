@@ -1,7 +1,8 @@
-//! Lists the fields of node state that are hashed into the digest of a shared link.
+//! Lists the fields of node state that are hashed into a run's digest, which shared links carry.
 //!
-//! Changing these lists changes the digests in existing links. So do not list a new field, and add
-//! a new variant at the end.
+//! Changing these lists changes the digests, so existing links would no longer match their runs.
+//! When you add a field to the state, do not list it here. When you add an enum variant, list it
+//! last.
 
 use super::client::{Asking, Client, Copied, Holding, Leaving, Stage, Writing};
 use super::coordinator::{Coordinator, Kept, Known, Table};

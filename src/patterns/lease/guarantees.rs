@@ -1,4 +1,5 @@
-//! The guarantees of leases, the settings that promise them, and their model checks.
+//! The lease pattern's guarantees, the settings under which each one applies, and the model checks
+//! that test them.
 
 use super::client::Holding;
 use super::coordinator::{Coordinator, Table};
@@ -15,7 +16,7 @@ use crate::sim::{NodeId, Property, Protocol, Span, Status, World};
 
 /// Mutual exclusion: at most one node uses the lease at a time.
 pub const ONE: &str = "one";
-/// The coordinator's window covers the holder's.
+/// While a node uses the lease, a majority of the coordinators would not grant it to another node.
 pub const COVERED: &str = "covered";
 /// Each new holder gets a higher token.
 pub const TOKENS: &str = "tokens";
@@ -60,8 +61,9 @@ fn fenced(lease: &Lease) -> Result<(), String> {
     }
 }
 
-/// Guarantees that depend on clocks hold only within the drift bound. Returns an explanation if the
-/// clock rates in this run exceeded it, whether through the settings or an intervention.
+/// Returns the reason why `guarantee` does not apply to this run, if it depends on clocks and their
+/// rates exceeded the drift that the lease tolerates. The rates may come from the settings or from
+/// an intervention.
 pub(super) fn excuse(lease: &Lease, world: &World<Lease>, guarantee: &str) -> Option<String> {
     if !matches!(guarantee, ONE | COVERED | TOKENS | FRESH) {
         return None;
@@ -73,7 +75,8 @@ pub(super) fn excuse(lease: &Lease, world: &World<Lease>, guarantee: &str) -> Op
     (!is_safe).then(|| unless::drift(fastest, slowest, lease.lease, lease.deadline))
 }
 
-/// Returns the nodes that are using the lease at the current true time.
+/// Returns the nodes that are using the lease at the time of the last note, each according to its
+/// own clock.
 pub fn holders(lease: &Lease, world: &World<Lease>) -> Vec<(NodeId, Holding)> {
     let now = world.history().now();
     let holds = |id: NodeId| {
@@ -92,7 +95,8 @@ fn one(lease: &Lease, world: &World<Lease>) -> Result<(), String> {
     }
 }
 
-/// Whether coordinator `id` would deny the lease to every node except `holder` with `token`.
+/// Whether coordinator `id` would deny the lease to every node except `holder` with `token`. A
+/// coordinator that is down or waiting after a crash counts, because it grants nothing.
 fn keeps(world: &World<Lease>, id: NodeId, holder: NodeId, token: u32) -> bool {
     let slot = world.slot(id);
     let now = slot.clock.stopwatch(world.history().now());
@@ -161,11 +165,12 @@ fn holder(_: &Lease, world: &World<Lease>) -> Result<(), String> {
     }
 }
 
-// The checks use discrete time. A tick is 100 ms, the lease is six ticks and the deadline four: a
-// ratio of 1.5. Clocks at 82% and 122% differ by a factor of 1.49. `tests/runs/checker` explores
-// larger bounds than the page has time for.
+// The model checks use discrete time, in ticks of 100 ms. The lease is six ticks and the deadline
+// four, so the lease tolerates clock rates that differ by a factor of up to 1.5. Clocks at 82% and
+// 122% of true speed differ by a factor of 1.49, just within that limit. The tests in
+// `tests/runs/checker` explore larger bounds than the page has time for.
 
-/// Expands to the tick-aligned base settings, followed by `$more`.
+/// Expands to link parameters in which all durations are whole ticks, followed by `$more`.
 macro_rules! ticking {
     ($more:literal) => {
         concat!("lease=600ms&deadline=400ms&retry=300ms&", $more)
@@ -176,12 +181,13 @@ pub(super) use ticking;
 
 const SLOW_TRUE_FAST: &[u32] = &[820_000, 1_000_000, 1_220_000];
 
-/// Nine ticks, true clocks, and messages that take no time.
+/// The base timing: nine ticks, clocks without drift, and messages that take no time.
 pub(super) const PROMPT: Pace =
     Pace { tick: Span::ms(100), ticks: 9, longest: 0, rates: &[], failing: &[], pauses: 0 };
 const DRIFTING: Pace =
     Pace { longest: 1, rates: &[("A", SLOW_TRUE_FAST), ("L", SLOW_TRUE_FAST)], ..PROMPT };
-/// Node A's clock takes seven ticks to count four, which exceeds the drift bound.
+/// Node A's clock is so slow that it takes seven ticks to count four. That exceeds the drift that
+/// the lease tolerates.
 const BEYOND: Pace = Pace { longest: 1, rates: &[("A", &[571_429])], ..PROMPT };
 /// The clock of Node A is a little slow.
 pub(super) const SLOW: Pace = Pace { rates: &[("A", &[900_000])], ..PROMPT };
@@ -201,7 +207,8 @@ pub(super) const fn counted(pace: &'static Pace) -> Bounds {
 /// Node B and the coordinator may crash and restart.
 pub(super) const FORGETS: Bounds = Bounds { crashes: 2, restarts: 2, ..counted(&BOTH_CRASH) };
 
-/// Exhaustive checks within the assumptions, and shortest counterexamples just outside them.
+/// The model checks. Those that stay within the lease's assumptions must hold in every
+/// interleaving. Those that break one assumption or rule must find a shortest counterexample.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("drift"), ticking!("renew=600ms"), &[], counted(&DRIFTING), ONE, 12_294),
     breaks(check("slow-clock"), ticking!("renew=600ms"), &[], counted(&BEYOND), ONE, 18),

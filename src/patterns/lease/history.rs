@@ -1,5 +1,6 @@
 //! The history that the guarantees are checked against: holders, tokens, prices, trades and clock
-//! rates, recorded from notes in true time.
+//! rates. It is recorded from the nodes' notes and from faults. Its times are the simulator's true
+//! time, not that of any node's clock.
 
 use super::message::{Loss, Note, SHARES, Tenure};
 use super::roles::FIRST_PRICE;
@@ -22,19 +23,20 @@ pub struct History {
     /// The record of lease holders.
     pub holders: Holders,
     rates: SortedMap<NodeId, Rates>,
-    /// The write that set the current price, if it was late.
+    /// The write that set the current price, if it was a `LateWrite`.
     late: Shown<Option<LateWrite>>,
 }
 
-/// A write that the store accepted from a node other than the latest holder.
+/// A write that the store accepted although it came from a node other than the latest holder, or
+/// had a lower token than the previous write.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) struct LateWrite {
     pub(super) by: NodeId,
     /// Its token, or 0 if it had none.
     pub(super) token: u32,
-    /// The price before it.
+    /// The price that this write replaced.
     pub(super) replaced: i64,
-    /// Whether that price had been set with a higher token.
+    /// Whether the replaced price had been set with a higher token.
     pub(super) is_out_of_order: bool,
 }
 
@@ -45,7 +47,8 @@ pub struct Rates {
     pub slowest: u32,
     /// The fastest rate.
     pub fastest: u32,
-    /// Whether the clock also ran at its initial rate.
+    /// Whether the clock also ran at its initial rate, which `slowest` and `fastest` do not
+    /// include.
     pub at_first: AtFirst,
 }
 
@@ -63,10 +66,11 @@ pub enum AtFirst {
 pub struct Trades {
     /// Total number of trades.
     pub made: u32,
-    /// Number of stale trades: those whose price was not current at any moment since the trader
-    /// asked.
+    /// Number of stale trades. A trade is stale if its price was not the current one at any moment
+    /// between the trader's request and the trade.
     pub stale: u32,
-    /// Total error of the stale trades, in dollars.
+    /// Total error of the stale trades in dollars: the sum of the absolute price differences, times
+    /// the number of shares per trade.
     pub off: i64,
     /// For each trader, the number of stale trades and their total error in dollars.
     by: SortedMap<NodeId, (u32, i64)>,
@@ -96,15 +100,16 @@ pub struct Writes {
     last: u32,
     /// The highest token that the store has seen.
     highest: u32,
-    /// The first write accepted after one with a higher token.
+    /// The first accepted write whose token was lower than that of the previous accepted write.
     pub disorder: Option<Lower>,
-    /// The first write accepted with a token lower than the highest that the store had seen.
+    /// The first accepted write whose token was lower than the highest that the store had seen, in
+    /// either a write or a `Load`.
     pub outdated: Option<Lower>,
-    /// The first update that a node began without the lease.
+    /// The first update that a node began without the lease: the node and the new price.
     pub unleased: Option<(NodeId, i64)>,
 }
 
-/// A write that was accepted despite an earlier, higher token.
+/// A write that the store accepted although it had already seen a higher token.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Lower {
     /// The price that it set.
@@ -125,15 +130,16 @@ pub struct Holders {
     /// The latest node to acquire the lease, its token, and the reason why it lost the lease, if it
     /// reported one.
     last: Option<(NodeId, u32, Option<Loss>)>,
-    /// The time of the holder's crash, while no node has held the lease since.
+    /// The time at which the holder crashed. It is reset to `None` once a node holds the lease
+    /// again.
     vacant: Option<Time>,
-    /// The time without a holder after each crash of a holder.
+    /// For each crash of a holder, the time until a node held the lease again.
     pub gaps: Vec<Span>,
     /// The time of each holder's last renewal request.
     renewed: SortedMap<NodeId, Time>,
     /// The sum and the count of the intervals between renewals.
     pub renewals: (Span, u32),
-    /// The first new holder whose token did not exceed its predecessor's, and that predecessor,
+    /// The first case of a token that did not increase: the new holder and the previous holder,
     /// each with its token.
     pub lower: Option<[(NodeId, u32); 2]>,
     /// The first node to take over from a holder that did not release the lease.
@@ -212,7 +218,7 @@ impl History {
         self.prices.last().copied().unwrap_or(FIRST_PRICE)
     }
 
-    /// Returns the write that set the current price, if it was late.
+    /// Returns the write that set the current price, if it was a `LateWrite`.
     pub(super) fn late_write(&self) -> Option<LateWrite> {
         self.late.0
     }
@@ -222,8 +228,8 @@ impl History {
         self.now
     }
 
-    /// Returns the slowest and the fastest rate at which the clock of `who` ran. `first` is its
-    /// initial rate.
+    /// Returns the slowest and the fastest rate at which the clock of `who` ran, in parts per
+    /// million. `first` is its initial rate.
     pub fn rates(&self, who: NodeId, first: u32) -> (u32, u32) {
         match self.rates.get(&who) {
             None => (first, first),
@@ -289,7 +295,8 @@ impl Holders {
         self.renewed.remove(&who);
     }
 
-    /// Records a renewal. The grant may have arrived after the node had already stepped down.
+    /// Records a granted renewal. If the grant arrived after the node had stepped down, the node
+    /// becomes a holder again.
     fn resume(&mut self, now: Time, who: NodeId) {
         if self.since.contains_key(&who) {
             return;

@@ -1,4 +1,5 @@
-//! Metrics of a run, their theoretical values, and the sweep over the lease duration.
+//! The metrics of a run, their expected values according to theory, and a parameter sweep over the
+//! lease duration.
 
 use super::roles::Node;
 use super::timing::margin_us;
@@ -36,10 +37,13 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// Returns the expected values when the holder fails at a uniformly random moment between two
-/// renewals. On average, half a renewal interval has passed by then. The coordinator's window began
-/// one delay after the renewal was sent, and FREE, the request and the grant each add one more
-/// delay.
+/// Returns the expected time without a holder, and the expected renewal rate, when the holder
+/// crashes at a uniformly random moment between two renewals.
+///
+/// The time without a holder is the lease duration, minus half a renewal interval, plus four
+/// network delays. On average, half an interval has passed since the last renewal when the holder
+/// crashes. That renewal took one delay to reach the coordinator, and `Free`, `Acquire` and `Grant`
+/// each take one more. A durable coordinator adds one fsync.
 pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
     let plain = lease.is_leased()
         && lease.workload == Workload::Crash
@@ -48,7 +52,8 @@ pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
         && lease.nodes == 2
         && lease.skew_ppm == 0
         && lease.keeping != Keeping::Replicated
-        // Each renewal must be answered before the next renewal and before its own retry.
+        // The formulas assume that the holder renews before its deadline, and that each reply
+        // arrives well before the request would be retried.
         && lease.renew < lease.deadline
         && lease.delay.times(8) < lease.retry;
     if !plain {

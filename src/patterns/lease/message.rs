@@ -9,12 +9,14 @@ pub enum Message {
     Acquire { request: u32 },
     /// Requests a renewal of the lease with this token.
     Renew { request: u32, token: u32 },
-    /// Replicated only: the coordinator reserves the lease and reports its highest known token.
+    /// With replicated coordinators only: a coordinator reserves the lease and reports its highest
+    /// known token.
     Promise { request: u32, highest: u32 },
-    /// Replicated only: a node that has a majority of promises announces its token.
+    /// With replicated coordinators only: a node that has a majority of promises announces its
+    /// token.
     Confirm { request: u32, token: u32 },
-    /// Grants the lease. `until`, the coordinator's wall-clock expiry, is used only by a broken
-    /// variant.
+    /// Grants the lease. `until` is the expiry time on the coordinator's wall clock, and is set
+    /// only if the `OwnClock` rule is off.
     Grant { request: u32, token: u32, until: Option<LocalTime> },
     /// Rejects a request.
     Refuse { request: u32, why: Why },
@@ -22,8 +24,8 @@ pub enum Message {
     Release { request: u32 },
     /// The lease is free: the nodes that were rejected may ask again.
     Free,
-    /// Loads the price. With a nonzero token, it also makes the store reject lower tokens from now
-    /// on.
+    /// Loads the price from the store. With fencing on, the store also remembers `token` and
+    /// rejects lower tokens from now on.
     Load { token: u32 },
     /// The store's reply to `Load`.
     Loaded { token: u32, price: i64 },
@@ -50,11 +52,12 @@ pub enum Timer {
     Ask,
     /// Client: the lease has expired by the client's own clock.
     Deadline,
-    /// Client: the work for this update is done, and the write can be sent.
+    /// Client: the update with this number has been prepared, and its write can be sent.
     Work(u32),
-    /// Client or trader: the request with this number has timed out.
+    /// Client or trader: the write or the price request with this number has timed out.
     Patience(u32),
-    /// Client, in the crash workload: the node is about to fail.
+    /// Client, in the crash workload: it is time to emit `Note::Fails`, upon which the script
+    /// crashes the node.
     Fail,
     /// Coordinator: the lease has expired by the coordinator's own clock.
     Expiry,
@@ -114,7 +117,7 @@ pub enum Tenure {
 pub enum Note {
     /// A node holds the lease, with `left` remaining on its own clock.
     Holds { token: u32, tenure: Tenure, left: Span },
-    /// A grant arrived after its window had already ended.
+    /// A grant arrived so late that the holder's time, counted from its request, was already over.
     TooLate { request: u32 },
     /// A node stopped holding the lease.
     Lost { token: u32, why: Loss },
@@ -126,7 +129,8 @@ pub enum Note {
     Granted { to: NodeId, token: u32 },
     /// A coordinator renews a node's lease.
     Extended { to: NodeId, token: u32 },
-    /// Replicated only: a coordinator reserves the lease for a node that has no token yet.
+    /// With replicated coordinators only: a coordinator reserves the lease for a node that has no
+    /// token yet.
     Promised { to: NodeId },
     /// A coordinator rejects a request.
     Refused { to: NodeId, why: Why },
@@ -134,7 +138,8 @@ pub enum Note {
     RanOut { of: NodeId },
     /// A coordinator frees the lease after a release.
     Freed { by: NodeId },
-    /// A coordinator restarted, with the holder that it recovered or the time that it will wait.
+    /// A coordinator restarted. `holder` is the holder that it found on disk, and `waits` is how
+    /// long it will grant nothing because it has no record.
     Back { holder: Option<NodeId>, waits: Option<Span> },
     /// A node checks its lease and starts an update.
     Checked { op: OpId, price: i64, token: u32 },
@@ -174,6 +179,6 @@ pub enum Note {
     Traded { op: OpId, at: NodeId, price: i64 },
     /// A trader gets no answer.
     Unanswered { op: OpId },
-    /// A node is about to fail.
+    /// In the crash workload: a node reports a fatal error, upon which the script crashes it.
     Fails,
 }

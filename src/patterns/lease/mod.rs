@@ -1,23 +1,26 @@
 //! The lease pattern: only one node at a time may set the price of a stock.
 //!
-//! A node requests the lease from a coordinator. The node uses it for the duration `deadline`,
-//! counted from its request. The coordinator reserves it for the longer duration `lease`, counted
-//! from the grant. Each new holder gets a higher fencing token, and once the store has seen that
-//! token it rejects lower ones.
+//! A node requests the lease from a coordinator. The node uses it for the time set by `deadline`,
+//! counted from its request. The coordinator reserves it for the longer time set by `lease`,
+//! counted from the grant. Each new holder gets a higher fencing token. Once the store that keeps
+//! the price has seen that token, it rejects writes with lower ones.
 //!
 //! A lease is a right that expires (Gray and Cheriton 1989). Its holder may write, and may serve
 //! its cached copy, without further coordination. If the holder goes silent, the others only have
-//! to wait. Both sides measure durations on their own clocks, so offsets do not matter but rates
-//! do. The lease is safe if and only if lease / deadline ≥ fastest rate / slowest rate. No clock
-//! can protect against a pause between the lease check and the write. For that, the store must
-//! compare fencing tokens (Kleppmann 2016; the sequencers of Burrows 2006).
+//! to wait. Both sides measure durations on their own clocks, so clock offsets do not matter but
+//! clock rates do. The lease is safe if and only if `lease` / `deadline` ≥ fastest coordinator
+//! clock rate / slowest holder clock rate. No clock can protect against a pause between the lease
+//! check and the write. For that, the store must compare fencing tokens (Kleppmann 2016; called
+//! sequencers in Burrows 2006).
 //!
-//! Not modeled: multiple leases, shared read leases, a limit on concurrent requesters, and a delay
-//! between two holders, which protects a store that cannot compare tokens (the lock-delay of
-//! Burrows 2006). A configurable work time between the check and the write makes the pause visible.
-//! Request numbers, update numbers and tokens survive every crash, because they are reserved in
-//! advance, in batches. Those fsyncs take no time and are not counted in the costs, for any kind of
-//! coordinator.
+//! The model leaves out multiple leases, shared read leases, and a limit on concurrent requesters.
+//! It also leaves out a forced wait between two holders, which would protect a store that cannot
+//! compare tokens (the lock-delay of Burrows 2006).
+//!
+//! The `work` setting puts time between the lease check and the write, so that a pause can visibly
+//! fall between them. Request numbers, update numbers and tokens survive every crash, because they
+//! are assumed to be reserved on disk in advance, in batches. The fsyncs for those reservations
+//! take no time and are not counted in the costs, for any kind of coordinator.
 //!
 //! The replicated coordinator consists of three coordinators that do not communicate with each
 //! other. A lease needs two of them, and a new lease needs a second round to make its token higher
@@ -74,7 +77,8 @@ settings! {
     pub struct Lease with SETTINGS {
         /// Whether there are leases.
         coordination: Coordination;
-        /// How long a coordinator keeps a lease, on its own clock.
+        /// How long a coordinator reserves the lease for its holder, on the coordinator's own
+        /// clock.
         lease: Span, range(|_| (500_000, 60_000_000)), default(|_| Value::Span(Span::seconds(5)));
         /// The renewal interval, measured from one request to the next.
         renew: Span, range(within_the_lease), default(|it| Value::Span(part(it, "lease", 40))),
@@ -94,7 +98,7 @@ settings! {
         /// The time between the lease check and the write.
         work: Span, group(Group::More), range(|_| (0, 1_000_000)),
             default(|_| Value::Span(Span::ms(20))), when(leased);
-        /// The automatic workload.
+        /// The events that happen without user input: the story's script, or a random crash.
         workload: Workload, group(Group::More), when(leased);
         /// The latency of a forced write (fsync).
         force: Span, group(Group::More), range(|_| (0, 1_000_000)),
@@ -107,11 +111,12 @@ settings! {
         /// The offset of Node A's clock, in microseconds. Positive is ahead.
         offset_us: i64 = clock("offset", 3, "s", |_| (-10_000, 10_000)),
             |it: &Values| it.number("offset") * 1_000;
-        /// The distribution of delays.
+        /// The distribution of network delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
-        /// The mean one-way delay.
+        /// The mean one-way network delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(20))), |it: &Values| it.span("delay");
-        /// A deliberately broken rule, by its name in the first release.
+        /// A rule to switch off, given by the name that links from the first release use. `off` is
+        /// the general form.
         mistake: Mistake = Param::mistake::<Mistake>().when(leased).offering(is_applicable),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
@@ -120,7 +125,7 @@ settings! {
     }
 }
 
-/// Whether there are leases; most settings are about them.
+/// Whether the settings use leases. Most other settings apply only if they do.
 fn leased(values: &Values) -> bool {
     values.choice::<Coordination>("coordination") == Coordination::Lease
 }
@@ -139,7 +144,8 @@ fn is_applicable(values: &Values, mistake: &str) -> bool {
     }
 }
 
-/// Returns a percentage of the duration setting `of`, which must be declared earlier.
+/// Returns `hundredths` percent of the duration setting named `of`. That setting must be declared
+/// before the one that calls this.
 fn part(values: &Values, of: &str, hundredths: u64) -> Span {
     Span((values.span(of).0 * hundredths / 100).max(1))
 }
@@ -148,7 +154,8 @@ fn within_the_lease(values: &Values) -> (i64, i64) {
     (part(values, "lease", 2).0 as i64, values.span("lease").0 as i64)
 }
 
-/// Returns the longest retry interval that client-go's rule allows: deadline > 1.2 · retry.
+/// Returns the longest retry interval, in microseconds, that satisfies the rule of Kubernetes'
+/// client-go library: deadline > 1.2 · retry.
 fn longest_retry(values: &Values) -> u64 {
     (values.span("deadline").0 * 5 - 1) / 6
 }
@@ -187,7 +194,8 @@ choice! {
 }
 
 choice! {
-    /// The automatic workload: the story's script, or a crash of the holder at a random time.
+    /// The events that happen without user input: the story's script, or a crash of the holder at a
+    /// random time.
     pub enum Workload with WORKLOAD {
         Story = "story";
         Crash = "crash";
@@ -195,7 +203,8 @@ choice! {
 }
 
 choice! {
-    /// A deliberately broken rule. The `off` setting can switch off any rule.
+    /// A rule to switch off, as named in the first release. The more general `off` setting can
+    /// switch off any rule.
     pub enum Mistake with MISTAKE {
         None = "none";
         FromAnswer = "from-answer";
@@ -403,13 +412,13 @@ impl Lesson for Lease {
         }
     }
 
-    /// Every link connects a client with a coordinator, the store or a trader.
+    /// The stage draws a connection only between a client and a coordinator, the store or a trader.
     fn linked(&self, a: NodeId, b: NodeId) -> bool {
         let is_client = |id: NodeId| id.0 < self.nodes;
         is_client(a) != is_client(b)
     }
 
-    /// Only clients and coordinators time leases.
+    /// Only clients and coordinators measure lease durations on their own clocks.
     fn keeps_time(&self, node: NodeId) -> bool {
         self.is_leased() && node < self.store()
     }
@@ -468,8 +477,8 @@ impl Lesson for Lease {
         }
     }
 
-    /// A 20-byte header (from, to, kind, number), plus 8 bytes per price or time, 4 per token and 2
-    /// per node id.
+    /// Returns a message's size in bytes: a 20-byte header (sender, receiver, kind and number),
+    /// plus 8 per price or time, 4 per token and 2 per node id.
     fn bytes(message: &Message) -> u64 {
         20 + match message {
             Message::Acquire { .. }
@@ -570,7 +579,7 @@ impl Lesson for Lease {
         cards::lasting(self, world, node)
     }
 
-    /// The timer that tracks the remaining lease at a holder or a coordinator.
+    /// Returns the timer that counts down the remaining lease at a holder or a coordinator.
     fn awaits(&self, world: &World<Self>, node: NodeId) -> Option<Timer> {
         cards::awaits(world, node)
     }
@@ -646,7 +655,8 @@ pub mod state {
     pub use super::trader::Trader;
 }
 
-/// Wrappers for the name and amount formatting that all patterns now share.
+/// Deprecated wrappers around the functions that format node names and prices, which moved to
+/// `kit`.
 #[deprecated(note = "now in `kit::names` and `kit::words`")]
 pub mod words {
     use crate::patterns::kit::{names, words};

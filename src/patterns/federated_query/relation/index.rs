@@ -1,18 +1,20 @@
-//! A hash table that maps keys to dense numbers, for joins, grouping and DISTINCT.
+//! A hash table that assigns consecutive numbers to keys, for joins, grouping and DISTINCT.
 //!
-//! A key is a tuple of values, and keys are numbered from 0 in order of insertion. NULL equals
-//! NULL, so a join must filter out keys with NULL first. The table uses open addressing with a load
-//! factor of at most 1/2, and the hash is the same on every platform.
+//! A key is a tuple of values, and keys are numbered from 0 in order of insertion. This table
+//! treats two NULLs as equal, whereas a SQL join does not, so a join must first filter out keys
+//! that contain NULL. The table uses open addressing with a load factor of at most 1/2, and the
+//! hash is the same on every platform.
 
 use super::value::Value;
 
 /// A set of keys, numbered in order of insertion.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Index {
-    /// Each slot holds a key's number plus one, or 0 if it is empty. The length is a power of two.
+    /// The hash slots. Each holds the 1-based number of a key, or 0 if it is empty. The number of
+    /// slots is a power of two.
     slots: Vec<u32>,
     hashes: Vec<u32>,
-    /// The values of all keys, concatenated.
+    /// The values of all keys, concatenated in order of insertion. All keys have the same length.
     values: Vec<Value>,
 }
 

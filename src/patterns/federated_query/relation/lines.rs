@@ -13,10 +13,10 @@ use super::value::{Type, Value};
 use std::fmt;
 
 impl Relation {
-    /// Parses rows from text, for tests and experiments. `NULL` is NULL in a column of any type,
-    /// TRUE and FALSE are booleans, and a time is an integer number of microseconds. Whitespace
-    /// around a value and empty lines are ignored. Returns [`Error::Unread`] if a value does not
-    /// fit its column's type.
+    /// Parses rows from text, for tests and experiments. `NULL` is accepted in a column of any
+    /// type, booleans are written `TRUE` and `FALSE`, and a time is an integer number of
+    /// microseconds. Empty lines and whitespace around a value are ignored. Returns
+    /// [`Error::Unread`] if a value does not fit its column's type.
     ///
     /// ```
     /// use patternscope::patterns::federated_query::relation::{Relation, Schema, Type};

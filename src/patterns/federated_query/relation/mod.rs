@@ -23,8 +23,8 @@
 //! Behavior that SQL leaves unspecified follows SQLite: NULL sorts before every value, integer
 //! division truncates, and division by zero is NULL. An integer beyond 64 bits or a decimal beyond
 //! 9.2 trillion is an [`Error::Overflow`], whereas SQLite would switch to a float. AVG returns a
-//! decimal, even for integers. AVG and decimal `*` and `/` are rounded to six places, half away
-//! from zero. An integer is implicitly converted where a decimal is expected.
+//! decimal, even for integers. AVG and decimal `*` and `/` are rounded to six decimal places, with
+//! ties rounded away from zero. An integer is implicitly converted where a decimal is expected.
 
 mod aggregate;
 mod decimal;

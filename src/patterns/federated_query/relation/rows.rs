@@ -63,20 +63,22 @@ impl Relation {
         self.rows.clone()
     }
 
-    /// Returns whether both relations share the same rows by pointer, or both are empty.
+    /// Returns whether both relations point to the same allocation of rows, or both are empty. The
+    /// values are not compared.
     pub(crate) fn is(&self, other: &Relation) -> bool {
         Rc::ptr_eq(&self.rows, &other.rows) || (self.rows.is_empty() && other.rows.is_empty())
     }
 
-    /// Returns the rows sorted by value, for comparing results as multisets.
+    /// Returns the relation with its rows sorted by value, so that two results can be compared
+    /// regardless of row order.
     pub fn sorted(&self) -> Relation {
         let mut rows = self.rows.to_vec();
         sort_by_key(&mut rows, Row::clone);
         Relation::trusted(self.schema.clone(), rows)
     }
 
-    /// Returns the same rows under another schema with the same types, such as one with another
-    /// alias.
+    /// Returns the same rows under another schema, for example to change the table alias. The new
+    /// schema must have the same column types.
     pub fn renamed(&self, schema: Schema) -> Relation {
         Relation { schema, rows: self.rows.clone() }
     }
@@ -86,7 +88,8 @@ impl Relation {
         self.rows.iter().flat_map(|row| row.iter()).map(Value::bytes).sum()
     }
 
-    /// Returns the value in a column of the only row, or `None` unless there is exactly one row.
+    /// Returns the value of `column` in a one-row relation. Returns `None` if there is no such
+    /// column or the relation does not have exactly one row.
     pub fn single(&self, column: &str) -> Option<&Value> {
         let at = self.schema.find(column).ok()?;
         let [row] = &*self.rows else { return None };

@@ -1,5 +1,5 @@
-//! SQL functions that are defined in terms of the basic expressions, and standalone evaluation of
-//! an expression.
+//! Shorthand methods for expressions: SQL functions such as `ABS` and `NULLIF` that are built from
+//! the basic expressions, and methods that evaluate an expression without a query plan.
 
 use super::error::Error;
 use super::expr::{Expr, lit, null, when};
@@ -7,8 +7,8 @@ use super::schema::Schema;
 use super::value::Value;
 
 impl Expr {
-    /// `self IS TRUE`: never NULL. `IS NOT TRUE` is `is_true().not()`, `IS UNKNOWN` is
-    /// [`is_null`](Expr::is_null).
+    /// `self IS TRUE`, which is never NULL. For `IS NOT TRUE`, use `is_true().not()`. For `IS
+    /// UNKNOWN`, use [`is_null`](Expr::is_null).
     pub fn is_true(self) -> Expr {
         self.or_else(false)
     }
@@ -36,7 +36,7 @@ impl Expr {
         when(self.clone().eq(other), null()).otherwise(self)
     }
 
-    /// Evaluates the expression for one row with these columns.
+    /// Evaluates the expression for one `row`, whose schema is `columns`.
     ///
     /// ```
     /// use patternscope::patterns::federated_query::relation::{Schema, Type, Value, col};

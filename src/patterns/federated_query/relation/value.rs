@@ -16,7 +16,7 @@ pub enum Type {
     Boolean,
     /// A 64-bit integer.
     Integer,
-    /// An exact number with six places.
+    /// A fixed-point number with six decimal places.
     Decimal,
     /// A timestamp, in microseconds since the start of the run.
     Time,
@@ -35,12 +35,13 @@ impl Type {
         }
     }
 
-    /// Returns whether the type supports arithmetic.
+    /// Returns whether the type is numeric. The type of a literal NULL counts as numeric.
     pub fn is_number(self) -> bool {
         matches!(self, Type::Integer | Type::Decimal | Type::Unknown)
     }
 
-    /// Returns the assumed encoded size of a value in bytes, for use without statistics.
+    /// Returns the typical encoded size of a value of this type, in bytes. Size estimates use it
+    /// when there are no statistics.
     pub fn bytes(self) -> u64 {
         match self {
             Type::Unknown | Type::Boolean => 1,
@@ -73,7 +74,7 @@ pub enum Value {
     Boolean(bool),
     /// An integer.
     Integer(i64),
-    /// An exact number with six places.
+    /// A fixed-point number with six decimal places.
     Decimal(Decimal),
     /// Microseconds since the start of the run.
     Time(i64),
@@ -104,8 +105,8 @@ impl Value {
         *self == Value::Boolean(true)
     }
 
-    /// Returns the encoded size in bytes: 1 for NULL and booleans, 8 for numbers, and 2 plus the
-    /// length for text.
+    /// Returns the encoded size in bytes: 1 for NULL and booleans, 8 for numbers and times, and 2
+    /// plus the length for text.
     pub fn bytes(&self) -> u64 {
         match self {
             Value::Null | Value::Boolean(_) => 1,

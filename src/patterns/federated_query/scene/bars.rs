@@ -1,5 +1,5 @@
-//! The inset with a latency bar for each sub-query. Dashed bars show the same sub-queries run
-//! sequentially.
+//! Draws the inset (a small chart in the scene) that has a latency bar for each sub-query. Dashed
+//! bars show how long the same sub-queries would take one after another.
 
 use super::shapes::{fitted, plain};
 use super::work::{Outcome, Request, Work};
@@ -28,7 +28,8 @@ impl Plot {
     }
 }
 
-/// Returns the sequential total of the sub-query latencies, if parallel execution saved time.
+/// Returns how long the sub-queries would have taken one after another. Returns `None` unless the
+/// query finished without retries and parallel execution saved more than 1 ms.
 fn sequential_total(work: &Work<'_>) -> Option<Span> {
     let is_comparable = work.answer.is_some() && work.is_smooth();
     Some(work.total()).filter(|total| is_comparable && total.0 > work.elapsed.0 + 1_000)
@@ -72,7 +73,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (top, pitch) = (ctx.layout.pick([33.0, 29.0, 0.0]), ctx.layout.pick([21.0, 16.0, 0.0]));
     let area = frame.part(84.0, top, frame.width - 100.0, 4.0 * pitch);
     // The time axis must not reveal how long the query will take, so its initial span is based on
-    // the mean time of a sub-query.
+    // the mean latency of a sub-query (a round trip plus the service time), plus 10%.
     let usual = (2 * lesson.delay.0 + lesson.work.0) * 11 / 10;
     let span = match &ctx.work {
         Some(work) if !work.is_smooth() => work.elapsed.0.max(usual * 3 / 2),
@@ -149,7 +150,8 @@ fn bar(ctx: &SceneContext<'_>, work: &Work<'_>, request: &Request, frame: Rect) 
     Item::new(key, frame).shape(hull).children(label).backdrop()
 }
 
-/// Returns the line at the current time, and the one at the end of the dashed bars.
+/// Returns the labeled vertical lines: one at the query's elapsed time, and one at the end of the
+/// dashed bars if they are shown.
 fn marks(ctx: &SceneContext<'_>, work: &Work<'_>, plot: Plot) -> Vec<Item> {
     let (frame, area) = (ctx.layout.inset, plot.area);
     let y = (area.bottom() + frame.bottom()) / 2.0;

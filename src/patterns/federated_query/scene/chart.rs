@@ -1,4 +1,5 @@
-//! The inset that plots a share's live price against its price in a replica or the central copy.
+//! Draws the inset (a small chart in the scene) that compares a stock's live price with the price
+//! that a replica or the central copy has for it.
 
 use super::figures::{price, seconds};
 use super::shapes::plain;
@@ -14,7 +15,8 @@ const STEPS_MAX: usize = 16;
 /// Minimum time span that the width of the chart represents.
 const SPAN_MIN: Span = Span::ms(4_000);
 
-/// A copied price, and the later changes of the live price.
+/// The chart's data: the price in a replica or the central copy, and the changes of the live price
+/// since that price was copied. Prices are in cents.
 pub(super) struct Chart<'s> {
     symbol: &'s str,
     color: Color,
@@ -22,15 +24,15 @@ pub(super) struct Chart<'s> {
     holder: &'static str,
     copied: i64,
     age: Span,
-    /// The live prices, with their times after the copy.
+    /// Each later change of the live price: the time since the copy was made, and the new price.
     steps: Vec<(Span, i64)>,
-    /// Whether the copy has missed a sudden change.
+    /// Whether the copy has missed a price jump, as opposed to only small random changes.
     is_alarming: bool,
 }
 
 impl<'s> Chart<'s> {
-    /// Returns the chart if there is a central copy, or if a replica is stale and
-    /// `is_more_recent_than_query` holds.
+    /// Returns the chart if there is a central copy, or if a replica has missed an update and
+    /// `is_more_recent_than_query` holds. Otherwise returns `None`.
     pub(super) fn of(ctx: &SceneContext<'s>) -> Option<Chart<'s>> {
         let (lesson, feed) = (ctx.lesson, ctx.lesson.last_feed());
         let ticks = &ctx.source(lesson.replica(feed, 0)).filter(|_| lesson.is_priced())?.ticks;
@@ -89,7 +91,8 @@ impl<'s> Chart<'s> {
         let top = prices().fold(self.copied + self.copied / 100, i64::max);
         let range = (top - prices().fold(self.copied - self.copied / 14, i64::min)).max(1);
         let y = |cents: i64| area.y + area.height * (top - cents) as f64 / range as f64;
-        // Extend the lines slightly, so that a change at the current instant is visible.
+        // Reserve 24 units to extend the lines beyond the current time, so that a price change at
+        // this very instant is visible.
         let scale = (area.width - 24.0) / self.age.max(SPAN_MIN).0 as f64;
         let x = |time: Span| area.x + scale * time.min(self.age).0 as f64;
         let end = x(self.age) + 24.0;
@@ -125,7 +128,8 @@ impl<'s> Chart<'s> {
     }
 }
 
-/// Returns the live price alone, while the central database has no copy of it.
+/// Returns an inset that shows only the live price. It is used until the central database has made
+/// its first copy.
 pub(super) fn before_copy(ctx: &SceneContext<'_>) -> Option<Item> {
     let (lesson, frame, feed) = (ctx.lesson, ctx.layout.inset, ctx.lesson.last_feed());
     let primary =
@@ -139,7 +143,9 @@ pub(super) fn before_copy(ctx: &SceneContext<'_>) -> Option<Item> {
     Some(things::inset(INSET, frame, &format!("Price of {symbol}"), Color::Edge).child(prices))
 }
 
-/// Returns whether the price change at `changed`, or a sale, is more recent than the last query.
+/// Returns whether the price chart should replace the latency bars of the last query. That is the
+/// case if no query is shown, if the chapter gives the `PRICE` cue, or if the last query has
+/// finished and was followed by a sale or by the price change at time `changed`.
 fn is_more_recent_than_query(ctx: &SceneContext<'_>, changed: Option<LocalTime>) -> bool {
     let Some(work) = &ctx.work else { return true };
     let last = ctx.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER);

@@ -1,5 +1,6 @@
-//! Draws the engine with its plan: a scan or a copy for each source, one step that combines their
-//! rows, and one that computes the result.
+//! Draws the query engine with a simplified plan inside it. The plan has a box for each source (a
+//! scan, or the central copy), a box that joins or unions their rows, and a box that computes the
+//! final result.
 
 use super::shapes::{self, Line, Paint};
 use super::{SceneContext, figures, sources};
@@ -20,7 +21,7 @@ enum State {
     /// The step has no rows, for this reason.
     Unused(&'static str),
     Missing,
-    /// The step is done. Holds the labels for its output, longest first.
+    /// The step is done. Holds alternative labels for its output, longest first, and their color.
     Done(Vec<String>, Color),
 }
 
@@ -139,7 +140,8 @@ fn scan_state(ctx: &SceneContext<'_>, source: u8) -> State {
     }
 }
 
-/// Returns a step of the plan, dashed until its rows arrive. A low frame has a single line of text.
+/// Returns the box for a step of the plan, which is dashed until its rows arrive. A frame that is
+/// less than 30 units high gets one line of text instead of two.
 fn step(key: &str, frame: Rect, title: Vec<String>, state: State) -> Item {
     let hull = Shape::rect(frame, 8.0);
     let dashed = hull.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
@@ -170,7 +172,7 @@ fn step(key: &str, frame: Rect, title: Vec<String>, state: State) -> Item {
     Item::new(key, frame).shape(hull).shapes(shapes::lines(face, &content))
 }
 
-/// Returns the central copy of a source's tables.
+/// Returns the cylinder that represents the central copy of a source's tables.
 fn copy(ctx: &SceneContext<'_>, source: u8) -> Item {
     let (key, frame) = (format!("copy-{source}"), ctx.layout.scan(source));
     let copies = ctx.engine().into_iter().flat_map(|engine| engine.copies.iter());
@@ -193,7 +195,7 @@ fn copy(ctx: &SceneContext<'_>, source: u8) -> Item {
         .children(is_stale.then(|| shapes::warning(frame)))
 }
 
-/// Returns a line along which rows flow: solid in `color`, or dashed without one.
+/// Returns a line along which rows flow. It is solid if `color` is given, and dashed otherwise.
 fn flow(track: &Track, color: Option<Color>) -> Shape {
     let line = track.trail(1.0, Color::Edge);
     color
@@ -224,7 +226,8 @@ fn join_to_sum(ctx: &SceneContext<'_>, color: Option<Color>) -> [Shape; 2] {
     [flow(&Track::from(start).line_to(end), color), head.stroke(color.unwrap_or(Color::Edge), 1.8)]
 }
 
-/// Returns tags for the settings and load that affect a query: freshness bound, cache and queue.
+/// Returns the small labels inside the engine that show the snapshot age or the freshness bound,
+/// the cache duration, and the queue length. Each appears only if it applies.
 fn tags(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (lesson, mut tags) = (ctx.lesson, Vec::new());
     if lesson.cut == Moment::Common {

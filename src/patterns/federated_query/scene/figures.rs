@@ -8,7 +8,7 @@ pub(super) fn price(cents: i64) -> String {
     format!("{}.{:02}", dollars(cents / 100), cents.unsigned_abs() % 100)
 }
 
-/// Formats a time in at most three digits: `20 ms`, `0.4 s`, `12 s`, `3 min`.
+/// Formats a duration compactly: `20 ms`, `0.4 s`, `12 s`, `3 min`.
 pub(super) fn seconds(span: Span) -> String {
     let (ms, tenths) = ((span.0 + 500) / 1_000, (span.0 + 50_000) / 100_000);
     match tenths {
@@ -20,7 +20,7 @@ pub(super) fn seconds(span: Span) -> String {
     }
 }
 
-/// Returns the labels for an age, longest first.
+/// Returns alternative labels for the age of data, longest first.
 pub(super) fn age(span: Span) -> Vec<String> {
     vec![format!("{} old", seconds(span)), seconds(span)]
 }

@@ -1,17 +1,20 @@
 //! Positions of everything in the scene. They depend only on the settings and the canvas size
 //! (`Room`).
 //!
-//! Sources form rows on the right, or columns at the bottom of a phone.
+//! The sources are arranged in rows on the right. In the narrow (phone) layout, they are arranged
+//! in columns at the bottom.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::sim::NodeId;
 
-/// Minimum space above a primary for the arrow to its replicas.
+/// Minimum height of the notch: the free space above a primary, in which the arrows to its replicas
+/// are drawn.
 const NOTCH: f64 = 14.0;
 
-/// The frames of the elements that do not depend on the number of sources.
+/// The layout of the scene. The fields hold the fixed frames, and the methods compute those that
+/// depend on the number of sources and replicas.
 pub(super) struct Layout {
     room: Room,
     sources: f64,
@@ -76,12 +79,12 @@ impl Layout {
         self.room == Room::Narrow
     }
 
-    /// Returns the value for the current canvas size: wide, presenting or narrow.
+    /// Selects the value for the current canvas size from `[wide, presenting, narrow]`.
     pub(super) fn pick(&self, values: [f64; 3]) -> f64 {
         values[self.room as usize]
     }
 
-    /// Returns the row or the column of a source.
+    /// Returns the area for a source: a row, or a column in the narrow layout.
     fn slot(&self, source: u8) -> Rect {
         let all = self.primaries;
         let whole = if self.is_narrow() { all.width } else { all.height };
@@ -105,13 +108,14 @@ impl Layout {
         slot.part(0.0, slot.height - height - 3.0, slot.width, height)
     }
 
-    /// Returns whether replicas are drawn behind their primary. In low rows they are drawn beside
-    /// it.
+    /// Returns whether replicas are drawn partly behind their primary. If a source's row is not
+    /// tall enough for that, they are drawn beside it.
     pub(super) fn is_stacked(&self) -> bool {
         !self.is_narrow() && self.primary(0).y - self.slot(0).y >= NOTCH
     }
 
-    /// Returns the visible part of a replica, numbered from 1.
+    /// Returns the frame of the part of a replica that its primary does not cover. Replicas are
+    /// numbered from 1.
     pub(super) fn replica(&self, source: u8, replica: u16) -> Rect {
         let (slot, before) = (self.slot(source), f64::from(replica) - 1.0);
         if self.is_narrow() {
@@ -151,7 +155,7 @@ impl Layout {
         }
     }
 
-    /// Returns the frame of the last step.
+    /// Returns the frame of the plan's last step, which computes the final result.
     pub(super) fn sum(&self) -> Rect {
         match self.room {
             Room::Wide => self.engine.part(9.0, 45.0, 100.0, 50.0),
@@ -160,7 +164,8 @@ impl Layout {
         }
     }
 
-    /// Returns the frame of a tag in the engine, counted from the bottom, if there is room for it.
+    /// Returns the frame of a tag (a small label, such as the freshness bound) in the engine, or
+    /// `None` if there is no room. `place` counts from 0 at the bottom.
     pub(super) fn tag(&self, place: u8) -> Option<Rect> {
         if self.is_narrow() {
             return (place == 0).then(|| self.engine.part(4.0, 36.0, 94.0, 21.0));
@@ -243,8 +248,9 @@ impl Layout {
             .line_to(end)
     }
 
-    /// Returns the track of an update from a primary to a replica. It begins and ends inside the
-    /// nodes, and its resting point is on the [arrow](Layout::arrow) between them.
+    /// Returns the track of an update from a primary to a replica. The track begins and ends inside
+    /// the nodes. While the update is in flight, it is drawn on the [arrow](Layout::arrow) between
+    /// them.
     fn update_track(&self, source: u8, replica: u16) -> Track {
         let (primary, frame) = (self.primary(source), self.replica(source, replica));
         let rest = self.arrow(source, replica).at(if self.is_stacked() { 0.15 } else { 0.5 });
@@ -267,14 +273,15 @@ impl Layout {
             let y = frame.center().y;
             return Track::from(Point::new(primary.x, y)).line_to(Point::new(frame.right(), y));
         }
-        // The arrows to two replicas share the notch, side by side.
+        // The arrows to two replicas start side by side in the space above the primary.
         let start = primary.at(primary.width * 0.4 + 22.0 * f64::from(replica), 0.0);
         let corner = Point::new(start.x, self.slot(source).y + 7.0);
         let end = Point::new(primary.x + 16.0, corner.y);
         Track::from(start).curve_to(corner, corner, corner.offset(-14.0, 0.0)).line_to(end)
     }
 
-    /// Returns the midpoint of the unobstructed part of the track from the engine to a node.
+    /// Returns the position for a label on the track from the engine to a node: the middle of the
+    /// gap between the engine and the sources.
     pub(super) fn lane(&self, source: u8, replica: u16) -> Point {
         let track = self.sub_query_track(source, replica);
         if self.is_narrow() {

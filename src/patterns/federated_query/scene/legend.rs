@@ -1,4 +1,5 @@
-//! The legend along the top edge, which explains dots, crosses and sub-queries in a chapter.
+//! Draws the explanatory labels that a chapter can show along the top edge: a heading for the
+//! sub-queries, or a legend for replica updates (dots) and cut connections (crosses).
 
 use super::shapes::plain;
 use super::{SceneContext, cue};

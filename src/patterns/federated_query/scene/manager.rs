@@ -1,4 +1,4 @@
-//! The manager, and her comment on a result or a sale.
+//! Draws the portfolio manager and her speech bubble, in which she comments on a result or a sale.
 
 use super::SceneContext;
 use super::figures::price;
@@ -14,7 +14,7 @@ const COLOR: Color = Color::Id(3);
 /// The manager's words and expression.
 pub(super) struct Speech {
     words: String,
-    /// A one-line version of a sale's outcome or of her outage, for layouts without a speech
+    /// A one-line summary of a sale, or of her laptop's outage, for layouts without a speech
     /// bubble.
     pub(super) sale: Option<String>,
     pub(super) color: Color,
@@ -31,7 +31,7 @@ impl Speech {
     }
 }
 
-/// Returns her comment on the last thing that she did or learned.
+/// Returns the manager's remark on her laptop's outage, or else on her most recent note.
 pub(super) fn speech<'s>(ctx: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Option<Speech> {
     if let Some((word, color, _)) = things::outage(ctx.shot.status(MANAGER)) {
         let line = format!("The manager's laptop has {word}");

@@ -1,6 +1,6 @@
-//! Draws the scene: the manager's screen, the engine with its plan, the sources with their
-//! replicas, and an inset. The inset shows either each sub-query's latency, or a live price beside
-//! its copy.
+//! Draws the scene: the portfolio manager and her screen, the engine with its plan, the sources
+//! with their replicas, and a small chart called the inset. The inset shows either the latency of
+//! each sub-query, or a live price next to an older copy of it.
 
 mod bars;
 mod chart;
@@ -40,13 +40,13 @@ pub(super) mod cue {
     pub(crate) const PRICE: &str = "price";
     /// Labels the dots and the crosses between primaries and replicas.
     pub(crate) const LEGEND: &str = "legend";
-    /// Puts a heading above the labels of the sub-queries.
+    /// Shows the heading "Sub-queries" while sub-query messages are on the tracks.
     pub(crate) const WANTED: &str = "wanted";
     /// Shows the number of rows in the table of holdings.
     pub(crate) const ROWS: &str = "rows";
 }
 
-/// The item key of the inset, which is the same for all its variants.
+/// The item key of the inset. The latency bars and the price chart use the same key.
 const INSET: &str = "inset";
 
 /// The inputs for drawing one moment of a run, with the layout.
@@ -55,7 +55,8 @@ struct SceneContext<'s> {
     shot: &'s Shot<'s, Federation>,
     layout: Layout,
     flights: Vec<(Flight, Sent<'s, Federation>)>,
-    /// The running query, or else the last finished one until the next is sent.
+    /// The running query. If none is running, this is the last finished query, until the manager
+    /// sends the next one.
     work: Option<Work<'s>>,
 }
 
@@ -128,20 +129,22 @@ impl<'s> SceneContext<'s> {
         })
     }
 
-    /// Returns the symbol that represents a feed, and its price in this version of the feed.
+    /// Returns the stock symbol that is displayed for a feed, and its price in cents after the
+    /// feed's first `version` updates.
     fn quote(&self, feed: u8, version: usize) -> Option<(&'s str, i64)> {
         let symbol = self.lesson.shown.get(usize::from(feed))?.as_deref()?;
         let ticks = &self.source(self.lesson.replica(feed, 0))?.ticks;
         Some((symbol, self.lesson.price(feed, symbol, ticks.get(..version)?)?))
     }
 
-    /// Returns whether the prices of a feed have changed suddenly since this version.
+    /// Returns whether any update of a feed after `version` was a price jump.
     fn has_jumped(&self, feed: u8, version: u32) -> bool {
         let ticks = self.source(self.lesson.replica(feed, 0)).map(|it| &it.ticks);
         ticks.is_some_and(|all| all.iter().skip(version as usize).any(|tick| tick.jump != 0))
     }
 
-    /// Returns whether a replica lacks a price update that is no longer in flight.
+    /// Returns whether a replica has missed an update: its primary has a newer version, and no
+    /// message in flight carries the next one.
     fn has_missed_update(&self, replica: NodeId) -> bool {
         let version = |node| self.source(node).map_or(0, |it| it.ticks.len());
         let next = version(replica) + 1;
@@ -154,7 +157,8 @@ impl<'s> SceneContext<'s> {
         version(primary) >= next && !self.flights.iter().any(brings_next)
     }
 
-    /// Returns the inset. A phone has one line for it, in which a sale takes precedence.
+    /// Returns the inset. On a phone it is a single line of text, which describes the sale if there
+    /// is one, and otherwise summarizes the price chart or the latency bars.
     fn inset(&self, speech: Option<&manager::Speech>) -> Item {
         let frame = self.layout.inset;
         let chart = chart::Chart::of(self);

@@ -1,4 +1,5 @@
-//! The result on the manager's screen: its rows in display form, and the live verdict on it.
+//! Prepares the query result for the manager's screen: formats its rows, and computes the verdict
+//! on it, such as "Complete", "Partial" or "Wrong result".
 
 use super::SceneContext;
 use super::figures::price;
@@ -24,21 +25,23 @@ pub(super) struct Row {
     /// The color of the row's source.
     pub(super) color: Color,
     pub(super) name: String,
-    /// A secondary value that is omitted when space is short.
+    /// A secondary value, such as the number of shares. It is omitted when space is short.
     pub(super) detail: String,
     pub(super) value: String,
-    /// The age of its price, or else of its oldest input, when the result was computed.
+    /// The age of the row's price when the result was computed. A row without a price uses the age
+    /// of its oldest input.
     pub(super) age: Option<Span>,
-    /// The highlight: amber if the result reports the row as too old, and green if it came from the
-    /// primary.
+    /// The highlight color: amber if the result reports the row's source as too old, and green if
+    /// the row came from a primary instead of one of its replicas.
     pub(super) mark: Option<Color>,
     /// Whether the row's price has jumped since it was read. The manager cannot see this.
     pub(super) is_stale: bool,
 }
 
 impl<'s> Shown<'s> {
-    /// Returns the last result, unless the manager has sent another query since. In a burst all
-    /// queries are sent at once, so each result stays until the next one.
+    /// Returns the manager's last result, or `None` if she is waiting for another query. A burst is
+    /// an exception: all its queries are sent at once, so each result is shown until the next one
+    /// arrives.
     pub(super) fn of(ctx: &SceneContext<'s>) -> Option<Shown<'s>> {
         let (lesson, manager) = (ctx.lesson, ctx.manager()?);
         let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
@@ -48,8 +51,8 @@ impl<'s> Shown<'s> {
         Some(Shown { answer, is_wrong: hides_gap || (!broken(lesson).is_empty() && differs()) })
     }
 
-    /// Returns at most `count` rows and the number of rows omitted. The holding that the story
-    /// follows, if any, is always included, replacing the last row if necessary.
+    /// Returns the first `count` rows at most, and the number of rows omitted. If the story follows
+    /// one holding and it is not among those rows, it replaces the last of them.
     pub(super) fn rows(&self, ctx: &SceneContext<'s>, count: usize) -> (Vec<Row>, usize) {
         let all = self.answer.rows.rows();
         let count = count.min(all.len());
@@ -112,7 +115,9 @@ impl<'s> Shown<'s> {
         }
     }
 
-    /// Returns whether the result lacks a price change that had time to reach the engine.
+    /// Returns whether the result uses an outdated price: one that had been replaced longer ago
+    /// than the replication lag when the query arrived. Always false if the query reads an earlier
+    /// snapshot on purpose.
     pub(super) fn is_behind(&self, ctx: &SceneContext<'s>) -> bool {
         let is_behind = |read: &Read| {
             let (_, replaced) = ctx.shot.world.history().stood(read.source, read.version);

@@ -63,7 +63,8 @@ fn line(ctx: &SceneContext<'_>, row: f64) -> Rect {
     frame.part(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0)
 }
 
-/// Returns the line of the first row, which is below the warning if there is one.
+/// Returns the index of the screen line that shows the first row: 1 if the warning about a missing
+/// source takes line 0, and 0 otherwise.
 fn first_row(shown: &Shown<'_>) -> u8 {
     u8::from(!shown.answer.missing.is_empty())
 }
@@ -78,7 +79,8 @@ fn warning(ctx: &SceneContext<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Ite
     ]))
 }
 
-/// Adds a tag beside each stale row. It is outside the screen, because the manager cannot see it.
+/// Adds a "stale" tag beside each row whose price has jumped since it was read. The tag is drawn
+/// outside the screen, because the manager does not know that the row is stale.
 pub(super) fn add_stale_tags<'s>(
     ctx: &SceneContext<'s>,
     shown: Option<&Shown<'s>>,
@@ -103,7 +105,7 @@ pub(super) fn add_stale_tags<'s>(
     }
 }
 
-/// Returns the labels for the query, longest first.
+/// Returns the query as a title for the screen, in a long and a short wording.
 fn question(lesson: &Federation) -> [String; 2] {
     match &lesson.question {
         Question::Holdings { client } | Question::Portfolio { client } => [

@@ -6,7 +6,8 @@ use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 /// Minimum height of a line of text.
 const LINE: f64 = 15.0;
 
-/// Returns the first of `wordings` that fits into `room`, as bold text around `center`.
+/// Returns the first of `wordings` that fits into the width `room`, as bold text centered on
+/// `center`.
 pub(super) fn fitted<S: AsRef<str>>(center: Point, wordings: &[S], room: f64, ink: Color) -> Shape {
     Shape::label(center, text::first_fitting(wordings, MIN_SIZE, room), MIN_SIZE).fill(ink)
 }
@@ -63,7 +64,7 @@ pub(super) fn lines(frame: Rect, lines: &[Line]) -> Vec<Shape> {
     (0..).zip(lines).flat_map(line).collect()
 }
 
-/// Returns the number of lines that a cylinder in `frame` holds.
+/// Returns how many lines of text fit on a cylinder in `frame`.
 pub(super) fn capacity(frame: Rect) -> usize {
     (((frame.height - 6.0) / LINE) as usize).max(1)
 }
@@ -92,8 +93,8 @@ impl Paint {
     }
 }
 
-/// Returns a database with `content` in `frame`. It reaches `tuck` units further to the right,
-/// behind its neighbor.
+/// Returns a database cylinder in `frame`, labeled with `content`. It extends `tuck` units beyond
+/// the frame's right edge, so that a replica appears tucked behind its primary.
 pub(super) fn cylinder(key: &str, frame: Rect, tuck: f64, paint: Paint, content: &[Line]) -> Item {
     let spare = frame.height - 16.0 * content.len() as f64;
     let bulge = ((spare - 2.0) / 2.0).clamp(2.0, 7.0) as i32;

@@ -26,7 +26,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     items
 }
 
-/// Returns the labels for a source's data in this version: a price, or its main table.
+/// Returns alternative labels for a source's data after `version` updates, longest first. They show
+/// a price for a feed, and describe the main table for a database.
 pub(super) fn content(ctx: &SceneContext<'_>, source: u8, version: usize) -> Vec<String> {
     if let Some((symbol, cents)) = ctx.quote(source, version) {
         let price = figures::price(cents);
@@ -41,7 +42,8 @@ pub(super) fn content(ctx: &SceneContext<'_>, source: u8, version: usize) -> Vec
     }
 }
 
-/// Returns the state of a node that is overloaded or slow.
+/// Returns a status line for a node that has queued sub-queries or runs slowly, and `None` for any
+/// other node.
 fn load(ctx: &SceneContext<'_>, node: NodeId) -> Option<Line> {
     let source = ctx.source(node)?;
     if !source.queue.is_empty() {
@@ -75,7 +77,8 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
     item.children(cut_marks(ctx, source)).node(node)
 }
 
-/// Returns a cross on each cut connection to a replica where no arrow is visible between them.
+/// Returns a cross for each cut connection between a primary and its replicas. Only the narrow
+/// layout needs these, because it does not draw the arrows that otherwise show a cut.
 fn cut_marks(ctx: &SceneContext<'_>, source: u8) -> Vec<Item> {
     let node = |number| ctx.lesson.replica(source, number);
     let is_marked = |it: &u16| ctx.layout.is_narrow() && ctx.shot.is_cut(node(0), node(*it));

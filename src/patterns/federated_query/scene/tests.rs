@@ -1,4 +1,5 @@
-//! Tests the chapters' claims against their runs and scenes, and the scenes of the other variants.
+//! Tests that each chapter's scenes show what its text says, and that scenes reflect settings that
+//! no chapter uses.
 
 use super::figures::price;
 use crate::draw::{Color, Item, Room, Scene};
@@ -36,7 +37,8 @@ fn words(scene: &Scene, prefix: &str) -> String {
     texts.map(|text| text.content.replace('\u{a0}', " ")).collect::<Vec<_>>().join(" ")
 }
 
-/// Each entry is a story part, an item key, and text that the item must show in that part.
+/// Each tuple holds the id of a chapter part, a prefix of item keys, and text that those items must
+/// show in that part.
 const CLAIMS: &[(&str, &str, &str)] = &[
     ("one-copy", "primary-0", "Portfolio DB all holdings"),
     ("pushdown", "replica-0-1", "200 rows"),

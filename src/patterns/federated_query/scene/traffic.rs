@@ -14,7 +14,8 @@ use crate::sim::{NodeId, Span};
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let (lesson, layout) = (ctx.lesson, &ctx.layout);
     let requests = ctx.work.as_ref().map_or(&[][..], |work| &work.requests);
-    // A track that is seldom used appears only while it is used or cut.
+    // Adds the track from `from` to `to`. It is always drawn if `to` is the `usual` receiver. Any
+    // other track is drawn only if it is cut, carries a message, or was used by the current query.
     let mut add = |from: NodeId, to: NodeId, usual: Option<NodeId>| {
         let key = format!("track-{}-{}", from.0, to.0);
         let mut ends = ctx.flights.iter().map(|(_, sent)| [sent.from, sent.to]);
@@ -53,7 +54,8 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Adds rejections, timeouts and successful retries, newest first, as far as there is room.
+/// Adds labels for rejections, timeouts and successful retries, newest first, followed by the
+/// countdown to the next central copy. Skips any label that would overlap another item.
 pub(super) fn add_outcomes(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let requests = ctx.work.as_ref().map_or(&[][..], |work| &work.requests);
     let outcomes = requests.iter().rev().filter_map(|request| outcome(ctx, request));
@@ -81,7 +83,7 @@ fn outcome(ctx: &SceneContext<'_>, request: &Request) -> Option<Item> {
     Some(things::chip(&format!("outcome-{}", to.0), center, words, color, Some(sign)))
 }
 
-/// Returns the time until the central database loads its next copy.
+/// Returns a label with the time until the central database loads its next copy.
 fn next_copy(ctx: &SceneContext<'_>) -> Option<Item> {
     let engine = ctx.engine().filter(|it| ctx.is_central() && !it.running.contains_key(&0))?;
     let mut notes = ctx.shot.notes().iter().rev().filter(|_| !engine.copies.is_empty());
@@ -104,7 +106,8 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let cargo = Cargo::new(figures::reworded(&label), figures::reworded(&short));
         match sent.message {
             Message::Sold { .. } => scene.send(*flight, track, cargo),
-            // An update would cover the cross on the arrow, which already shows that it is lost.
+            // Do not draw an update on a cut connection if it would cover the cross on the arrow.
+            // The cross already shows that the update is lost.
             Message::Replicate { .. }
                 if ctx.shot.is_cut(sent.from, sent.to)
                     && (flight.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}

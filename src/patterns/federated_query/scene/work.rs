@@ -1,4 +1,5 @@
-//! The query shown in the engine, with the start and end time of each sub-query attempt.
+//! Reconstructs the timeline of the query that the scene shows: when each attempt of each sub-query
+//! started and ended, and how it ended.
 
 use crate::lesson::Shot;
 use crate::patterns::federated_query::Federation;
@@ -15,7 +16,7 @@ pub(super) enum Outcome {
     Rows,
     TooOld,
     TimedOut,
-    /// Another request for the same rows was faster.
+    /// Another attempt of the same sub-query returned its rows first.
     Overtaken,
 }
 
@@ -33,7 +34,7 @@ pub(super) struct Request {
     is_rejected: bool,
 }
 
-/// A query that is running or finished.
+/// The timeline of a query that is running or finished.
 pub(super) struct Work<'s> {
     pub(super) branches: &'s [Branch],
     pub(super) answer: Option<&'s Answer>,
@@ -115,7 +116,7 @@ impl<'s> Work<'s> {
         }
     }
 
-    /// Returns whether every sub-query has been sent only once and has not failed.
+    /// Returns whether the query has had no retry, hedged request, rejection or timeout.
     pub(super) fn is_smooth(&self) -> bool {
         let is_fine = |it: &Request| matches!(it.outcome, Outcome::Running | Outcome::Rows);
         self.requests.iter().all(|it| it.why == Why::First && is_fine(it))

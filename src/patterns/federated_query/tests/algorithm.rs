@@ -13,7 +13,7 @@ fn every_line_runs_in_a_story_or_an_experiment() {
     rules::every_line_runs::<Federation>("freshness=3s&cache=10s&hedge=p95&join=bind", &[]);
 }
 
-/// Some lines are listed only under settings that need them.
+/// Some pseudocode lines appear only under certain settings, so each is tested with those settings.
 #[test]
 fn setting_specific_lines_run_under_their_settings() {
     for (query, lines) in [

@@ -1,4 +1,5 @@
-//! One test per claim, each using the same experiment as the page.
+//! Tests of the pattern's numbered claims. Each claim has one test, which mostly runs the same
+//! experiments that the page offers for that claim.
 
 use super::{emitters, figure, link, results, run, run_experiment};
 use crate::lesson::{AnyLesson, Entry, Lesson};
@@ -81,8 +82,9 @@ fn claim_2_data_stays_where_it_is() {
     }
 }
 
-/// The maximum of n exponential times has mean m · H(n), which is 25/12 m for n = 4. Their sum has
-/// mean 4 m.
+/// With a mean service time of m = 10 ms, the maximum of four exponential service times has the
+/// mean m · (1 + 1/2 + 1/3 + 1/4) = 25/12 · m, and their sum has the mean 4 · m. The expected
+/// latencies add 40 ms and 100 ms of network delays.
 #[test]
 fn claim_3_parallel_takes_the_longest_sequential_the_sum() {
     let query = "join=hash&latency=constant&service=exponential&rows=40&workload=probe&asks=100";

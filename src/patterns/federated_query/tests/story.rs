@@ -52,7 +52,8 @@ fn questions_are_answered_by_the_run() {
     assert_eq!(answers("freshness=3s"), all(0, 1, 0));
 }
 
-/// The question is resolved at the result's story part, which states the sequential latency.
+/// The question of whether parallel sub-queries are faster is resolved at the `result` story part.
+/// That part's caption must state the latency that a sequential run really has.
 #[test]
 fn the_result_caption_states_the_sequential_latency() {
     let at_once = run("latency=constant");
@@ -71,13 +72,14 @@ fn the_result_caption_states_the_sequential_latency() {
     );
 }
 
-/// A learner who predicted wrongly can open a run in which that answer is correct.
+/// A learner who chose a wrong option of a prediction question can open another run in which that
+/// option is correct.
 #[test]
 fn each_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::check_alternative_answers::<Federation>();
 }
 
-/// A source shows its data and, if it lags, the data's age.
+/// A source's card shows its data. If the source lags behind, the card also shows the data's age.
 #[test]
 fn a_stale_replica_shows_the_age_of_its_prices() {
     let trace = run("latency=constant");
@@ -115,7 +117,8 @@ fn a_replica_that_misses_one_update_is_not_up_to_date() {
     assert_eq!([about("FB1"), about("FB2")], ["up to date", "2\u{a0}s old"]);
 }
 
-/// For a snapshot read, the rejection must not cite the age of the replica's data as its reason.
+/// A replica that rejects a sub-query because of the freshness bound cites the age of its data. A
+/// replica that has not reached the requested snapshot must not cite it.
 #[test]
 fn a_replica_says_why_it_rejects_a_sub_query() {
     let why = |query: &str| {
@@ -172,7 +175,8 @@ fn a_replica_is_counted_twice() {
     assert!(figure(&trace, "hedged") > 0.0);
 }
 
-/// The total above the plan must not look complete if it is partial.
+/// The result summary above the plan tree names the missing sources, so that a partial total does
+/// not look complete.
 #[test]
 fn the_plan_names_what_its_result_lacks() {
     let result = |id: &str| {
@@ -190,8 +194,8 @@ fn a_source_is_dropped_silently() {
     assert_eq!(figure(&trace, "partial"), 0.0);
 }
 
-/// One step of the engine finishes a query and takes the next. Each of the step's notes must be
-/// checked.
+/// In a burst, one step of the engine can finish one query and start the next. The guarantee must
+/// therefore examine all notes of a step.
 #[test]
 fn every_result_of_a_burst_is_judged() {
     let link = "workload=burst&latency=constant&join=hash&workers=1&mistake=silent&replicas=1&\
@@ -268,7 +272,8 @@ fn the_story_parts_follow_the_settings() {
     assert!(!ids("").contains(&"next-replica"), "parts that did not occur are not listed");
 }
 
-/// The newer guarantees hold under any network behavior, as long as their rules are on.
+/// The guarantees `tried`, `forward`, `order` and `traced` hold when messages are duplicated, lost
+/// or reordered, as long as their rules are on.
 #[test]
 fn updates_and_orders_may_come_late_and_twice() {
     for seed in 0..12 {
@@ -302,7 +307,8 @@ fn command_captions_describe_their_effect() {
     assert_eq!(all.iter().filter(void).count(), 1, "{all:?}");
 }
 
-/// Node names match those on the stage, and the commands declare the expected arguments.
+/// Nodes have the expected names, both as labels and within sentences, and the commands declare the
+/// expected arguments.
 #[test]
 fn nodes_have_display_names_and_sentence_names() {
     let trace = run("replicas=3");

@@ -56,7 +56,8 @@ pub const COPY: &str = "central copy";
 pub const COPYING: &str = "copying";
 pub const IDLE: &str = "idle";
 
-/// Returns the badge of the engine. `workers` is the total number of workers.
+/// Returns the badge of the engine, given the numbers of `busy` workers, of `waiting` queries and
+/// of all `workers`.
 pub fn busy(busy: usize, waiting: usize, workers: u32) -> String {
     match (busy, waiting) {
         (0, 0) => IDLE.to_string(),

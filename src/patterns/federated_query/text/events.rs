@@ -71,8 +71,8 @@ fn moves(what: &str, percent: i32) -> String {
     }
 }
 
-/// Returns the sentence for a command that was delivered. `who` names its node, and `has_prices` is
-/// whether that node is the primary of a feed.
+/// Returns the caption for a user command that reached its node. `who` is that node's name, and
+/// `has_prices` is whether it is the primary of a feed.
 pub fn asked(who: &str, has_prices: bool, command: &Command) -> String {
     match command {
         Command::Ask => "The portfolio manager sends the query.".to_string(),

@@ -32,7 +32,8 @@ fn wanted(lesson: &Federation, query: &Request) -> (String, String) {
     }
 }
 
-/// Returns the long and the short label of a message in the scene. An update has none.
+/// Returns the long and the short label of a message in the scene. Both are empty for an update
+/// from a primary to a replica.
 pub fn capsule(lesson: &Federation, message: &Message) -> (String, String) {
     let pair = |long: String, short: &str| (long, short.to_string());
     match message {

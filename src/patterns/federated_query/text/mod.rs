@@ -1,9 +1,10 @@
 //! All learner-facing text of this pattern.
 //!
 //! Fixed text is in tables keyed by a stable id, so its wording can change. Text that depends on a
-//! run is a pure function of facts, so nothing here decides when text is shown. `story` has the
-//! story parts, `events` the event list, `cards` the badges and inspector cards, and `plan` the
-//! plan tree.
+//! run comes from pure functions of their arguments. Nothing here decides when text is shown.
+//!
+//! The submodule `story` has the text for story parts, `events` for the event list, `messages` for
+//! message labels, `cards` for badges and inspector cards, and `plan` for the plan tree.
 
 pub mod cards;
 mod events;
@@ -401,7 +402,8 @@ pub const MANAGER: &str = "Portfolio manager";
 /// The placeholder for a missing name.
 pub const NO_NAME: &str = "–";
 
-/// Returns the name of the engine, which is a database if it keeps a central copy.
+/// Returns the display name of the engine: "Central database" if it keeps a central copy, and
+/// "Query engine" otherwise.
 pub fn engine(centralised: Switch) -> &'static str {
     match centralised {
         Switch::On => "Central database",
@@ -409,8 +411,9 @@ pub fn engine(centralised: Switch) -> &'static str {
     }
 }
 
-/// Returns the name of one of a source's `nodes`. The primary has the name of the source, and
-/// replicas are numbered only if there are several.
+/// Returns the name of node number `replica` of a source that has `nodes` nodes in total. The
+/// primary (number 0) has the name of the source, and replicas are numbered only if there are
+/// several.
 pub fn replica(source: &str, replica: u16, nodes: u16) -> String {
     match (replica, nodes) {
         (0, _) => source.to_string(),
@@ -441,7 +444,8 @@ pub fn money(cents: i64) -> String {
     }
 }
 
-/// Formats a duration in tenths of a second, or in milliseconds if it is below a second.
+/// Formats a duration in seconds with at most one decimal, or in milliseconds if it is below a
+/// second.
 pub fn short(span: Span) -> String {
     let ms = (span.0 + 500) / 1_000;
     match ms {
@@ -593,7 +597,8 @@ pub mod broken {
         format!("the result of query {number} has other rows than a single database gives")
     }
 
-    /// Describes a wrong value. `of` identifies its column and its row.
+    /// Describes a wrong value in the result of query `number`. `of` holds the name of its column
+    /// and the key of its row, if they are known.
     pub fn value(number: u32, of: Option<(&str, &Value)>, got: &Value, should: &Value) -> String {
         let what = match of {
             Some((column, key)) => format!("the {column} of {key}"),
@@ -726,7 +731,8 @@ pub const RULES: &[(&str, &str)] = &[
     ),
 ];
 
-// Model checks: the property that each one examines in every interleaving.
+// Model checks: each title names the faults and the property that the check examines in every
+// interleaving.
 
 pub const CHECKS: &[Phrase] = &[
     phrase("equal-crashes", "Replicas crash: the result equals that of a single database", ""),

@@ -9,7 +9,8 @@ use crate::patterns::kit::words::{listed, many};
 
 // The planner's decisions.
 
-/// The catalog's layout version and the newest layout version.
+/// Two versions of the data layout (which source holds which rows): the one that the catalog
+/// describes, and the newest one.
 pub type Layouts = (u32, u32);
 
 /// Returns the singular or plural verb to agree with the number of `names`.
@@ -170,7 +171,8 @@ pub fn one_replica(source: &Name) -> String {
     format!("{source} has one replica.")
 }
 
-/// Explains that `replica` is the fastest of the `fit` eligible replicas.
+/// Explains that `replica` was chosen because it is the fastest eligible one. `fit` is the number
+/// of eligible replicas.
 pub fn soonest(
     source: &Name,
     replica: u32,
@@ -247,7 +249,7 @@ pub fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> String {
     text
 }
 
-/// Returns the label of an alternative plan.
+/// Returns the label of an alternative plan, such as "bind join, pushdown".
 pub fn choice(join: Join, pushdown: Switch) -> String {
     let join = match join {
         Join::Bind => "bind join",
@@ -278,9 +280,10 @@ pub enum Stands<'s> {
     Asked,
     /// No replica returned rows.
     Missing,
-    /// The sub-query was skipped, because there are no keys.
+    /// The sub-query was skipped, because its bind join has no keys to look up.
     Needless,
-    /// The rows have arrived. Holds their origin and the age of their data.
+    /// The rows have arrived. Holds the name of their origin, and the formatted age of their data
+    /// on arrival.
     Done(&'s str, &'s str),
 }
 

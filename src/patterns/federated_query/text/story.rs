@@ -91,7 +91,7 @@ pub fn content(table: &str) -> &'static str {
 /// The data that the engine holds before a query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Has {
-    /// No data, because the query is federated.
+    /// No data, because the engine keeps no central copy.
     Nothing,
     /// A copy of everything that the query needs.
     All,
@@ -99,7 +99,8 @@ pub enum Has {
     Some,
 }
 
-/// Tables that the query needs, and the sources that have them.
+/// A pair of lists: descriptions of tables that the query needs, and the names of the sources that
+/// have those tables.
 pub type Place = (Vec<&'static str>, Vec<String>);
 
 pub fn query(asks: &str, places: &[Place], has: Has) -> String {
@@ -196,8 +197,8 @@ pub fn queue(workers: u32, waiting: usize) -> String {
     )
 }
 
-/// Describes cache hits for these sources. `by_data` is whether `age` counts from the data's
-/// timestamp instead of its arrival.
+/// Describes cache hits for these sources. If `by_data` is true, `age` counts from the data's
+/// timestamp. Otherwise it counts from when the rows arrived at the engine.
 pub fn cache(sources: &[String], age: Span, by_data: bool) -> String {
     let is = if sources.len() == 1 { "this source is" } else { "these sources are" };
     let (sources, age) = (listed(sources), short(age));
@@ -240,7 +241,8 @@ pub fn hedges(source: &str, next: &str) -> String {
     format!("The sub-query to {source} takes longer than most, so {next} gets it as well.")
 }
 
-/// Describes a late reply to a sub-query that either already `had` its rows or was abandoned.
+/// Describes a late reply from node `who`. `had` is true if the sub-query already had its rows, and
+/// false if the engine had given up on it.
 pub fn late(who: &str, had: bool) -> String {
     let who = capital(who);
     match had {
@@ -278,7 +280,8 @@ pub fn missing(source: &str, says_so: bool) -> String {
 
 // Results.
 
-/// The snapshot consistency of a result's prices.
+/// Whether a result's prices form a consistent snapshot, meaning that all of them were current at
+/// one moment.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Prices {
     /// The result has no prices, or prices from only one feed.
@@ -287,7 +290,7 @@ pub enum Prices {
     OneMoment,
     /// The result wrongly claims a consistent snapshot.
     NotOneMoment,
-    /// The prices have this much skew.
+    /// The prices come from different moments, up to this far apart.
     Apart(Span),
 }
 
@@ -298,8 +301,8 @@ pub enum Turns {
     Unsaid,
     /// The sub-queries ran sequentially.
     Taken,
-    /// The sub-queries ran in parallel. Holds the times that the sub-queries and the whole query
-    /// would have taken sequentially.
+    /// The sub-queries ran in parallel. Holds the sum of their latencies, and the latency that the
+    /// whole query would have had if they had run sequentially.
     Spared(Span, Span),
 }
 
@@ -405,8 +408,9 @@ pub fn jump(feed: &str, percent: i32) -> String {
     format!("All prices on {feed} {way} by {}% at once.", percent.unsigned_abs())
 }
 
-/// Describes prices of `feed` that predate a jump. `total` holds the result's total and the total
-/// at current prices, in cents.
+/// Describes prices of `feed` that predate a price jump. `total` holds the result's total and the
+/// total at current prices, in cents. `says_so` is whether the result reports those prices as older
+/// than the freshness bound.
 pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: bool) -> String {
     let age = short(age);
     let mut text = format!("The prices from {feed} are {age} old, from before the sudden change.");
@@ -440,8 +444,9 @@ pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
 pub const NOTHING_TO_SELL: &str = "\
 The manager has no result that shows a price for shares of this feed, so nothing is sold.";
 
-/// Describes the proceeds of a sale, with prices in cents. `bound` is a freshness bound that would
-/// have prevented the sale at a stale price, if there is one.
+/// Describes the proceeds of a sale. `seen` is the expected price per share and `paid` the actual
+/// one, in cents. `bound` is a freshness bound that would have prevented the sale at a stale price,
+/// if there is one.
 pub fn pays(shares: i64, seen: i64, paid: i64, bound: Option<Span>) -> String {
     let off = (seen - paid) * shares;
     let (seen, paid) = (money(seen), money(paid));

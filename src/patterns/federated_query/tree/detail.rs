@@ -47,7 +47,7 @@ impl View<'_> {
         }
         let row = |(at, row): (usize, &Row)| {
             let cells = row.iter().map(Value::to_string);
-            // All rows of a sub-query share a single origin entry.
+            // Within a sub-query, `origins` has a single mask for all rows, so clamp the index.
             let origin = origins.get(at.min(origins.len().saturating_sub(1)));
             cells.chain(origin.into_iter().flat_map(|parts| self.origin_cells(*parts))).collect()
         };

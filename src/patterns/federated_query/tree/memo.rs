@@ -1,5 +1,5 @@
 //! Memoization for the plan tree. The page redraws the tree at every event, and most of it is
-//! unchanged. Each value depends only on its cache key, so the cache is not observable.
+//! unchanged. Each value depends only on its cache key, so the cache never changes a result.
 
 use super::{Place, place};
 use crate::lesson::figure;
@@ -10,7 +10,8 @@ use crate::patterns::federated_query::split::Split;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The parts of the tree that depend only on how the query is split.
+/// The plan tree's operators and alternative plans. They depend only on how the query is split, so
+/// they do not change during a run.
 pub(super) struct TreeLayout {
     split: Rc<Split>,
     pub(super) places: Vec<Place>,
@@ -66,7 +67,8 @@ pub(super) fn drawn(protocol: &Federation) -> Rc<TreeLayout> {
 fn alternatives(protocol: &Federation) -> Vec<Alternative> {
     let alternative = |(label, options, params)| {
         let plan = protocol.federated(&options)?;
-        // Add the manager's round trip, because the measured latency includes it.
+        // Add the round trip between the manager and the engine, so that the estimate is comparable
+        // to the measured latency.
         let whole = plan.estimate.time_us + 2 * protocol.delay.0;
         let time = figure(Some((whole / 100) as f64 / 10.0));
         let bytes = figure(Some(plan.estimate.bytes as f64));

@@ -1,4 +1,5 @@
-//! The chart of φ over time, and the distribution of the gaps from which φ is computed.
+//! The chart of each service's suspicion level (φ) over time, and the plot of the heartbeat gaps
+//! from which that level is computed. A gap is the time between two heartbeats.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, MONITOR, Message, name};
@@ -45,8 +46,9 @@ pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
     vec![Chart { name: PHI, title, unit, top: Some(top), lines, levels }]
 }
 
-/// Returns the factor that converts a suspicion level to a chart value. A fixed timeout is drawn in
-/// seconds. An adaptive timeout differs between services, so it is drawn in percent.
+/// Returns the factor that converts a suspicion level to a chart value. φ is drawn as it is. For
+/// the timeout models, the level is the elapsed fraction of the timeout: a fixed timeout is drawn
+/// in seconds, and an adaptive one, which differs between services, in percent.
 fn scale(detector: &FailureDetector) -> f64 {
     match detector.model {
         Model::Normal | Model::Logistic | Model::Exponential => 1.0,
@@ -55,8 +57,8 @@ fn scale(detector: &FailureDetector) -> f64 {
     }
 }
 
-/// Returns the service of chart line `line`, its detector state, and its silence on the monitor's
-/// clock.
+/// Returns the service that chart line `line` shows, the monitor's detector state for it, and the
+/// time for which it has been silent on the monitor's clock.
 fn watched(world: &Cluster, line: usize, now: Time) -> Option<(NodeId, &Watch, Span)> {
     let service = NodeId(FIRST + u16::try_from(line).ok()?);
     let slot = world.slot(MONITOR);
@@ -68,7 +70,8 @@ fn watched(world: &Cluster, line: usize, now: Time) -> Option<(NodeId, &Watch, S
     Some((service, watch, watch.silence(local)?))
 }
 
-/// Returns a service's suspicion level at `now`, which is 0 before its first heartbeat.
+/// Returns the value of chart line `line` at `now`. It is 0 until the service's first heartbeat
+/// arrives or is due. An infinite φ is replaced by a large finite value.
 pub(super) fn sample(
     detector: &FailureDetector,
     line: usize,
@@ -93,7 +96,9 @@ pub(super) fn tick(event: &Event<FailureDetector>) -> Option<usize> {
     }
 }
 
-/// Returns whether `event` can make a line jump. Only events that affect the monitor can.
+/// Returns whether `event` can make chart line `line` jump. A heartbeat from the line's service
+/// can, as can a timer or command of the monitor. Other messages, timers and commands cannot, and
+/// any other kind of event is assumed to.
 pub(super) fn jumps(line: usize, event: &Event<FailureDetector>) -> bool {
     match event {
         Event::Deliver { from, message: Message::Heartbeat { .. }, .. } => {
@@ -135,7 +140,8 @@ pub(super) fn distribution(
     })
 }
 
-/// Samples the model's probability density, per second. Timeout models have no density.
+/// Samples the model's probability density for gaps from 0 to `most` seconds. Each point is (gap in
+/// seconds, density per second). The timeout models have no density, so they return no points.
 fn fit(detector: &FailureDetector, gaps: &Gaps, most: f64) -> Vec<(f64, f64)> {
     let (mean, sigma) = (detector.mean_us(gaps) / 1e6, detector.sigma_us(gaps) / 1e6);
     let density = |x: f64| match detector.model {

@@ -1,5 +1,10 @@
-//! The monitor's action dispatcher, which orders failovers and replacements, and the nodes that it
-//! controls: gateway, standby and orchestrator.
+//! The monitor's action dispatcher, which responds to a suspected service, and the three nodes that
+//! do the work: the gateway, the standby and the orchestrator.
+//!
+//! The dispatcher opens a *case* (an incident) for the service and sends *orders* (commands). The
+//! gateway is ordered to route the service's traffic to the standby, which is a failover, and later
+//! back to the service, which is a failback. The orchestrator is ordered to replace the service's
+//! process with a new instance.
 //!
 //! The rows below show the messages of a failover, a replacement and a failback (♥ is a heartbeat).
 //!
@@ -13,8 +18,9 @@
 //! are ignored. Message loss, duplication and delay therefore change the timing but not the
 //! outcome.
 //!
-//! Cases, routes and the desired state survive a crash. The fsyncs that this requires are not
-//! modeled: they take no time and do not count as costs.
+//! The dispatcher's cases, the gateway's routes and the orchestrator's desired state survive a
+//! crash. The fsyncs that this requires are not modeled: they take no time and do not count as
+//! costs.
 
 use super::algorithm::Line;
 use super::message::{
@@ -28,8 +34,8 @@ use crate::sim::{Context, Input, NodeId, Span};
 /// The gateway's routing table for client traffic. Durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Gateway {
-    /// The current site of each service that was ever rerouted, and the number of the order that
-    /// set it.
+    /// For each service that was ever rerouted: (the site that now gets its traffic, the sequence
+    /// number of the order that set this route).
     pub routes: SortedMap<NodeId, (Site, u32)>,
 }
 
@@ -43,15 +49,16 @@ impl Gateway {
 /// The orchestrator's desired and observed state. Durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Orchestrator {
-    /// For each service that was ever replaced, the instance number that a new instance must
-    /// exceed.
+    /// For each service that the monitor ever asked to replace, the number of the suspected
+    /// instance. The desired state is that an instance with a higher number runs.
     pub wanted: SortedMap<NodeId, u32>,
     /// The highest instance number that each service has reported.
     pub reported: SortedMap<NodeId, u32>,
 }
 
 impl Orchestrator {
-    /// Returns whether `service` has reported an instance that satisfies the desired state.
+    /// Returns whether `service` needs no replacement: either none was requested, or it has
+    /// reported an instance that is newer than the suspected one.
     pub fn is_met(&self, service: NodeId) -> bool {
         let reported = self.reported.get(&service).copied().unwrap_or(1);
         self.wanted.get(&service).is_none_or(|after| reported > *after)
@@ -64,7 +71,9 @@ impl FailureDetector {
         Span(self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 
-    /// Opens a case for a suspected service and sends the orders for the configured action.
+    /// Opens a case for `service`, whose instance `life` is suspected, and sends the orders for the
+    /// configured action. Does nothing if the action is only to alert, or if the service is already
+    /// being replaced.
     pub(super) fn on_suspicion(
         &self,
         monitor: &mut Monitor,
@@ -85,8 +94,8 @@ impl FailureDetector {
         self.send_orders(monitor, service, io);
     }
 
-    /// Handles a heartbeat from instance `life`. Fails back if that instance is newer than the
-    /// suspected instance.
+    /// Handles a heartbeat from instance `life`. If that instance is newer than the suspected one,
+    /// orders a failback, or simply closes the case if there was no failover.
     pub(super) fn fail_back_if_replaced(
         &self,
         monitor: &mut Monitor,
@@ -290,8 +299,8 @@ fn reroute(
     io.send(MONITOR, Message::Routed { service, to, order });
 }
 
-/// Returns the network leg that a message takes. Only messages from services can be slow or
-/// jittery.
+/// Returns the index of the delay distribution (network leg) that applies to a message. Only
+/// messages from services can be slow or jittery.
 pub(super) fn leg(message: &Message) -> usize {
     match message {
         Message::Heartbeat { weather, .. } | Message::Started { weather, .. } => weather.leg(),

@@ -13,8 +13,8 @@ pub struct Gaps {
 }
 
 impl Gaps {
-    /// Bootstraps the window with two gaps, 25% below and 25% above `estimate`, as Akka and Pekko
-    /// do. This allows φ to be computed before any gap has been measured.
+    /// Creates a window with two estimated (bootstrap) gaps, 25% below and 25% above `estimate`, as
+    /// Akka and Pekko do. This allows φ to be computed before any gap has been measured.
     pub fn around(estimate: Span) -> Gaps {
         let quarter = estimate.0 / 4;
         let mut gaps = Gaps::default();
@@ -46,8 +46,8 @@ impl Gaps {
         self.sum as f64 / self.kept.len().max(1) as f64
     }
 
-    /// Returns the population variance in µs²: (n Σx² − (Σx)²) / n². It is exact up to the
-    /// division.
+    /// Returns the population variance in µs²: (n Σx² − (Σx)²) / n² for n gaps x. The numerator is
+    /// computed in integers, so only the final division rounds.
     pub fn variance_us2(&self) -> f64 {
         let n = self.kept.len().max(1) as u128;
         (n * self.squares - self.sum * self.sum) as f64 / (n * n) as f64

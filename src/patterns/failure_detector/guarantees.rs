@@ -1,10 +1,11 @@
-//! Properties of the monitor and its dispatcher, and the model checks for them.
+//! The guarantees of the monitor and its dispatcher, and the model checks for them.
 //!
 //! The model checker tries every interleaving of messages, timers and crashes. It does not model
-//! time, so a timer may fire after any silence. Properties that depend on durations, such as when
-//! suspicion begins, are checked in runs and by tests. No check here is exhaustive, because
-//! heartbeat numbers, and therefore states, are unbounded. `tests/runs/checker` explores many
-//! states and finds no violation.
+//! time, so a timer may fire after any silence. Guarantees that depend on durations, such as when
+//! suspicion begins, are therefore checked only in simulated runs and by tests.
+//!
+//! No check here is exhaustive: heartbeat sequence numbers grow without bound, so there are
+//! infinitely many states. `tests/runs/checker` explores many of them and finds no violation.
 
 use super::algorithm::Line;
 use super::history::{Account, Breach, Truth, Verdict};
@@ -23,23 +24,24 @@ use crate::sim::{NodeId, Property, Span, World};
 
 /// φ is finite and never decreases as the silence grows.
 pub const RISES: &str = "rises";
-/// A heartbeat brings φ below both thresholds.
+/// A heartbeat brings φ below both the alert threshold and the failover threshold.
 pub const RESET: &str = "reset";
-/// A service is suspected exactly while φ is at or above the threshold.
+/// A service is suspected exactly while φ is at or above the failover threshold.
 pub const EXACTLY: &str = "exactly";
 /// No service is suspected because the monitor itself was paused.
 pub const AWAKE: &str = "awake";
-/// Gaps that contain an outage are excluded from the statistics.
+/// A gap between heartbeats that contains an outage is not added to the sampling window.
 pub const LEARNT: &str = "learnt";
 /// Duplicate and outdated heartbeats are ignored.
 pub const NEWER: &str = "newer";
 /// No failover is ordered below the failover threshold.
 pub const FOUNDED: &str = "founded";
-/// Traffic follows the latest order.
+/// A service's traffic is routed as the monitor's most recent order to the gateway says.
 pub const LATEST: &str = "latest";
 /// Completeness: every crashed service is eventually suspected.
 pub const COMPLETE: &str = "complete";
-/// All clients are eventually served if a server for them is up.
+/// The clients of every service are eventually served, by the service itself or by the standby,
+/// provided that the monitor, gateway, orchestrator and standby are running.
 pub const SERVED: &str = "served";
 /// Accuracy: no live service is suspected. No detector can guarantee this.
 pub const ACCURATE: &str = "accurate";
@@ -87,8 +89,9 @@ fn fails_over(detector: &FailureDetector) -> CheckResult {
     }
 }
 
-/// Waives `EXACTLY` if the monitor's clock was set back. A backward jump smaller than the time
-/// since the last clock reading is undetectable, and it makes the measured silences too short.
+/// Returns a reason to waive `EXACTLY` if the monitor's clock was set back. The monitor cannot
+/// detect a backward jump that is smaller than the time since it last read its clock, and such a
+/// jump makes it measure silences as shorter than they are.
 pub(super) fn excuse(world: &Cluster, guarantee: &str) -> Option<String> {
     let is_excused = guarantee == EXACTLY && world.history().set_back;
     is_excused.then(|| unless::CLOCK_SET_BACK.to_string())
@@ -98,13 +101,16 @@ fn monitor(world: &Cluster) -> Option<&Monitor> {
     world.node(MONITOR).monitor()
 }
 
-/// Returns a copy of `detector` that computes the tail directly instead of as 1 − cdf.
+/// Returns a copy of `detector` without its mistake and with the `true-tail` rule on, so that it
+/// computes the tail probability directly instead of as 1 − cdf. It serves as the reference for the
+/// correct φ.
 fn with_true_tail(detector: &FailureDetector) -> FailureDetector {
     let off = detector.off.without(Line::TrueTail.into());
     FailureDetector { mistake: Mistake::None, off, ..detector.clone() }
 }
 
-/// Returns the service that was heard most recently, if the monitor still has state for it.
+/// Returns the sender of the most recently accepted heartbeat and the monitor's detector state for
+/// it, if the monitor still has that state.
 fn last_heard(world: &Cluster) -> Option<(NodeId, &Watch)> {
     let service = world.history().heard?;
     Some((service, monitor(world)?.watches.get(&service)?))
@@ -172,8 +178,9 @@ fn breach(world: &Cluster, which: fn(&Breach) -> bool) -> CheckResult {
     breach.map_or(Ok(()), |breach| Err(broken::breach(breach)))
 }
 
-/// Checks that each route matches the last order once the gateway has confirmed it, and that a
-/// service without an open case serves its own traffic.
+/// Checks that each route matches the monitor's last order once the gateway has confirmed that
+/// order, and that a service for which the monitor has no open case (incident) gets its own
+/// traffic.
 fn latest(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let (Some(monitor), Node::Gateway(gateway)) = (monitor(world), world.node(GATEWAY)) else {
         return Ok(());
@@ -191,8 +198,8 @@ fn latest(_: &FailureDetector, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-/// Checks that the monitor had time to detect every failure: it is running, and each failed service
-/// is suspected or has been silent long enough to reach the threshold.
+/// Checks that the monitor had time to detect every failure: the monitor is running, and each
+/// failed service is either suspected or has been silent long enough to reach the threshold.
 fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     let history = world.history();
     let Some(monitor) = monitor(world).filter(|_| !history.is_halted(MONITOR)) else {
@@ -214,7 +221,8 @@ fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> CheckResul
     Ok(())
 }
 
-/// Like `had_time_to_detect`, but if orders are retried, the gateway must also have confirmed them.
+/// Like `had_time_to_detect`, but also requires that the gateway has confirmed every routing order,
+/// unless the rule that resends orders is switched off.
 fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     had_time_to_detect(detector, world)?;
     let Some(monitor) = monitor(world) else { return Ok(()) };

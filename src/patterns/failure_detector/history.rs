@@ -1,7 +1,7 @@
 //! The ground truth of a run, from which guarantees and metrics are evaluated.
 //!
-//! A monitor cannot know whether it is right, but the history can. It records process states,
-//! machine faults, routes and the monitor's decisions.
+//! A monitor cannot know whether a suspicion is right. The history can, because it sees all nodes:
+//! it records process states, machine faults, routes and the monitor's decisions.
 
 use super::gaps::Gaps;
 use super::message::{FIRST, GATEWAY, Learning, Level, MONITOR, Note, STANDBY, Site};
@@ -26,7 +26,8 @@ pub struct Failure {
 pub struct Suspicion {
     /// Start of the interval.
     pub at: Time,
-    /// Time at which the service was heard again or, if it was alive, at which it failed.
+    /// End of the interval: the time at which the service's next heartbeat arrived or, for a
+    /// service that was suspected while alive, at which it really failed.
     pub ended: Option<Time>,
     /// Whether the service had really failed when the suspicion began.
     pub truth: Truth,
@@ -50,7 +51,7 @@ pub struct Account {
     pub site: Site,
     /// Start of the current downtime, if its traffic is not being served.
     pub down: Option<Time>,
-    /// Total downtime, excluding the current one.
+    /// Total duration of past downtimes. A downtime that is still going on is not included.
     pub downtime: Span,
     /// Its failures.
     pub failures: Vec<Failure>,
@@ -78,10 +79,10 @@ pub struct Verdict {
     pub gaps: Gaps,
 }
 
-/// A violation of a rule.
+/// A violation of one of the monitor's guarantees.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Breach {
-    /// A gap that contained an outage was added to the statistics.
+    /// A gap that contained an outage was added to the sampling window.
     Learnt { service: NodeId, gap: Span },
     /// A duplicate or outdated heartbeat was accepted.
     Stale { service: NodeId, number: u32 },
@@ -96,11 +97,11 @@ pub struct History {
     pub accounts: SortedMap<NodeId, Account>,
     /// Time of the latest note or fault.
     pub now: Time,
-    /// The suspicions that began at `now`.
+    /// The evidence for each suspicion that began at `now`.
     pub verdicts: Vec<Verdict>,
-    /// The rule violations that occurred at `now`.
+    /// The violations that occurred at `now`.
     pub breaches: Vec<Breach>,
-    /// The service that was heard most recently.
+    /// The sender of the most recently accepted heartbeat.
     pub heard: Option<NodeId>,
     /// Number of times the monitor detected its own pause.
     pub slept: u32,
@@ -162,7 +163,8 @@ impl History {
                 self.crashed.insert(*node);
                 self.record_failure(*node);
                 if *node == MONITOR {
-                    // The monitor has lost its sequence numbers, so it may accept an old heartbeat.
+                    // The monitor forgets which heartbeats it has seen, so accepting an old one
+                    // after its restart is not a violation.
                     self.accounts.values_mut().for_each(|account| account.newest = (0, 0));
                 }
             }
@@ -301,7 +303,8 @@ impl History {
         self.crashed.contains(&service) || self.accounts.get(&service).is_some_and(stopped)
     }
 
-    /// Starts or ends each service's current downtime.
+    /// Starts a downtime for each service that is no longer served, and ends the downtime of each
+    /// service that is served again.
     fn update_downtime(&mut self) {
         let now = self.now;
         let mut accounts = std::mem::take(&mut self.accounts);

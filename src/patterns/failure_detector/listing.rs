@@ -1,4 +1,5 @@
-//! The pseudocode of every variant.
+//! The pseudocode that the page shows for each detector, and the code that adapts it to the
+//! settings.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::swim::Order;
@@ -177,7 +178,7 @@ on waking from a pause of my own:         # blame-no-other
   count every silence from now            # +blame-no-other
 ";
 
-/// Returns the listing for these settings.
+/// Returns the pseudocode for the detector, model and action that these settings select.
 pub(super) fn algorithm(detector: &FailureDetector) -> Algorithm {
     let read = |text: &str| Code::read(text, &RULES, switched_off(detector));
     let code = match (detector.detector, detector.swim.probe) {
@@ -196,7 +197,8 @@ pub(super) fn algorithm(detector: &FailureDetector) -> Algorithm {
     let mut algorithm =
         code.finish(asides.into_iter().map(Lines::from).fold(Lines::NONE, Lines::with));
     for row in &mut algorithm.rows {
-        // Other models compute the tail in another way, so this rule changes nothing for them.
+        // Only the normal model can compute the tail as 1 − cdf, so the other models show no switch
+        // for the `true-tail` rule.
         if let Row::Line(line) = row
             && line.line.meets(Line::TrueTail.into())
             && detector.model != Model::Normal

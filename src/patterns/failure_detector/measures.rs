@@ -71,9 +71,12 @@ pub fn nines(availability: f64) -> f64 {
     -libm::log10((1.0 - availability).max(1e-12))
 }
 
-/// Returns the expected detection time under constant latency. A crash occurs half a period after
-/// the last heartbeat on average, so detection takes half a period less than the longest accepted
-/// silence.
+/// Returns the theoretical mean detection time, but only for the `probe` workload with constant
+/// latency and no broken rule.
+///
+/// On average, the crash occurs half a heartbeat interval after the last heartbeat was sent. The
+/// detection time is therefore the silence needed for a suspicion, plus the network delay of that
+/// heartbeat, minus half an interval.
 pub(super) fn expected(detector: &FailureDetector) -> Vec<Theory> {
     let probe = detector.workload == Workload::Probe && detector.latency == Latency::Constant;
     if !probe || detector.mistake != Mistake::None || !detector.off.is_empty() {

@@ -19,7 +19,7 @@ pub enum Weather {
 }
 
 impl Weather {
-    /// Returns the index of the network leg with this condition.
+    /// Returns the index of the delay distribution (network leg) for this condition.
     pub fn leg(self) -> usize {
         match self {
             Weather::Calm => 0,
@@ -42,21 +42,23 @@ pub enum Site {
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Service to monitor: a heartbeat, with its sequence number and instance number (`life`).
+    /// Service to monitor: a heartbeat, with its sequence number (`number`) and the service's
+    /// instance number (`life`).
     Heartbeat { number: u32, life: u32, weather: Weather },
-    /// Monitor to gateway: move the traffic of this service.
+    /// Monitor to gateway: route the traffic of `service` to the site `to`. `order` is the sequence
+    /// number of this routing order, which the next three messages repeat.
     Route { service: NodeId, to: Site, order: u32 },
     /// Gateway to monitor: the traffic has been moved.
     Routed { service: NodeId, to: Site, order: u32 },
     /// Gateway to standby: take over for this service.
     Serve { service: NodeId, order: u32 },
-    /// Standby to gateway: ready.
+    /// Standby to gateway: the standby is ready to serve the traffic of `service`.
     Ready { service: NodeId, order: u32 },
-    /// Monitor to orchestrator: this instance of the service is suspected.
+    /// Monitor to orchestrator: replace instance `life` of `service`, which is suspected.
     Replace { service: NodeId, life: u32 },
-    /// Orchestrator to machine: run an instance newer than `after`.
+    /// Orchestrator to a service's machine: run an instance with a number higher than `after`.
     Start { after: u32 },
-    /// Machine to orchestrator: this instance is running.
+    /// A service's machine to orchestrator: instance `life` is running.
     Started { life: u32, weather: Weather },
     /// A message between SWIM members.
     Swim(swim::Message),
@@ -67,7 +69,7 @@ pub enum Message {
 pub enum Timer {
     /// Service: the next heartbeat is due.
     Beat,
-    /// Service: its process has started.
+    /// Service: its process has finished starting up.
     Started,
     /// Service or monitor: garbage collection ends.
     Awake,
@@ -127,7 +129,8 @@ pub enum Since {
 /// The effect of a heartbeat on the sampling window.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Learning {
-    /// The first heartbeat bootstraps the window with two estimated gaps.
+    /// This is the first heartbeat, so there is no gap yet. The window is initialized with two
+    /// estimated gaps.
     Invents,
     /// The gap is added to the window.
     Learns,
@@ -156,8 +159,9 @@ pub enum Note {
     Link { weather: Weather },
     /// A command has no effect.
     Idle,
-    /// The monitor accepts a heartbeat. `newest` holds its instance and sequence numbers, and `was`
-    /// is the service's previous classification.
+    /// The monitor accepts a heartbeat that arrived `gap` after the previous one. `newest` is the
+    /// heartbeat's (instance number, sequence number), and `was` is the service's previous
+    /// classification.
     Heard { service: NodeId, gap: Span, learning: Learning, newest: (u32, u32), was: Level },
     /// The alert threshold is reached after this silence.
     Alerted { service: NodeId, silence: Span, since: Since },
@@ -169,8 +173,9 @@ pub enum Note {
     SetBack { span: Span },
     /// The monitor's clock was set forward by `span`.
     SetForward { span: Span },
-    /// The dispatcher orders a failover or a failback. `after` is the suspected instance, or 0 if
-    /// the service had never been heard.
+    /// The dispatcher orders a failover (to the standby) or a failback (to the service itself).
+    /// `after` is the number of the suspected instance, or 0 if the monitor had no heartbeat from
+    /// the service.
     Orders { service: NodeId, to: Site, after: u32 },
     /// The standby is ready to take over for this service.
     Ready { service: NodeId },

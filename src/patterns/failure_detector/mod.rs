@@ -19,7 +19,7 @@
 //!
 //! - [`watch`]: a standalone accrual detector that takes heartbeats and returns a suspicion level.
 //! - [`phi`]: φ as a function of silence for each model, and its inverse. [`gaps::Gaps`] is the
-//!   sampling window of inter-arrival times.
+//!   sampling window, which holds the most recent gaps.
 //! - [`swim::standing`]: the precedence of membership updates. [`swim::suspicion`]: the suspicion
 //!   timeout. [`swim::gossip::tellings`]: the retransmit limit. [`swim::round`]: round-robin probe
 //!   target selection.
@@ -27,7 +27,8 @@
 //!   positive rate.
 //!
 //! Not modeled: a second monitor that watches the first, individual client requests, the state that
-//! a standby would need, and the dispatcher's fsyncs (its state still survives a crash).
+//! a standby would need, and the time that the monitor takes to fsync its failover decisions (they
+//! still survive a crash).
 
 pub mod algorithm;
 mod cards;
@@ -81,9 +82,10 @@ settings! {
         detector: Detector;
         /// The model that maps silence to a suspicion level.
         model: Model, when(uses_heartbeats);
-        /// The failover threshold, in tenths.
+        /// The value of φ at which a service is suspected (the failover threshold), in tenths: 80
+        /// means φ = 8.
         phi: u32, tenths(), range(|_| (5, 160)), default(|_| Value::Number(80)), when(uses_phi);
-        /// The alert threshold, in tenths.
+        /// The value of φ at which the on-call team is alerted, in tenths.
         alert: u32, tenths(), range(|it| (5, it.number("phi"))),
             default(|it| Value::Number(it.number("phi").min(30))), when(uses_phi);
         /// The heartbeat interval.
@@ -93,19 +95,20 @@ settings! {
         services: u16, range(|_| (1, 16)), default(|_| Value::Number(4)), when(uses_heartbeats);
         /// The response to a suspected service.
         action: Action, when(uses_heartbeats);
-        /// The acceptable heartbeat pause, which is added to the mean gap.
+        /// The acceptable heartbeat pause: extra silence to tolerate. It is added to the mean gap.
         pause: Span, range(|_| (0, 10_000_000)), default(|_| Value::Span(Span(0))),
             when(uses_sigma);
         /// Size of the sampling window, in gaps.
         window: u32, group(Group::More), range(|_| (5, 1_000)), default(|_| Value::Number(100)),
             when(uses_heartbeats);
-        /// The minimum standard deviation.
+        /// The lower limit for the standard deviation of the gaps.
         sigma_min: Span, group(Group::More), range(|_| (SIGMA_FLOOR_MIN.0 as i64, 5_000_000)),
             default(|_| Value::Span(Span::ms(100))), when(uses_sigma);
         /// The fixed timeout.
         timeout: Span, range(|_| (10_000, 600_000_000)),
             default(|_| Value::Span(Span::seconds(5))), when(|it| uses_model(it, Model::Timeout));
-        /// The margin that the adaptive timeout adds to its quantile, in percent.
+        /// The margin that the adaptive timeout adds to the 99th percentile of the gaps, in percent
+        /// of that percentile.
         margin: u32, percent(), range(|_| (0, 2_000)), default(|_| Value::Number(50)),
             when(|it| uses_model(it, Model::Adaptive));
         /// The startup time of a service.
@@ -128,7 +131,8 @@ settings! {
         /// The approximate time of the crash in the `probe` workload.
         after: Span, group(Group::More), range(|_| (0, 3_600_000_000)),
             default(|_| Value::Span(Span::seconds(60))), when(is_probe_workload);
-        /// A deliberately broken rule, under the name that the first release gave it.
+        /// A deliberately broken rule. This setting dates from the first release, and `off` can
+        /// switch off the same rules.
         mistake: Mistake, group(Group::Mistake),
             offering(is_applicable_mistake);
     }
@@ -162,7 +166,8 @@ impl NumberFormat for Param {
     }
 }
 
-/// The lowest value of `sigma_min`. It is also the floor when `sigma-floor` is switched off.
+/// The lowest allowed value of `sigma_min`. It is also the lower limit for the standard deviation
+/// when the `sigma-floor` rule is switched off.
 const SIGMA_FLOOR_MIN: Span = Span::ms(1);
 
 fn uses_heartbeats(values: &Values) -> bool {
@@ -242,7 +247,8 @@ choice! {
 }
 
 choice! {
-    /// A deliberately broken rule. The `off` setting generalizes this to every rule.
+    /// A deliberately broken rule. Each variant switches off one line of the algorithm. The `off`
+    /// setting does the same for any rule.
     pub enum Mistake with MISTAKE {
         None = "none";
         LearnsOutage = "learns-outage";
@@ -282,7 +288,8 @@ impl Mistake {
 
 const WORDS: Experiments = Experiments(PHRASES.experiments);
 
-/// The experiments for the claims, in claim order, followed by those for the broken rules.
+/// The experiments that demonstrate the pattern's numbered claims, in claim order, followed by
+/// those that demonstrate broken rules.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "crash-found", "services=1&latency=constant&workload=empty&do=20s.crash.S1"),
     WORDS.claim(
@@ -405,7 +412,8 @@ const PRESETS: &[Preset] = &[
 /// The model checks of both detectors.
 const CHECKS: &[Check] = both!(guarantees::CHECKS, swim::guarantees::CHECKS);
 
-/// Runs in which the story's questions have different answers.
+/// Alternative runs in which a question of the story has a different answer than in the default
+/// run.
 const ELSEWHERE: &[Elsewhere] = both!(story::ELSEWHERE, swim::ELSEWHERE);
 
 const ABOUT: About = About {
@@ -453,7 +461,8 @@ impl Lesson for FailureDetector {
 
     /// The settings of both detectors.
     fn params() -> Params {
-        // Each list ends with the common parameters, which must appear only once.
+        // Both detectors' lists end with the parameters that all patterns share. Filter those out,
+        // because `Params::new` appends them again.
         let common = Params::new(Vec::new());
         let (monitor, members) = (FailureDetector::settings(), swim::params());
         let all = monitor.iter().chain(members.iter());
@@ -599,7 +608,8 @@ impl Lesson for FailureDetector {
         }
     }
 
-    /// The story begins with only the services and their monitor.
+    /// The story begins with only the services and their monitor. The gateway, the orchestrator and
+    /// the standby appear when they are first involved.
     fn joins_later(&self, node: NodeId) -> bool {
         self.detector == Detector::Phi && node > message::MONITOR && node.0 < message::FIRST
     }
@@ -618,7 +628,8 @@ impl Lesson for FailureDetector {
         }
     }
 
-    /// Counts a 24-byte header (from, to, kind, service) and 4 bytes per number.
+    /// Returns a message's size: a 24-byte header (from, to, kind, service), plus 4 bytes for each
+    /// sequence, instance or order number. SWIM messages have their own formula.
     fn bytes(message: &Message) -> u64 {
         match message {
             Message::Heartbeat { .. } => 24 + 8,
@@ -636,8 +647,8 @@ impl Lesson for FailureDetector {
 
     fn is_corrected(&self, moment: &Moment<'_, Self>) -> bool {
         match self.detector {
-            // This step differs from released versions, which noticed a forward clock jump only if
-            // a timer was overdue.
+            // Released versions noticed a forward clock jump only if a timer was overdue, so they
+            // may have handled a step that reports such a jump differently.
             Detector::Phi => {
                 moment.notes().any(|(_, note)| matches!(note, Note::SetForward { .. }))
             }
@@ -772,14 +783,15 @@ impl FailureDetector {
             // The mean of a Pareto distribution is α / (α − 1) times its minimum, here 3 times.
             Latency::Pareto => Delay::Pareto { least: Span(delay.0 / 3), alpha: 1.5 },
         };
-        // A jittery connection adds exponential jitter to the constant mean delay, so one random
-        // draw per message is enough.
+        // A jittery connection adds exponential jitter to a constant `delay` rather than to the
+        // calm distribution, so that each message needs only one random draw.
         let jittery = Delay::Plus(delay, Box::new(Delay::Exponential(jitter)));
         vec![calm.clone(), Delay::Plus(slow, Box::new(calm)), jittery]
     }
 
-    /// Returns the settling time: 1.5 times the detection time with the bootstrap gaps, plus the
-    /// time to restart the service and receive its heartbeat.
+    /// Returns how long to keep running after the last intervention: 1.5 times the detection time
+    /// with the two initial estimated gaps, plus the time to restart the service and receive its
+    /// heartbeat. The `probe` workload also adds the time until its crash.
     fn settling_time(&self) -> Span {
         let bootstrap = gaps::Gaps::around(self.heartbeat);
         let needed = self.crossing(&bootstrap, self.threshold()).0;

@@ -1,5 +1,5 @@
-//! The monitor, which converts each service's silence into a suspicion level based on the measured
-//! gaps.
+//! The monitor, which converts each service's silence (the time since its last heartbeat) into a
+//! suspicion level, based on the gaps that it has measured between earlier heartbeats.
 //!
 //! The monitor does not poll. On every heartbeat it computes when suspicion will reach each
 //! threshold, and sets a timer for that microsecond.
@@ -14,20 +14,20 @@ use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 /// The action dispatcher's open incident for one service. Durable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Case {
-    /// The instance that was suspected.
+    /// The number of the instance that was suspected.
     pub life: u32,
-    /// The last order to the gateway, and whether it has been confirmed.
+    /// The last routing order sent to the gateway, or `None` if the action involves no failover.
     pub order: Option<Order>,
-    /// Whether a newer instance has been heard since the suspicion.
+    /// Whether a heartbeat from a newer instance has arrived since the suspicion.
     pub back: Back,
 }
 
 /// Whether a suspected service has recovered.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Back {
-    /// No newer instance has been heard.
+    /// No heartbeat from a newer instance has arrived.
     No,
-    /// A newer instance has been heard.
+    /// A heartbeat from a newer instance has arrived.
     Yes,
 }
 
@@ -58,7 +58,7 @@ pub struct Monitor {
     pub watches: SortedMap<NodeId, Watch>,
     /// The dispatcher's open incidents. Durable.
     pub cases: SortedMap<NodeId, Case>,
-    /// Number of orders issued. Durable.
+    /// Number of routing orders issued, which is also the sequence number of the latest. Durable.
     pub orders: u32,
     /// The wall clock reading at the monitor's last step.
     pub seen: LocalTime,
@@ -68,9 +68,9 @@ pub struct Monitor {
     pub inbox: Option<Vec<(NodeId, Message)>>,
 }
 
-/// A timer that fires more than this long after its deadline proves that the monitor was paused.
-/// The margin covers rounding: even a clock at ten times the true rate advances by less in one
-/// microsecond.
+/// A timer that fires more than this long (20 µs) after its deadline proves that the monitor was
+/// paused. The margin covers rounding: timers fire on whole microseconds of simulated time, and in
+/// one such microsecond even a clock at ten times the true rate advances by only 10 µs.
 pub(super) const TIMER_TOLERANCE: Span = Span(20);
 
 impl Monitor {
@@ -125,9 +125,10 @@ impl FailureDetector {
         monitor.read_clocks(io);
     }
 
-    /// Expects a first heartbeat from every service after one period plus the network delay, so
-    /// that a service that never sends one is detected. For the same reason, Akka's RemoteWatcher
-    /// pretends that a first heartbeat arrived when it was due.
+    /// Expects a first heartbeat from every service within one heartbeat interval plus the network
+    /// delay, and measures silence from then on. Otherwise a service that never sends a heartbeat
+    /// would never be suspected. For the same reason, Akka's RemoteWatcher pretends that a first
+    /// heartbeat arrived when it was due.
     fn expect_heartbeats(&self, monitor: &mut Monitor, io: &mut Context<'_, Self>) {
         let wait = self.heartbeat.0 + self.delay.0;
         let due = LocalTime(io.now().0.saturating_add_unsigned(wait));
@@ -177,7 +178,8 @@ impl FailureDetector {
     fn set_timers(&self, watch: &mut Watch, service: NodeId, io: &mut Context<'_, Self>) {
         let Some(last) = watch.last else { return };
         let now = io.now();
-        // If the first heartbeat is not due yet, add the time until it is.
+        // `passed` is the silence so far. If the first heartbeat is not due yet, the silence has
+        // not begun, and `ahead` is the time until it does.
         let (passed, ahead) = match watch.silence(now) {
             Some(silence) => (silence.0, 0),
             None => (0, last.since(now).0),
@@ -252,8 +254,10 @@ impl FailureDetector {
         let (now, seen) = (io.now(), monitor.seen);
         let late = |due: LocalTime| now.since(due) > TIMER_TOLERANCE;
         let overdue = monitor.watches.values().filter_map(|watch| watch.due).any(late);
-        // A forward jump must be handled at once. It moves deadlines toward the past, and after the
-        // next clock reading an overdue timer would be indistinguishable from a pause.
+        // A forward jump must be handled at once. It brings the deadlines closer on the wall clock,
+        // while the timers keep running on the monotonic clock. If the monitor first recorded new
+        // clock readings, a timer would later seem overdue, and the jump would be mistaken for a
+        // pause.
         let passed = now.since(seen);
         let jump = Span(passed.0.saturating_sub(io.stopwatch().since(monitor.ran).0));
         if !(overdue || now < seen || jump > TIMER_TOLERANCE) {

@@ -10,9 +10,10 @@
 //!                  ────╯     ╰──▒▒▒    P is the tail beyond y
 //! ```
 //!
-//! The tail is computed directly, with `erfc` and its logarithm. It is never computed as 1 − cdf,
-//! which loses all precision at φ = 16. Every φ function is finite for finite arguments and
-//! nondecreasing. For y = −10 … 37, the relative error against a 40-digit reference is below 10⁻¹³.
+//! The tail probability P is computed directly, with `erfc` and its logarithm. Computing it as 1 −
+//! cdf would lose all precision at φ = 16, which `one_minus_cdf` exists to demonstrate. Every other
+//! φ function is nondecreasing, and finite for finite arguments. For y = −10 … 37, the relative
+//! error against a 40-digit reference is below 10⁻¹³.
 
 use super::params::Model;
 use std::f64::consts::{LN_10, SQRT_2};
@@ -27,9 +28,9 @@ const ARGUMENT_MAX: f64 = 1e100;
 
 /// Returns φ for a silence, or `None` for the fixed and adaptive timeout models.
 ///
-/// `silence`, `mean` and `sigma` must share one unit, and `mean` includes any acceptable pause. If
-/// σ is 0, φ jumps at the mean but stays finite. Before the first heartbeat there is no silence,
-/// and φ is 0.
+/// `mean` and `sigma` are the mean and standard deviation of the gaps, in the same unit as
+/// `silence`. `mean` includes any acceptable pause. If `sigma` is 0, φ jumps at the mean but stays
+/// finite.
 pub fn level(model: Model, silence: f64, mean: f64, sigma: f64) -> Option<f64> {
     let y = (silence - mean) / sigma.max(f64::MIN_POSITIVE);
     match model {
@@ -51,15 +52,19 @@ pub fn normal(y: f64) -> f64 {
     if y < 30.0 {
         return -libm::log10(0.5 * libm::erfc(y / SQRT_2));
     }
-    // erfc underflows at y = 38, but its asymptotic series is already exact well before that.
+    // erfc underflows at y = 38, so use its asymptotic series, which is already accurate to double
+    // precision from y = 30 on.
     let x = 1.0 / (y * y);
     let series = -x * (1.0 - x * (3.0 - x * (15.0 - x * (105.0 - x * 945.0))));
     (0.5 * y * y + LN_SQRT_TAU + libm::log(y) - libm::log1p(series)) / LN_10
 }
 
-/// Returns φ by the logistic approximation of Akka and Pekko, whose CDF is 1 / (1 + e) with e =
-/// exp(−y (1.5976 + .070566 y²)). Their two branches, e / (1 + e) above the mean and 1 − 1 / (1 +
-/// e) below it, are the same function. The form ln(1 + eᶻ) avoids both cancellation and overflow.
+/// Returns φ for a silence `y` standard deviations above the mean, using the logistic approximation
+/// of Akka and Pekko. Its CDF is 1 / (1 + t), with t = exp(−z) and z = y (1.5976 + 0.070566 y²).
+///
+/// Akka and Pekko compute the tail as t / (1 + t) above the mean and as 1 − 1 / (1 + t) below it.
+/// Both are the same function and give φ = ln(1 + exp(z)) / ln 10, which is evaluated here in a
+/// form that avoids both cancellation and overflow.
 pub fn logistic(y: f64) -> f64 {
     let y = y.clamp(-ARGUMENT_MAX, ARGUMENT_MAX);
     let z = y * (SLOPE + CUBIC * y * y);
@@ -72,8 +77,8 @@ pub fn exponential(x: f64) -> f64 {
     x.clamp(0.0, ARGUMENT_MAX) / LN_10
 }
 
-/// Like [`normal`], but computes the tail as 1 − cdf, which makes φ infinite from y = 8.3 on. Only
-/// the `naive-tail` mistake uses it.
+/// Like [`normal`], but computes the tail as 1 − cdf, which makes φ infinite from y = 8.3 on. It is
+/// used only if the `true-tail` rule is switched off, as in the `naive-tail` mistake.
 pub fn one_minus_cdf(y: f64) -> f64 {
     let cdf = 0.5 * libm::erfc(-y / SQRT_2);
     -libm::log10(1.0 - cdf)
@@ -92,7 +97,8 @@ pub fn logistic_density(y: f64) -> f64 {
 
 /// The inverse of [`normal`]. `phi` must be positive.
 pub fn normal_at(phi: f64) -> f64 {
-    // φ is convex in y and this guess is not below the root, so Newton's method never overshoots.
+    // Newton's method. φ is convex in y and the initial guess is not below the root, so the
+    // iteration never overshoots.
     let mut y = libm::sqrt(2.0 * LN_10 * phi);
     for _ in 0..200 {
         let now = normal(y);
@@ -110,7 +116,7 @@ pub fn normal_at(phi: f64) -> f64 {
 pub fn logistic_at(phi: f64) -> f64 {
     let u = phi * LN_10;
     let z = if u > 1.0 { u + libm::log1p(-libm::exp(-u)) } else { libm::log(libm::expm1(u)) };
-    // The only real root of CUBIC y³ + SLOPE y = z.
+    // Solve CUBIC y³ + SLOPE y = z for y. This is the closed form of its only real root.
     let scale = libm::sqrt(SLOPE / (3.0 * CUBIC));
     2.0 * scale * libm::sinh(libm::asinh(1.5 * z / (SLOPE * scale)) / 3.0)
 }
@@ -127,7 +133,7 @@ pub fn fingerprint() -> u64 {
     let forward = levels.flat_map(|y| [normal(y), logistic(y)]);
     let back = (1..=160).map(|tenth| f64::from(tenth) / 10.0);
     let back = back.flat_map(|phi| [normal_at(phi), logistic_at(phi), exponential_at(phi)]);
-    // FNV-1a, a word at a time.
+    // FNV-1a, applied to 64-bit words instead of bytes.
     forward.chain(back).fold(0xcbf2_9ce4_8422_2325, |sum: u64, value| {
         (sum ^ value.to_bits()).wrapping_mul(0x0100_0000_01b3)
     })
@@ -137,7 +143,8 @@ pub fn fingerprint() -> u64 {
 mod tests {
     use super::*;
 
-    /// Returns rows of y, normal φ and logistic φ. The file says which program generated them.
+    /// Returns the rows of `phi_reference.tsv`: y, φ of the normal model and φ of the logistic
+    /// model. That file's header says how they were computed.
     fn reference() -> impl Iterator<Item = [f64; 3]> {
         let lines = include_str!("phi_reference.tsv").lines().filter(|line| !line.starts_with('#'));
         lines.map(|line| {
@@ -175,7 +182,8 @@ mod tests {
         ] {
             assert!((normal(y) - phi).abs() < 1e-6, "{y}: {}", normal(y));
         }
-        // Pekko's AccrualFailureDetectorSpec: mean 1000, σ 100.
+        // Values from Pekko's AccrualFailureDetectorSpec. `t` is the silence, the mean gap is 1000,
+        // and σ is 100.
         for (t, phi) in [
             (0.0, 0.0),
             (500.0, 0.1),

@@ -67,7 +67,8 @@ impl Protocol for FailureDetector {
                 Node::Member(swim::boot(self, me, Some(before)))
             }
             (Detector::Swim, ..) => Node::Member(swim::boot(self, me, None)),
-            // The dispatcher's cases and order counter are durable. The detector state is not.
+            // The dispatcher's open incidents (`cases`) and its count of routing orders survive a
+            // crash. The detector state does not.
             (_, _, Some(Node::Monitor(Monitor { cases, orders, .. }))) => Node::Monitor(Monitor {
                 cases: cases.clone(),
                 orders: *orders,
@@ -137,7 +138,8 @@ impl Protocol for FailureDetector {
         dispatcher::leg(message)
     }
 
-    /// Identifies events that can recur forever: heartbeats, probes and retries.
+    /// Returns whether an event can recur forever, so that a run may end while it is pending. That
+    /// applies to all messages, and to all timers except three one-time ones.
     fn background(&self, routine: Routine<'_, Self>) -> bool {
         match routine {
             Routine::Timer(timer) => !matches!(timer, Timer::Started | Timer::Awake | Timer::Fail),

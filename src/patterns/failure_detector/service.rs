@@ -96,8 +96,8 @@ impl FailureDetector {
         }
     }
 
-    /// Returns the delay before a service's first heartbeat. Services are staggered over one
-    /// period.
+    /// Returns the delay before a service's first heartbeat. The services' delays are spread evenly
+    /// over one heartbeat interval.
     fn first_heartbeat_delay(&self, me: NodeId) -> Span {
         let place = u64::from(me.0 - FIRST);
         Span(self.heartbeat.0 * (2 * place + 1) / (2 * u64::from(self.services)))

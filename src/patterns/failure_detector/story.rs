@@ -1,5 +1,6 @@
-//! The monitor's story, with a slow connection and a crash: its script, the trigger of each part,
-//! and its questions.
+//! The story of the φ accrual detector, in which a connection slows down and a service crashes.
+//! Defines the scripted events, the condition that triggers each story part, and the questions for
+//! the learner.
 //!
 //! Each part depends only on observed events, so it can narrate any run. The wording is in
 //! `text/story.rs`.
@@ -66,7 +67,8 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
 
 // Helpers that inspect the current step.
 
-/// Returns the monitor's detector state for a service from which it has had a heartbeat.
+/// Returns the monitor's detector state for `service`, or `None` if it has not received a heartbeat
+/// from that service.
 fn watch<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m Watch> {
     let watch = now.world.node(MONITOR).monitor()?.watches.get(&service)?;
     watch.is_heard().then_some(watch)

@@ -1,8 +1,9 @@
 //! Converts a silence to a suspicion level, and a suspicion level back to a silence.
 //!
-//! Each model is a function of the recent gaps. The fixed and adaptive timeouts have no φ and give
-//! a binary verdict. Their level is the fraction of the timeout that has elapsed, and they have no
-//! alert threshold.
+//! The silence is the time since the last heartbeat, and a gap is the time between two heartbeats.
+//! The accrual models compute φ from the recent gaps. The fixed and adaptive timeouts have no φ and
+//! give a binary verdict. Their level is the fraction of the timeout that has elapsed, and they
+//! have no alert threshold.
 
 use super::algorithm::Line;
 use super::gaps::Gaps;
@@ -34,8 +35,8 @@ impl FailureDetector {
         self.model.is_graded().then(|| f64::from(self.alert) / 10.0)
     }
 
-    /// Returns the mean gap plus the acceptable pause, in microseconds. Cassandra's exponential
-    /// model has no acceptable pause.
+    /// Returns the mean gap plus the acceptable pause, in microseconds. The exponential model,
+    /// which is Cassandra's, does not add the pause.
     pub fn mean_us(&self, gaps: &Gaps) -> f64 {
         match self.model {
             Model::Exponential => gaps.mean_us().max(1.0),
@@ -43,7 +44,7 @@ impl FailureDetector {
         }
     }
 
-    /// Returns the standard deviation, raised to its minimum if necessary, in microseconds.
+    /// Returns the standard deviation of the gaps in microseconds, but at least `sigma_min`.
     pub fn sigma_us(&self, gaps: &Gaps) -> f64 {
         let floor =
             if self.is_enabled(Line::SigmaFloor) { self.sigma_min } else { SIGMA_FLOOR_MIN };
@@ -83,8 +84,8 @@ impl FailureDetector {
         phi::level(self.model, us, fit.mean_us, fit.sigma_us).unwrap_or_else(scaled)
     }
 
-    /// Returns the shortest silence at which suspicion reaches `level`, which must be positive.
-    /// This is the closed-form inverse, rounded up to the microsecond.
+    /// Returns the shortest silence, to the microsecond, at which suspicion reaches `level`, which
+    /// must be positive. The closed-form inverse gives an estimate, and a search makes it exact.
     pub fn crossing(&self, gaps: &Gaps, level: f64) -> Span {
         let fit = self.fit(gaps);
         let at = |y: f64| fit.mean_us + y * fit.sigma_us;
@@ -98,7 +99,8 @@ impl FailureDetector {
     }
 
     /// Searches from `guess` for the first microsecond at which `level` is reached. The result is
-    /// next to `guess` unless a broken rule makes the level deviate from the closed form.
+    /// normally within a microsecond of `guess`, unless a broken rule makes the level deviate from
+    /// the closed form.
     fn search_crossing(&self, fit: &Fit, level: f64, guess: u64) -> Span {
         let reached = |us: u64| self.level_of(fit, Span(us)) >= level;
         let (mut below, mut above, mut step) = (guess, guess, 1);
@@ -142,8 +144,8 @@ mod tests {
         gaps
     }
 
-    /// The mean is 1 s, σ is at its floor of 100 ms, and φ = 8. Results are exact to the
-    /// microsecond.
+    /// The mean gap is 1 s, σ is at its floor of 100 ms, and the threshold is φ = 8. The expected
+    /// silences are exact to the microsecond.
     #[test]
     fn conviction_in_closed_form() {
         let gaps = constant(Span::seconds(1));

@@ -1,11 +1,12 @@
-//! The labels of heartbeats and orders.
+//! Chooses the labels that messages carry in the scene of the services and their monitor.
 
 use super::layout::Layout;
 use crate::draw::Cargo;
 use crate::patterns::failure_detector::message::Message;
 use crate::patterns::failure_detector::text::{message_name, message_title};
 
-/// Rows that are closer than this have no room for a heartbeat's capsule.
+/// The minimum distance between two services' rows at which a heartbeat gets its "♥" label. Closer
+/// rows have no room for it.
 const CAPSULE_PITCH: f64 = 30.0;
 
 pub(super) fn cargo(layout: &Layout, message: &Message) -> Cargo {

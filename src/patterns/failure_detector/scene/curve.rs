@@ -1,4 +1,6 @@
-//! The distribution of the gaps, with the current silence as a line and the tail beyond it.
+//! Draws the fitted distribution of one service's heartbeat gaps as a curve. A vertical line marks
+//! the current silence. The area to the right of it (the tail) is the probability of a gap that
+//! long or longer.
 
 use super::fleet::Fleet;
 use super::monitor::threshold;
@@ -15,28 +17,28 @@ use crate::sim::Span;
 const SEGMENTS: u32 = 48;
 /// Number of recent gaps that are drawn as dots.
 const DOTS: usize = 24;
-/// From this φ on, the tail is too thin to see without the lens.
+/// From this φ on, the tail is too thin to see, so a magnifying lens is drawn.
 const LENS_PHI: f64 = 2.0;
 const LENS_RADIUS: f64 = 25.0;
 /// Maximum height of the curve. A taller curve would look like a spike.
 const PEAK_MAX: f64 = 150.0;
 
-/// The curve of one service within a box, whose bottom edge is the axis.
+/// The geometry of one service's curve. It is drawn in `frame`, whose bottom edge is the time axis.
 struct Plot {
     model: Model,
     fit: Fit,
     frame: Rect,
     /// The gap at the right end of the axis, in microseconds.
     end: f64,
-    /// The silence at which the upper threshold is reached.
+    /// The silence at which the failover threshold is reached.
     limit: Span,
 }
 
 impl Plot {
     fn new(detector: &FailureDetector, view: &View<'_>, frame: Rect) -> Plot {
         let limit = detector.crossing(&view.watch.gaps, detector.threshold());
-        // Extend the axis only by doubling. If it scaled continuously, a wider curve would not look
-        // wider.
+        // Extend the axis only by doubling. If the axis grew in proportion to `limit`, it would
+        // cancel out any widening of the curve, and the viewer would not see the change.
         let mut end = 2.8 * detector.heartbeat.0 as f64;
         while end < limit.0 as f64 {
             end *= 2.0;
@@ -48,7 +50,8 @@ impl Plot {
         self.frame.at(self.frame.width * (us / self.end).clamp(0.0, 1.0), self.frame.height)
     }
 
-    /// Returns the height of the curve at a gap of `us`, as a fraction of the highest peak.
+    /// Returns the height of the curve at a gap of `us` microseconds, as a fraction of the maximum
+    /// height that a curve may have.
     fn height(&self, us: f64) -> f64 {
         let y = (us - self.fit.mean_us) / self.fit.sigma_us;
         let peak = (0.06 * self.end / self.fit.sigma_us).clamp(0.3, 1.0);
@@ -59,7 +62,7 @@ impl Plot {
         }
     }
 
-    /// Returns the area under the curve for gaps longer than `from`.
+    /// Returns the area under the curve for gaps longer than `from` microseconds.
     fn area(&self, from: f64) -> Shape {
         let Fit { mean_us, sigma_us, .. } = self.fit;
         let reach = if self.model == Model::Exponential { self.end } else { 4.0 * sigma_us };
@@ -90,7 +93,8 @@ pub(super) fn guessed(at: Point, radius: f64) -> Shape {
     Shape::circle(at, radius).fill(Color::Panel).stroke(Color::Request, 1.2)
 }
 
-/// Returns the curve, its gaps and the silence without any text, filling `frame`.
+/// Returns the plot without any text, filling `frame`: the curve, a dot for each recent gap, and
+/// lines at the current silence and at the failover threshold.
 pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
     let (plot, gaps) = (Plot::new(fleet.detector, view, frame), &view.watch.gaps);
     let (silence, color) = (view.silence.0 as f64, view.alarm().unwrap_or(Color::Answer));
@@ -125,7 +129,8 @@ pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
         .backdrop()
 }
 
-/// Returns the sketch with its labels, and with a lens once the tail is too thin to see.
+/// Returns the plot of `sketch` with its labels, and with a magnifying lens once the tail is too
+/// thin to see.
 pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
     let detector = fleet.detector;
     let frame = space.part(0.0, 16.0, space.width, space.height - 34.0);
@@ -164,7 +169,8 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
         .children(has_lens.then(|| lens(space, cut, color)))
 }
 
-/// Returns a label for the newest gap if a cue asks for it.
+/// Returns a label for the newest gap if the chapter requests it with the `WIDENED` or `OUTAGE`
+/// cue.
 fn newest_gap(fleet: &Fleet<'_>, view: &View<'_>, plot: &Plot) -> Option<Item> {
     let gap = view.gap?;
     let at = plot.on_axis(gap.0 as f64);
@@ -180,7 +186,8 @@ fn newest_gap(fleet: &Fleet<'_>, view: &View<'_>, plot: &Plot) -> Option<Item> {
     Some(Item::of_text("newest", text.anchor(anchor)).shape(mark).backdrop())
 }
 
-/// Returns an enlarged sketch of the tail at `cut`.
+/// Returns the magnifying lens: a fixed, enlarged drawing of a tail, connected by a line to `cut`,
+/// the position of the current silence on the axis.
 fn lens(plot: Rect, cut: Point, color: Color) -> Item {
     let center = plot.at(plot.width - LENS_RADIUS, LENS_RADIUS);
     let part = |d: &'static str| Shape::path(center, d);

@@ -1,4 +1,5 @@
-//! Assembles the scene of the services and their monitor.
+//! Assembles the scene of the φ accrual detector: the services (the fleet), their clients and their
+//! monitor.
 
 use super::layout::Layout;
 use super::row::{Row, monitor_status};
@@ -57,7 +58,8 @@ pub(super) fn draw(
     Some(scene)
 }
 
-/// Returns the service that a note is about, or `None` for a routine heartbeat.
+/// Returns the service that a note is about, or `None` if the note reports a routine heartbeat or
+/// is not about a service.
 fn concerned(node: NodeId, note: &Note) -> Option<NodeId> {
     match note {
         Note::Heard { was: Level::Trusted, .. } => None,
@@ -71,8 +73,8 @@ fn concerned(node: NodeId, note: &Note) -> Option<NodeId> {
 }
 
 impl<'s> Fleet<'s> {
-    /// Returns the service in the inset: the one with the latest notable event, or else the one
-    /// that was heard first.
+    /// Returns the service that the inset shows. Unless a cue selects Service 2, this is the
+    /// service with the latest notable event, or else the one whose heartbeat arrived first.
     fn subject(&self) -> &Row<'s> {
         let notes = self.shot.notes();
         let noted =
@@ -89,7 +91,7 @@ impl<'s> Fleet<'s> {
         self.rows.iter().find(|row| Some(row.id) == id).unwrap_or(&self.rows[0])
     }
 
-    /// Returns the name of the action at the upper threshold.
+    /// Returns the label for what happens when a service reaches the failover threshold.
     pub(super) fn action(&self) -> &'static str {
         match self.detector.action {
             Action::Failover => "failover",

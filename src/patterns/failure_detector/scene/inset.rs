@@ -1,5 +1,6 @@
-//! The inset that shows how the monitor evaluates one service's silence: as the distribution of its
-//! gaps, or as bars that grow toward a timeout or threshold.
+//! The inset (detail panel) that shows how the monitor evaluates one service's silence. The φ
+//! models show the distribution of the heartbeat gaps, and the timeout models show bars that grow
+//! toward the timeout. A chapter can instead request bars that compare three thresholds.
 
 use super::fleet::Fleet;
 use super::layout::BRIEF;
@@ -14,13 +15,15 @@ use crate::sim::Span;
 
 /// A low and a high failover threshold, drawn beside the configured one for comparison.
 pub(super) const OTHER_THRESHOLDS: (f64, f64) = (3.0, 16.0);
-/// Above this φ, the odds are too large to write out.
+/// From this φ on, the inset says "Under 1 gap in a billion" instead of writing out the odds.
 const ODDS_PHI_MAX: f64 = 9.5;
 
-/// The conclusion at the bottom of the inset: wordings from long to short, and their color.
+/// The sentence at the bottom of the inset: (alternative wordings from long to short, text color).
+/// The first wording that fits is shown.
 type Conclusion = (Vec<String>, Color);
 
-/// Returns the inset. In the narrow layout, a `brief` remark replaces it.
+/// Returns the inset for the service in `row`. In the narrow layout, the one-line remark `brief` is
+/// shown instead, if there is one.
 pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> Item {
     let (frame, service) = (fleet.layout.inset, name(row.id));
     let plot = frame.part(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);
@@ -100,7 +103,7 @@ fn by_phi(fleet: &Fleet<'_>, view: &View<'_>) -> Conclusion {
             long.into_iter().chain([short]).collect()
         }
         ..ODDS_PHI_MAX => {
-            // Rounding φ as it is displayed keeps the two figures consistent.
+            // Compute the odds from φ rounded as it is displayed, so that the two numbers agree.
             let odds = odds(libm::round(view.suspicion * 10.0) / 10.0);
             vec![format!("1 gap in {odds}, so {phi}"), format!("1 in {odds}, {phi}")]
         }
@@ -109,7 +112,8 @@ fn by_phi(fleet: &Fleet<'_>, view: &View<'_>) -> Conclusion {
     (wordings, view.alarm().unwrap_or(Color::Answer))
 }
 
-/// Returns the latest gap that the monitor measured within one instance of the service.
+/// Returns the gap between the service's last two heartbeats, or `None` unless both came from the
+/// same instance.
 fn last_gap(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option<Span> {
     let latest = fleet.shot.notes().iter().rev().find_map(|(.., note)| match note {
         Note::Heard { service, gap, learning, newest, .. } if *service == row.id => {
@@ -135,7 +139,8 @@ fn by_timeout(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>) -> Conclusi
     }
 }
 
-/// Returns a duration as a bar from `start` to the right, with its length in or beside it.
+/// Returns a bar of the given `width` that extends to the right from `start`. It is labeled with
+/// the duration `span`, inside the bar if that is wide enough and beside it otherwise.
 pub(super) fn bar(key: &str, start: Point, width: f64, span: Span, color: Color) -> Item {
     let frame = Rect::new(start.x, start.y - 10.0, width.max(2.0), 20.0);
     let at = start.offset(if width < 56.0 { width + 6.0 } else { 8.0 }, 0.0);
@@ -172,8 +177,9 @@ fn timeout_bars(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>, plot: Rec
         .child(Item::new("limit", plot).shapes([line, words]).backdrop())
 }
 
-/// Returns the total silence of a paused service if it were allowed to resume. Returns `None`
-/// unless a cue asks for the comparison of thresholds.
+/// Returns how long the silence of a paused and suspected service would last in total if the
+/// service were allowed to resume instead of being replaced. Returns `None` unless the chapter has
+/// the `THRESHOLDS` cue.
 fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option<Span> {
     let Fleet { shot, detector, .. } = fleet;
     if !shot.has_cue(cue::THRESHOLDS) || view.watch.level != Level::Suspected {
@@ -189,8 +195,9 @@ fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option
     Some(Span(view.silence.0 + left + detector.delay.0))
 }
 
-/// Returns one bar for each of three thresholds, and a line at `back`, the silence after which the
-/// service would be heard again.
+/// Returns three bars that show the silence tolerated by a low, the configured and a high
+/// threshold. A line marks `back`, the silence after which the service's next heartbeat would
+/// arrive.
 fn thresholds(fleet: &Fleet<'_>, view: &View<'_>, back: Span, plot: Rect) -> Item {
     let own = fleet.detector.threshold();
     let limit = |phi: f64| fleet.detector.crossing(&view.watch.gaps, phi);

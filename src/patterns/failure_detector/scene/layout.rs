@@ -8,23 +8,23 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::failure_detector::message::{FIRST, GATEWAY, MONITOR, ORCHESTRATOR, STANDBY};
 use crate::sim::NodeId;
 
-/// The height of an inset that has only a title and a result.
+/// The height of a brief inset, which has only a title and a concluding sentence, but no plot.
 pub(super) const BRIEF: f64 = 56.0;
-/// The height that a remark needs for its title and three lines.
+/// The height that the remark panel needs for its title and three lines of text.
 const REMARK_HEIGHT: f64 = 85.0;
 /// The width of the orchestrator, which has room for its name and its state.
 const ORCHESTRATOR_WIDTH: f64 = 184.0;
 
 pub(super) struct Layout {
     pub(super) room: Room,
-    /// The distance between two rows or columns.
+    /// The distance from one service's row (or column) to the next.
     pub(super) pitch: f64,
     pub(super) gateway: Rect,
     pub(super) standby: Rect,
     pub(super) orchestrator: Rect,
     pub(super) monitor: Rect,
     pub(super) inset: Rect,
-    /// The place of the on-call engineer and the bell.
+    /// The area for the on-call engineer and the alarm bell.
     pub(super) on_call: Rect,
     first_service: Rect,
 }
@@ -34,12 +34,13 @@ struct Rows {
     /// The y of the monitor's top edge. It is also used as the outer margin.
     top: f64,
     first_y: f64,
-    /// Limits that leave room for a full inset: (y of the lowest row, maximum number of rows).
+    /// The limits within which a full-height inset still fits: (maximum y of the lowest row,
+    /// maximum number of rows).
     full: (f64, u16),
-    /// Like `full`, but for a brief inset.
+    /// Like `full`, but for a brief inset, whose height is `BRIEF`.
     brief: (f64, u16),
     widest_pitch: f64,
-    /// The left edge and the width.
+    /// The gateway's (x of the left edge, width). `service` gives the same for a service.
     gateway: (f64, f64),
     service: (f64, f64),
     monitor_x: f64,
@@ -132,7 +133,8 @@ impl Layout {
         self.room == Room::Narrow
     }
 
-    /// Returns the free corner below the gateway, if there is one.
+    /// Returns the area for the remark panel, in the free corner below the gateway. Returns `None`
+    /// if that corner is too small or the layout is narrow.
     pub(super) fn remark(&self) -> Option<Rect> {
         let (x, y) = (self.monitor.y, self.gateway.bottom() + 6.0);
         let frame = Rect::new(x, y, self.orchestrator.x - 6.0 - x, self.inset.bottom() - y);

@@ -1,4 +1,4 @@
-//! The services, the gateway, the standby, the orchestrator and the on-call engineer.
+//! Draws the services, the gateway, the standby, the orchestrator and the on-call engineer.
 
 use super::fleet::Fleet;
 use super::layout::Layout;
@@ -44,7 +44,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns one machine of a rack. It is drawn as idle in [`Color::Soft`].
+/// Returns a machine, drawn as a blade server. Passing [`Color::Soft`] as `color` draws it as idle.
 fn blade(key: &str, frame: Rect, name: &str, color: Color, outage: Option<Outage>) -> Item {
     let hull = Shape::rect(frame, (frame.height / 3.0).min(9.0));
     let (hull, light) = match outage {
@@ -81,7 +81,8 @@ fn blade(key: &str, frame: Rect, name: &str, color: Color, outage: Option<Outage
     Item::new(key, frame).shapes([hull, title]).child(state)
 }
 
-/// Returns the inside of the gateway, which lies below the pipes that cross it.
+/// Returns the gateway's background. It is separate from the gateway's outline, so that the request
+/// pipes can be drawn on top of it.
 pub(super) fn gateway_floor(fleet: &Fleet<'_>) -> Item {
     let frame = fleet.layout.gateway;
     let outage = things::outage(fleet.shot.status(GATEWAY));

@@ -1,4 +1,5 @@
-//! The scenes: clients, services and their monitor, or the members of a SWIM group.
+//! The pattern's two scenes: the φ accrual detector with its clients, services and monitor
+//! (`fleet`), and the members of a SWIM group (`group`). Also has the helpers that both share.
 
 mod cargo;
 mod curve;
@@ -24,7 +25,7 @@ use crate::sim::{NodeId, Span};
 
 pub(super) use poster::poster;
 
-/// The cues with which a chapter selects what is shown.
+/// Cues: names with which a chapter of the story asks the scene to show something extra.
 pub(super) mod cue {
     /// Keeps the inset on Service 2.
     pub(crate) const SERVICE_2: &str = "service-2";
@@ -34,13 +35,14 @@ pub(super) mod cue {
     pub(crate) const TERMS: &str = "terms";
     /// Shows the cost of a longer timeout.
     pub(crate) const LONG_TIMEOUT: &str = "long-timeout";
-    /// Explains the dots and the failover mark of the curve.
+    /// Explains the dots and the failover mark in the plot of the gaps.
     pub(crate) const LEARNING: &str = "learning";
-    /// Marks the newest gap, and compares the failover time without and with it.
+    /// Marks the newest gap, and compares the silence needed for a failover before and after that
+    /// gap was added to the sampling window.
     pub(crate) const WIDENED: &str = "widened";
-    /// Marks the newest gap as an outage that is not learned.
+    /// Marks the newest gap as an outage, which is not added to the sampling window.
     pub(crate) const OUTAGE: &str = "outage";
-    /// Announces the crash and the pause.
+    /// Announces that Service 2 will crash and that Service 3 will pause.
     pub(crate) const PREVIEW: &str = "preview";
     /// Lists the silences after which services were suspected, and hides lost messages.
     pub(crate) const VERDICTS: &str = "verdicts";
@@ -52,12 +54,12 @@ pub(super) mod cue {
     pub(crate) const THRESHOLDS: &str = "thresholds";
 }
 
-/// The key of the inset, whatever it shows.
+/// The item key of the inset (the detail panel). All kinds of inset use the same key.
 const INSET: &str = "inset";
 
 type DetectorShot<'s> = Shot<'s, FailureDetector>;
 
-/// The word, color and sign of a node that is not working.
+/// The label (such as "crashed"), color and pictogram for the state of a node that is not working.
 type Outage = (&'static str, Color, Sign);
 
 /// Draws the scene, or returns `None` if the nodes do not fit into `room`.
@@ -82,7 +84,8 @@ fn caption(at: Point, words: impl Into<String>) -> Shape {
     Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), words, MIN_SIZE).fill(Color::Soft)
 }
 
-/// Formats a duration with at most three digits, so that its width is bounded.
+/// Formats a duration with at most three digits, so that the width of the text is bounded. Long
+/// durations switch from seconds to larger units.
 fn seconds(span: Span) -> String {
     let rounded = |unit: u64| span.0.saturating_add(unit / 2) / unit;
     match (rounded(10_000), rounded(100_000), rounded(1_000_000)) {
@@ -97,7 +100,8 @@ fn seconds(span: Span) -> String {
     }
 }
 
-/// Returns the event and node of the latest crash or pause among nodes with ids from `first` up.
+/// Returns the event index and node of the latest crash or pause so far. Considers only nodes whose
+/// id is at least `first`.
 fn latest_outage(shot: &DetectorShot<'_>, first: u16) -> Option<(u32, NodeId)> {
     let begun = shot.trace.stretches.iter().filter(|stretch| stretch.from <= shot.event);
     let outages = begun.filter_map(|stretch| match stretch.kind {

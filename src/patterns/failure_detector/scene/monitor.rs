@@ -1,5 +1,5 @@
-//! Draws the monitor: for each service, its recent heartbeats, which slide along as they age, and a
-//! suspicion gauge.
+//! Draws the monitor. For each service, it shows the recent heartbeats as hearts that slide along a
+//! timeline as they age, and a gauge of the suspicion level.
 //!
 //! The drawing uses only information that the monitor has.
 
@@ -13,11 +13,13 @@ use crate::patterns::failure_detector::text::digits;
 use crate::patterns::failure_detector::{FailureDetector, Model};
 use crate::sim::Span;
 
-/// The end of the φ scale. It is fixed, so that the marks move with the settings.
+/// The value of φ at the end of a gauge. It is fixed rather than derived from the thresholds, so
+/// that changing a threshold visibly moves its mark.
 const PHI_MAX: f64 = 17.0;
 /// The position of the timeout mark, as a fraction of the gauge's length.
 const TIMEOUT_SHARE: f64 = 0.8;
-/// The distance that a heartbeat slides in one period: (if services are rows, if they are columns).
+/// The distance that a heart slides in one heartbeat interval: (in the layout with rows, in the
+/// layout with columns).
 const PERIOD: (f64, f64) = (56.0, 34.0);
 /// The thickness of a gauge, which is also the length of an empty one.
 const GAUGE: f64 = 12.0;
@@ -71,7 +73,8 @@ fn marks(fleet: &Fleet<'_>) -> Vec<Mark> {
     [upper].into_iter().chain(alert).collect()
 }
 
-/// Returns the band that links a service to its row in the monitor while there is an alarm.
+/// Returns the highlighted band that connects a service to its row in the monitor, or `None` unless
+/// the service has reached the alert or failover threshold.
 pub(super) fn spot(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<Item> {
     let (color, layout) = (row.alarm()?, &fleet.layout);
     let service = layout.service(row.id);
@@ -90,7 +93,7 @@ pub(super) fn monitor(fleet: &Fleet<'_>) -> Item {
     item.node(MONITOR)
 }
 
-/// Returns how far a heartbeat of this age has slid, in periods.
+/// Converts `age` to a number of heartbeat intervals (periods).
 fn periods(fleet: &Fleet<'_>, age: Span) -> f64 {
     age.0 as f64 / fleet.detector.heartbeat.0 as f64
 }
@@ -185,7 +188,9 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
     item
 }
 
-/// Returns the box in front of the newest heartbeat, once the silence has raised an alarm.
+/// Returns the box that marks the current silence on the timeline, between `now` and the newest
+/// heart. Returns `None` until the silence has raised an alarm. `lane` is the length of the
+/// timeline.
 fn silence(fleet: &Fleet<'_>, view: &View<'_>, now: Point, lane: f64) -> Option<Item> {
     let color = view.alarm()?;
     let width = (periods(fleet, view.silence) * PERIOD.0 - 3.0).clamp(4.0, lane + 16.0);

@@ -1,4 +1,4 @@
-//! The picture on the home page: a service whose pulse has stopped.
+//! The picture on the pattern's home page card: a service whose heartbeat trace has gone flat.
 
 use super::{DetectorShot, seconds};
 use crate::draw::things::{self, Tail};

@@ -1,5 +1,5 @@
-//! The remark panel below the gateway: a short explanation or comparison that a chapter requests
-//! with a cue.
+//! The remark panel below the gateway. It shows a short explanation or comparison when a chapter of
+//! the story requests one with a cue (see the `cue` module).
 
 use super::fleet::Fleet;
 use super::inset::{OTHER_THRESHOLDS, bar};
@@ -26,7 +26,7 @@ pub(super) struct Remark {
 enum Body {
     /// Up to three lines.
     Lines(Vec<(Bullet, String)>),
-    /// Two named durations, the shorter one first.
+    /// Two labeled durations, the shorter one first, and the color of their bars.
     Bars([(String, Span); 2], Color),
     Remedies,
 }
@@ -152,7 +152,8 @@ fn cost_of_waiting(fleet: &Fleet<'_>) -> Option<Remark> {
 impl Remark {
     pub(super) fn panel(&self, frame: Rect) -> Item {
         let panel = things::inset("remark", frame, &self.title, Color::Request);
-        // The left end of one of `count` rows below the title.
+        // Returns the left end of row `index`, if the area below the title is divided into `count`
+        // rows.
         let row = |index: u8, count: f64| {
             frame.at(12.0, 30.0 + (frame.height - 34.0) * (f64::from(index) + 0.5) / count)
         };
@@ -207,7 +208,8 @@ impl Bullet {
     }
 }
 
-/// Returns a sender, its message on an arrow, and the outcome, in a row from `start` on.
+/// Returns one row of the remedies remark, starting at `start`: a chip for the sender, an arrow
+/// labeled with its message, and a chip for the outcome.
 fn remedy(start: Point, width: f64, [sender, message, outcome]: [&str; 3], sign: Sign) -> Item {
     let (left, right) = (things::chip_width(sender, None), things::chip_width(outcome, Some(sign)));
     let (from, to) = (start.offset(left + 3.0, 6.0), start.offset(width - right - 3.0, 6.0));

@@ -21,7 +21,7 @@ pub(super) struct Row<'s> {
     pub(super) site: Site,
     /// The current downtime, if its clients are getting no answers.
     pub(super) waiting: Option<Span>,
-    /// Total downtime before the current one.
+    /// Total duration of past downtimes. A downtime that is still going on is not included.
     pub(super) waited: Span,
     /// The monitor's view, unless the monitor is down.
     pub(super) view: Option<View<'s>>,
@@ -33,9 +33,10 @@ pub(super) struct View<'s> {
     pub(super) silence: Span,
     /// φ, or the share of the timeout that has passed.
     pub(super) suspicion: f64,
-    /// The latest heartbeats, newest first: the index of each one's note, and its age.
+    /// The latest heartbeats, newest first, as (index of its note in the shot's notes, time since
+    /// it arrived).
     pub(super) hearts: Vec<(usize, Span)>,
-    /// The gap that the newest heartbeat ended.
+    /// The time between the last two heartbeats.
     pub(super) gap: Option<Span>,
     /// Whether the newest heartbeat came from an instance that was already suspected.
     pub(super) was_late: bool,
@@ -75,7 +76,7 @@ impl<'s> Row<'s> {
         })
     }
 
-    /// Returns the key of an item that exists once for each service.
+    /// Returns the item key for this service's item of the given `kind`, such as "pipe-2".
     pub(super) fn key(&self, kind: &str) -> String {
         format!("{kind}-{}", self.id.0 + 1 - FIRST)
     }

@@ -1,4 +1,5 @@
-//! Checks the chapters' text against their runs and scenes.
+//! Tests of the scenes. They check that the scenes show what the chapters' text claims, and that
+//! they follow the state and settings of a run.
 
 use super::seconds;
 use crate::draw::{Item, Room, Scene};
@@ -29,7 +30,7 @@ fn at(trace: &Trace, event: u32) -> Scene {
     stage::scene(trace, event, Room::Wide, &Direction::default()).expect("a scene")
 }
 
-/// Returns the events that announce `fact`.
+/// Returns the indices of the events that have a note with the id `fact`.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     let announces = |event: &u32| trace.record(*event).notes.iter().any(|it| it.fact == fact);
     (0..=trace.last()).filter(announces).collect()

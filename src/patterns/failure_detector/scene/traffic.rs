@@ -1,7 +1,8 @@
-//! The clients, and their requests as dots in a pipe.
+//! Draws the clients and their requests. The requests to each service are dots in a pipe that leads
+//! from the clients through the gateway.
 //!
-//! The engine does not simulate individual requests, so a pipe is drawn from the gateway's route
-//! and from whether its destination answers.
+//! The engine does not simulate individual requests. A pipe's path is derived from the gateway's
+//! route, and its color from whether the destination currently answers.
 
 use super::fleet::Fleet;
 use super::layout::Layout;
@@ -14,7 +15,7 @@ use crate::sim::{Span, Status};
 
 /// The distance between two requests in a pipe.
 const SPACING: f64 = 15.0;
-/// The horizontal position of the clients, where services are rows.
+/// The x of the clients in the layouts that have one row per service.
 const CLIENT_X: f64 = 27.0;
 
 pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
@@ -22,7 +23,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
         let at = Point::new(CLIENT_X, fleet.layout.gateway.y + 13.0);
         scene.add(Item::of_text("clients", caption(at, "Clients").anchor(Anchor::Middle)));
     }
-    // A detour crosses other pipes, so it is drawn on top of them.
+    // A pipe that is rerouted to the standby crosses other pipes, so draw it last, on top of them.
     for site in [Site::Own, Site::Standby] {
         let rows = fleet.rows.iter().filter(|row| row.site == site);
         scene.items.extend(rows.map(|row| pipe(fleet, row)));
@@ -68,7 +69,8 @@ pub(super) fn figure(feet: Point, scale: f64, color: Color, mood: Mood) -> Vec<S
     shapes
 }
 
-/// Returns the path of the requests, and the point at which the gateway diverts them.
+/// Returns the path of a service's requests and, if they are rerouted to the standby, the point in
+/// the gateway at which they turn off.
 fn route(fleet: &Fleet<'_>, row: &Row<'_>) -> (Track, Option<Point>) {
     let Layout { gateway, standby, .. } = fleet.layout;
     let (service, at) = (fleet.layout.service(row.id), Point::new);
@@ -129,7 +131,8 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
 /// The shortest wait for the standby that is shown. Clients would not notice a shorter one.
 const NOTICEABLE: Span = Span(100_000);
 
-/// Returns how long the clients have been waiting, or had to wait for the standby.
+/// Returns the label that says how long a service's clients have been waiting for answers, or how
+/// long they waited before the standby took over.
 fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     let (words, span, color) = match row.waiting {
         Some(span) if layout.is_narrow() => ("waits", span, Color::Bad),

@@ -1,8 +1,8 @@
 //! All-to-all heartbeats, as a baseline for comparison with SWIM.
 //!
-//! This costs n(n − 1) messages per period and has no probes, gossip or refutation. Each member
-//! declares a peer dead after more than three periods of silence, and alive again at its next
-//! heartbeat.
+//! In a group of n members, this costs n(n − 1) messages per period. There are no probes, gossip or
+//! refutation. Each member declares a peer dead after more than three periods of silence, and alive
+//! again at its next heartbeat.
 
 use super::message::{Message, Note};
 use super::probe::Handler;
@@ -25,7 +25,8 @@ impl Handler<'_, '_> {
         }
         let now = self.member.periods;
         if was_paused {
-            // The member could not receive while it was paused, so restart every silence.
+            // This member could not receive heartbeats while it was paused, so measure every peer's
+            // silence from now on.
             let attended = others.into_iter().map(|id| (id, now)).collect();
             self.member.attended = Rc::new(attended);
             return;

@@ -1,4 +1,5 @@
-//! A member's card: its membership list, its pending updates and its outstanding probe.
+//! Builds a SWIM member's card, which is its state prepared for display: its membership list, the
+//! updates that it has yet to gossip, and its outstanding probe.
 
 use super::Order;
 use super::gossip::tellings;
@@ -12,10 +13,10 @@ use crate::sim::{NodeId, Status, World};
 
 type Cluster = World<FailureDetector>;
 
-/// A list of up to this many members has a cell for each. A longer list has cells only for members
-/// that are not alive.
+/// If a membership list has at most this many entries, the card shows a cell for each. For a longer
+/// list, it shows only the members that are not alive.
 const CELLS: usize = 16;
-/// Maximum number of cells on the stage.
+/// Maximum number of cells on a compact card (see `glance`).
 const ON_STAGE: usize = 8;
 
 fn member_at(world: &Cluster, id: NodeId) -> Option<&Member> {
@@ -75,7 +76,8 @@ fn cell(id: NodeId, is: Standing) -> Cell {
     Cell { about, tone: tone(is.state), ..Cell::new(code(id), value) }
 }
 
-/// Like `cell`, but with a one-character value for the stage.
+/// Like `cell`, but abbreviates every state other than alive to one character, for the compact
+/// card.
 fn mark(id: NodeId, is: Standing) -> Cell {
     let value = match is.state {
         State::Alive => return cell(id, is),
@@ -92,8 +94,8 @@ fn list(member: &Member) -> Vec<Cell> {
     shown.map(|(id, is)| cell(*id, *is)).collect()
 }
 
-/// Returns a member's compact card for the stage. A group can have 200 members, so in a large group
-/// only the members that are not alive get a cell.
+/// Returns a member's compact card, which is shown in the view of the whole cluster. A group can
+/// have 200 members, so in a large group only the members that are not alive get a cell.
 pub fn glance(world: &Cluster, id: NodeId) -> Card {
     let Some(member) = member_at(world, id) else { return Card::default() };
     if world.slot(id).status == Status::Down {

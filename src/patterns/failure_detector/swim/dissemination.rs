@@ -1,8 +1,9 @@
 //! Applies membership updates, and implements suspicion and refutation.
 //!
-//! An update about another member is applied and gossiped if it overrides the current entry. A
-//! member that learns that it is suspected refutes by incrementing its incarnation number, which no
-//! other member may do. A member that learns that it was declared dead starts a new instance.
+//! An update about another member is applied and gossiped if it overrides that member's entry in
+//! the membership list. A member that learns that it is suspected refutes the suspicion by
+//! incrementing its incarnation number, which no other member may do. A member that learns that it
+//! was declared dead starts over as a new instance.
 
 use super::gossip::News;
 use super::member::{Phase, Suspicion};
@@ -23,8 +24,9 @@ impl Handler<'_, '_> {
         self.bump_foreign_incarnation(who);
     }
 
-    /// If the `own-incarnation` rule is off, clears a suspect that was heard from by incrementing
-    /// its incarnation number for it.
+    /// Does nothing unless the `own-incarnation` rule is switched off. In that case, if this member
+    /// suspects `who` and has just heard from it, it clears the suspicion by incrementing the
+    /// suspect's incarnation number, which only the suspect should do.
     fn bump_foreign_incarnation(&mut self, who: NodeId) {
         let Some(known) = self.member.roster.get(&who).copied() else { return };
         if known.state == State::Suspect && !self.line(Line::OwnIncarnation) {
@@ -64,8 +66,8 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Returns whether alive(i) clears suspect(i), which it does only if the `later-wins` rule is
-    /// off.
+    /// Returns whether the alive update `is` clears a suspicion of the same incarnation in `known`.
+    /// It does so only if the `later-wins` rule is switched off.
     fn clears_suspicion(&mut self, is: Standing, known: Option<Standing>) -> bool {
         let same =
             |known: Standing| known.state == State::Suspect && known.incarnation == is.incarnation;
@@ -110,7 +112,7 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Starts the suspicion timeout for `about`.
+    /// Starts the suspicion timeout for `about`, whose first accuser is `by`.
     pub(super) fn start_suspicion(&mut self, about: NodeId, by: NodeId) {
         self.line(Line::TimeToRefute);
         let (multiplier, period) = (self.config().suspicion, self.config().period);
@@ -145,9 +147,10 @@ impl Handler<'_, '_> {
         if suspicion.confirmations() >= suspicion.wanted || !suspicion.accusers.insert(by) {
             return;
         }
-        // The shortened timeout may have expired long ago, and the timer would then look late
-        // enough to indicate a pause. Extend the timeout so that the timer is due now, or at its
-        // old deadline if that has already passed.
+        // The confirmation can shorten the timeout so much that its deadline lies far in the past.
+        // The timer would then seem late, and this member would wrongly conclude that it was
+        // paused. So extend the timeout until now, or only until its old deadline if that has
+        // passed too.
         let timeout = suspicion.timeout();
         if now.since(suspicion.began).0 > timeout.0.saturating_add(tolerance.0) {
             suspicion.forgiven.0 += due.0.saturating_sub(timeout.0);
@@ -159,14 +162,15 @@ impl Handler<'_, '_> {
         self.note(Note::Confirmed { about, by, confirmations, left });
     }
 
-    /// Declares a suspect dead when its suspicion timeout expires, unless this member was paused.
+    /// Declares a suspect dead when its suspicion timeout expires. If this member was paused, it
+    /// gives the suspect one more period instead.
     pub(super) fn on_suspicion_timeout(&mut self, about: NodeId) {
         let (now, period) = (self.io.stopwatch(), self.config().period);
         let Some(suspicion) = self.member.suspicions.get(&about) else { return };
         let after = now.since(suspicion.began);
         let late = Span(after.0.saturating_sub(suspicion.timeout().0));
         if self.was_paused(late) {
-            // The refutation may be among the messages that waited during the pause.
+            // The refutation may be among the messages that queued up while this member was paused.
             if let Some(suspicion) = self.member.suspicions.get_mut(&about) {
                 suspicion.forgiven = Span(suspicion.forgiven.0 + late.0 + period.0);
             }

@@ -1,6 +1,8 @@
-//! The fields of a SWIM member's state that link digests hash.
+//! Lists the fields of SWIM members and messages that go into a run's digest, the hash with which a
+//! shared link verifies that it reproduces the same run.
 //!
-//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+//! Stored links depend on these lists. Do not add a new field to them, and add a new enum variant
+//! only at the end.
 
 use super::gossip::{Gossip, News};
 use super::member::{Errand, Member, Phase, Probe, Route, Suspicion};

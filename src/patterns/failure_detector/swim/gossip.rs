@@ -1,7 +1,8 @@
 //! The queue of membership updates that are piggybacked on pings and acks.
 //!
-//! The SWIM paper (section 4.1) piggybacks each update λ·log n times and prefers the updates that
-//! have been sent least often. The base and the rounding follow memberlist: λ·⌈log10(n + 1)⌉.
+//! The SWIM paper (section 4.1) piggybacks each update λ·log n times, where λ is the retransmit
+//! multiplier and n is the group size. It prefers the updates that have been sent least often. The
+//! logarithm's base and rounding follow HashiCorp's memberlist library: λ·⌈log10(n + 1)⌉.
 
 use super::standing::Standing;
 use crate::sim::NodeId;
@@ -17,12 +18,12 @@ pub struct News {
     pub about: NodeId,
     /// That member's state and incarnation.
     pub standing: Standing,
-    /// The member that originated the update. It identifies independent confirmations of a
-    /// suspicion.
+    /// The member that originated the update. Suspicions with different originators count as
+    /// independent confirmations.
     pub by: NodeId,
 }
 
-/// Returns the retransmit limit for an update in a group of `members`: λ·⌈log10(n + 1)⌉.
+/// Returns how many times an update is transmitted: `lambda` · ⌈log10(`members` + 1)⌉.
 pub fn tellings(lambda: u32, members: u32) -> u32 {
     let digits = (1..10).find(|digits| 10_u64.pow(*digits) > u64::from(members));
     lambda * if members == 0 { 0 } else { digits.unwrap_or(10) }
@@ -40,9 +41,9 @@ impl Gossip {
         self.queue.insert(news.about, (0, news));
     }
 
-    /// Returns the updates to piggyback on the next message. `first` comes first, followed by the
-    /// least transmitted updates, with ties broken by member id. An update is dropped after `most`
-    /// transmissions.
+    /// Returns the updates to piggyback on the next message, and counts them as transmitted. The
+    /// update `first`, if given, leads. The least transmitted updates follow, with ties broken by
+    /// member id. An update leaves the queue after `most` transmissions.
     pub fn ride(&mut self, first: Option<News>, most: u32) -> Vec<News> {
         self.queue.retain(|_, (transmits, _)| *transmits < most);
         let mut order: Vec<(u32, NodeId)> =

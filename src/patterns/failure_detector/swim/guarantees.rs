@@ -1,4 +1,4 @@
-//! Properties of SWIM, and the model checks for them.
+//! The guarantees of SWIM, and the model checks for them. In formulas, n is the group size.
 //!
 //! `tests/runs/checker` runs larger checks, which would be too slow in the browser.
 
@@ -144,8 +144,10 @@ fn complete(protocol: &FailureDetector) -> CheckResult {
     }
 }
 
-/// Returns the worst-case time for every member to detect a crash, even without gossip: the wait
-/// for its round-robin probe, one period for that probe to fail, and the suspicion timeout.
+/// Returns the worst-case time until every member has detected a crash, even without gossip. With
+/// probes, this is the longest wait for the crashed member's turn in the round-robin order, plus
+/// one period for that probe to fail, plus the maximum suspicion timeout. With all-to-all
+/// heartbeats, it is the tolerated silence plus three periods.
 pub fn bound(config: &Config) -> Span {
     let n = u64::from(config.members);
     match config.probe {

@@ -5,18 +5,19 @@ use super::standing::{Incarnation, Standing, State};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, Span, Time};
 
-/// The first violation of each guarantee. A pair of node ids is the violator and the affected
-/// member.
+/// The first violation of each guarantee. Where a tuple starts with two node ids, they are the
+/// member that violated the guarantee and the member that it was wrong about.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Offences {
-    /// A member listed an incarnation that its owner had not reached. Holds the listed entry and
-    /// the owner's real incarnation.
+    /// A member listed another member with an incarnation that the latter had not reached. The last
+    /// two elements are the membership list entry and the real incarnation.
     pub raised: Option<(NodeId, NodeId, Standing, Incarnation)>,
     /// A member declared itself dead.
     pub suicide: Option<NodeId>,
-    /// A membership list replaced an entry with an older update. Holds the entry before and after.
+    /// A member replaced an entry of its membership list with an older update. The last two
+    /// elements are the entry before and after.
     pub backwards: Option<(NodeId, NodeId, Standing, Standing)>,
-    /// An instance number was used twice.
+    /// A member used an instance number twice: (the member, the instance number).
     pub relived: Option<(NodeId, u32)>,
     /// A live member was declared dead.
     pub mistaken: Option<(NodeId, NodeId)>,
@@ -39,7 +40,7 @@ pub struct Crash {
     pub suspected: Option<Time>,
     /// Time at which it was first declared dead.
     pub declared: Option<Time>,
-    /// The time at which each member marked it dead.
+    /// For each member that has marked the crashed member as dead, the time at which it did.
     pub heard: SortedMap<NodeId, Time>,
     /// The members that crashed later and may never learn of this crash.
     pub gone: SortedSet<NodeId>,
@@ -48,13 +49,14 @@ pub struct Crash {
 /// The ground truth of a SWIM run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    /// The time of the last entry.
+    /// Time of the latest note or fault.
     pub now: Time,
     /// The first violation of each guarantee.
     pub offences: Offences,
     /// The members that know that they are suspected and have not refuted yet.
     pub accused: SortedSet<NodeId>,
-    /// The longest wait for a probe: the prober, the target and the number of periods.
+    /// The longest interval between two probes of one member by another: (the prober, the target,
+    /// the number of periods).
     pub longest: Option<(NodeId, NodeId, u32)>,
     /// The shortest time that a suspect had to refute: (duration, the member that declared it dead,
     /// the suspect).
@@ -63,9 +65,10 @@ pub struct History {
     pub crash: Option<Crash>,
     /// Number of protocol periods, summed over all members.
     pub periods: u64,
-    /// Number of probes whose outcome the prober knows.
+    /// Number of probes that ended with a known outcome, either answered or unanswered.
     pub judged: u64,
-    /// Number of failed probes whose target never had a fault.
+    /// Number of unanswered probes whose target had never been disturbed, for example by a crash or
+    /// a pause.
     pub unanswered: u64,
     /// Number of suspicions caused by a failed probe.
     pub suspicions: u32,
@@ -79,7 +82,8 @@ pub struct History {
     down: SortedMap<NodeId, Time>,
     incarnation_raised_at: SortedMap<NodeId, Time>,
     disturbed_at: SortedMap<NodeId, Time>,
-    /// The member that most recently ignored its own pause, and the time at which it did.
+    /// The member that most recently ignored a pause of its own (because the `blame-no-other` rule
+    /// is off), and the time at which it did.
     ignored_pause: Option<(NodeId, Time)>,
 }
 
@@ -145,7 +149,8 @@ impl History {
         }
     }
 
-    /// Records a node, link or clock fault.
+    /// Records a fault that affects one node, such as a crash, a pause or a clock change. A link
+    /// fault only advances `now`.
     pub(in crate::patterns::failure_detector) fn record_fault(&mut self, now: Time, fault: &Fault) {
         self.now = now;
         let Some(who) = fault.node() else { return };
@@ -178,9 +183,10 @@ impl History {
         self.down.get(&who).copied()
     }
 
-    /// Returns the time since which `watcher` has been able to detect that `who` is down. This is
-    /// the latest of the crash, the last time a member learned a higher incarnation of `who`, and
-    /// the last disturbance of `watcher`.
+    /// Returns the time since which `watcher` has been able to detect that `who` is down, or `None`
+    /// if `who` is not down. This is the latest of three times: the crash, the last time that any
+    /// member learned a higher incarnation of `who`, and the last time that `watcher` was disturbed
+    /// by a fault, a detected pause or a rejoin.
     pub fn could_tell_since(&self, watcher: NodeId, who: NodeId) -> Option<Time> {
         let down = self.down_since(who)?;
         let incarnation_raised_at =
@@ -189,7 +195,8 @@ impl History {
         Some(down.max(incarnation_raised_at).max(disturbed_at))
     }
 
-    /// Returns the first crash if its victim is `who` and `who` is down.
+    /// Returns the record of the run's first crash, if the crashed member is `who` and `who` is
+    /// down.
     fn ongoing_crash(&mut self, who: NodeId) -> Option<&mut Crash> {
         let down = self.down.contains_key(&who);
         self.crash.as_mut().filter(|crash| crash.who == who && down)
@@ -288,7 +295,7 @@ impl Crash {
         Some(last)
     }
 
-    /// Returns the number of periods from the crash to `time`, rounded up.
+    /// Returns the number of periods from the crash to `time`, rounded up and at least 1.
     pub fn periods_until(&self, time: Time, period: Span) -> u64 {
         time.since(self.at).0.div_ceil(period.0).max(1)
     }

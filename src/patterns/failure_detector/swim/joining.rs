@@ -1,18 +1,20 @@
-//! Leaving and rejoining the group. A member persists a new instance number, then joins through a
-//! seed node.
+//! Leaving and rejoining a SWIM group. To rejoin, a member writes a new instance number to disk and
+//! then sends a join request to a seed node, a member whose address it has from its configuration.
 //!
-//! In the diagram, a member fsyncs instance number 2 (left of the bar) before it sends its join
-//! request.
+//! In the diagram, a member first fsyncs instance number 2 (left of the bar). Then it announces
+//! that it is alive in incarnation 0 of that instance (right of the bar).
 //!
 //! ```text
 //! member ═ 2 ═▶ disk │ JOIN alive(0 of instance 2) ─▶ seed     the update spreads by gossip
 //!                    │ ◀── WELCOME membership list ── seed
 //! ```
 //!
-//! Death is final for an instance, so a member that was declared dead cannot refute. After a crash,
-//! a member also does not know its last incarnation number. An instance number solves both
-//! problems: it is fsynced before use, so it is never reused. The seed addresses are configuration
-//! and survive a crash. The membership list does not.
+//! Rejoining has two problems. Death is final, so a member that was declared dead cannot refute
+//! that. And after a crash, a member does not know its last incarnation number. A new instance
+//! number solves both, because it overrides all updates about earlier instances. It is fsynced
+//! before use, so it is never reused.
+//!
+//! The seed addresses survive a crash, but the membership list does not.
 
 use super::Order;
 use super::gossip::News;
@@ -40,7 +42,7 @@ impl Handler<'_, '_> {
                 self.line(Line::WasDown);
                 match self.line(Line::NewInstance) {
                     true => self.persist_new_instance(),
-                    // With the rule off, the member reuses its old instance number.
+                    // With the `new-instance` rule off, the member reuses its old instance number.
                     false => self.start_instance(self.member.life_on_disk),
                 }
             }
@@ -119,7 +121,8 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Sends a join request to the next seed. After trying every seed twice, starts a new group.
+    /// Sends a join request to the next seed. `asked` is the number of requests sent so far. After
+    /// trying every seed twice, the member starts a new group.
     pub(super) fn contact_seed(&mut self, asked: u32) {
         let seeds = self.seeds();
         if asked >= 2 * seeds.len() as u32 {

@@ -38,8 +38,9 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// Returns the theoretical time to the first probe after the scripted crash, which occurs after two
-/// periods, and the theoretical rate of failed probes under message loss.
+/// Returns two theoretical values, where they apply: the mean number of periods from the scripted
+/// crash to the first probe of the crashed member, and the percentage of probes that fail due to
+/// message loss.
 pub fn expected(protocol: &FailureDetector) -> Vec<Theory> {
     let members = u32::from(protocol.swim.members);
     let (mean, source) = match protocol.swim.probe {
@@ -57,8 +58,9 @@ pub fn expected(protocol: &FailureDetector) -> Vec<Theory> {
     all
 }
 
-/// Returns the percentage of probes that fail due to message loss alone, or `None` if acks can also
-/// be late or duplicated.
+/// Returns the percentage of probes that fail due to message loss alone. Returns `None` if the
+/// formula does not apply, because acks can be late, messages can be duplicated, or a rule is
+/// broken.
 fn expected_probe_failures(protocol: &FailureDetector) -> Option<Theory> {
     let config = &protocol.swim;
     let slowest = match protocol.latency {

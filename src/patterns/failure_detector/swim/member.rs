@@ -14,7 +14,7 @@ use std::rc::Rc;
 pub enum Phase {
     /// The member is writing a new instance number to disk.
     Starting,
-    /// The member has sent this number of join requests.
+    /// The member is waiting for a seed node to let it in. Holds the number of join requests sent.
     Joining(u32),
     /// The member is in the group.
     In,
@@ -49,7 +49,7 @@ pub enum Route {
 pub struct Errand {
     /// The sender of the ping-req.
     pub asker: NodeId,
-    /// The sequence number that the sender expects in the ack.
+    /// The sequence number that `asker` expects in the relayed ack.
     pub number: u32,
     /// The protocol period in which the ping-req arrived.
     pub period: u32,
@@ -68,8 +68,8 @@ pub struct Suspicion {
     pub least: Span,
     /// The maximum timeout.
     pub most: Span,
-    /// Time added to the timeout: after a pause of the member, or to keep a confirmation from
-    /// moving the deadline into the past.
+    /// Extra time added to the timeout. It is granted after a pause of the member that holds the
+    /// suspicion, and when a confirmation would otherwise move the deadline far into the past.
     pub forgiven: Span,
 }
 
@@ -94,8 +94,8 @@ impl Suspicion {
 
 /// The state of a SWIM member.
 ///
-/// The two per-member maps are copy-on-write, because replay keeps many copies of the state and a
-/// group of 200 has 200 lists of 199 entries.
+/// The maps `roster` and `attended` are copy-on-write, because replay keeps many copies of the
+/// state, and in a group of 200 each of the 200 members has 199 entries in each map.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
     /// Its own incarnation.
@@ -108,8 +108,9 @@ pub struct Member {
     pub phase: Phase,
     /// The membership list: the state and incarnation of every other known member.
     pub roster: Rc<SortedMap<NodeId, Standing>>,
-    /// The period in which each living member was last probed or was added. With all-to-all
-    /// heartbeats, the period of its last heartbeat.
+    /// For each member listed as alive or suspect, the period in which this member last probed it
+    /// or added it to the membership list. With all-to-all heartbeats, the period in which its last
+    /// heartbeat arrived.
     pub attended: Rc<SortedMap<NodeId, u32>>,
     /// The round-robin order of probe targets.
     pub round: Round,
@@ -119,7 +120,8 @@ pub struct Member {
     pub due: LocalTime,
     /// The outstanding probe.
     pub probe: Option<Probe>,
-    /// Indirect probes on behalf of other members, by the ping's sequence number.
+    /// The indirect probes that this member performs for others, keyed by the sequence number of
+    /// its own ping.
     pub errands: SortedMap<u32, Errand>,
     /// Number of pings sent.
     pub pings: u32,
@@ -130,7 +132,7 @@ pub struct Member {
 }
 
 impl Member {
-    /// Creates an initial member, which knows all other members.
+    /// Creates a member of the initial group, which lists all other members as alive.
     pub fn founder(me: NodeId, members: u16) -> Member {
         let others = || (0..members).map(NodeId).filter(|id| *id != me);
         let alive = Standing::alive(Incarnation::FIRST);
@@ -174,7 +176,8 @@ impl Member {
         1 + self.roster.values().filter(|standing| standing.is_living()).count() as u32
     }
 
-    /// Returns the member that has gone longest without a probe, and the number of periods.
+    /// Returns the member that this member has not probed for the longest time, and that time in
+    /// periods.
     pub fn longest_wait(&self) -> Option<(NodeId, u32)> {
         let waits = self.attended.iter().map(|(id, at)| (self.periods - at, *id));
         let (waited, id) = waits.max_by_key(|(waited, _)| *waited)?;

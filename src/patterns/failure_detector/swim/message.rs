@@ -45,7 +45,7 @@ pub enum Timer {
     Period,
     /// The direct ping has timed out, so indirect probes start.
     Answer,
-    /// The suspicion timeout of this member has expired.
+    /// The suspicion timeout for the given suspect has expired.
     Suspicion(NodeId),
     /// A join request has timed out.
     Join,
@@ -54,17 +54,17 @@ pub enum Timer {
 /// The origin of a change to a membership list.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Source {
-    /// The list's owner got no ack, either directly or indirectly.
+    /// This member's own probe got no ack, either directly or indirectly.
     Silence,
     /// A suspicion went unrefuted for this duration.
     Unrefuted(Span),
-    /// The affected member reported its own state.
+    /// The member that the update is about reported its own state.
     Itself,
-    /// The affected member asked to join.
+    /// The member that the update is about asked to join.
     Joins,
-    /// This member gossiped the update.
+    /// The update arrived as gossip from the given member.
     Told(NodeId),
-    /// The list's owner incremented another member's incarnation number, because a rule is broken.
+    /// This member incremented another member's incarnation number, because a rule is broken.
     Raised,
 }
 
@@ -75,25 +75,25 @@ pub enum Last {
     Unknown,
     /// A direct or indirect ack arrived.
     Answered,
-    /// No ack arrived from this member.
+    /// No ack arrived from the given target.
     Silent(NodeId),
 }
 
 /// An event that a member reports during a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// The member probes `target`. `longest` has gone longest without a probe, for `waited`
-    /// periods. `last` is the outcome of the previous probe.
+    /// The member probes `target`. `longest` is the member that it has not probed for the longest
+    /// time, and `waited` is that time in periods. `last` is the outcome of the previous probe.
     Probes { target: NodeId, longest: NodeId, waited: u32, last: Last },
     /// The member got no ack and sends ping-reqs to `relays`.
     AsksOthers { target: NodeId, relays: Vec<NodeId> },
     /// The member pings a dead member or an unknown seed, to see whether it is reachable.
     LooksAgain { target: NodeId },
-    /// An entry in the membership list changes.
+    /// The membership list entry for `about` changes from `was` to `is`.
     Learns { about: NodeId, was: Option<Standing>, is: Standing, from: Source },
-    /// `by` confirms a suspicion. `left` is the remaining timeout.
+    /// `by` confirms the suspicion of `about`. `left` is the time remaining until the timeout.
     Confirmed { about: NodeId, by: NodeId, confirmations: u32, left: Span },
-    /// The member learns that it is suspected or was declared dead.
+    /// The member learns from `by` that it is suspected or was declared dead.
     Accused { is: Standing, by: NodeId },
     /// The member increments its own incarnation number.
     Refutes { of: Incarnation },
@@ -111,11 +111,12 @@ pub enum Note {
     Joined { known: u32 },
     /// No seed answered, so the member starts a new group.
     Founds,
-    /// A late timer shows that the member was paused, so it suspects no other member.
+    /// A timer fired `late` after its deadline, which shows that the member was paused. It
+    /// therefore blames no other member for a missing answer.
     Asleep { late: Span },
     /// The member ignores its late timer and blames other members, because a rule is broken.
     Overlooks { late: Span },
-    /// All-to-all: the member sends `to` heartbeats.
+    /// All-to-all: the member sends a heartbeat to every other member. `to` is their number.
     Beats { to: u32 },
     /// All-to-all: `about` has been silent for more than `periods` periods.
     Misses { about: NodeId, periods: u32 },

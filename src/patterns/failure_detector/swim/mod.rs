@@ -1,7 +1,8 @@
 //! SWIM: members probe each other at random and piggyback membership updates on the probes.
 //!
-//! In the diagram, M8 answers neither M1's ping nor an indirect ping through M4 (✗), so M1 suspects
-//! it in incarnation 0. M8 then either refutes with incarnation 1 or is declared dead.
+//! In the diagram, member M8 answers neither M1's ping nor an indirect ping through M4 (✗), so M1
+//! suspects M8. The numbers in parentheses are M8's incarnation, a version number for updates about
+//! it. M8 then either refutes the suspicion by announcing incarnation 1, or is declared dead.
 //!
 //! ```text
 //! M1 ──PING──▶ M8 ✗      M1 ──PING-REQ──▶ M4 ──PING──▶ M8 ✗      M1: suspect(0)
@@ -9,14 +10,15 @@
 //! ```
 //!
 //! Each member probes one other member per protocol period, so its load does not grow with the
-//! group. For any group size, a crashed member is first probed within e/(e − 1) periods on average
-//! (Das, Gupta and Motivala 2002). A member that does not answer is first suspected and may refute.
-//! The suspicion timeout is Lifeguard's (Dadgar, Phillips and Currey 2017), as computed by
-//! memberlist.
+//! group. For any group size, a crashed member is first probed within e/(e − 1) ≈ 1.58 periods on
+//! average (Das, Gupta and Motivala 2002). A member that does not answer is first suspected and may
+//! refute. The suspicion timeout is Lifeguard's (Dadgar, Phillips and Currey 2017), as computed by
+//! HashiCorp's memberlist library.
 //!
 //! Not modeled: Lifeguard's local health aware probing and its negative acknowledgments, and the
-//! removal of dead members, which stay listed so that they can be pinged again. memberlist also
-//! exchanges full lists periodically, whereas here only a joining member receives one.
+//! removal of dead members, which here stay listed so that they can be pinged again. memberlist
+//! also exchanges full membership lists periodically, whereas here only a joining member receives
+//! one.
 
 mod all_to_all;
 mod cards;
@@ -70,10 +72,12 @@ settings! {
             default(|_| Value::Span(Span::seconds(1))), when(uses_swim);
         /// Number of members that are asked to probe indirectly.
         k: u32, range(|_| (0, 10)), default(|_| Value::Number(3)), when(uses_swim);
-        /// The suspicion multiplier. The minimum timeout is this value times log n, in periods.
-        /// With 0, members are declared dead without being suspected first.
+        /// The suspicion multiplier. In a group of n, the minimum suspicion timeout is this value
+        /// times max(1, log10 n) periods. With 0, members are declared dead without being suspected
+        /// first.
         suspicion: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), when(uses_swim);
-        /// The retransmit multiplier λ. Each update is sent λ·log n times, so 0 disables gossip.
+        /// The retransmit multiplier λ. In a group of n, each update is sent λ·⌈log10(n + 1)⌉
+        /// times, so 0 disables gossip.
         gossip: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), when(uses_swim);
         /// The selection of probe targets.
         probe: Order, when(uses_swim);
@@ -108,8 +112,9 @@ pub(super) fn params() -> Params {
     Config::settings()
 }
 
-/// Reads the SWIM settings. Switching off a line also overrides the corresponding setting, because
-/// the suspicion timeout and the length of a run are derived from the settings.
+/// Reads the SWIM settings. If a line of the algorithm is switched off, its setting is overridden
+/// to match: for example, `off=time-to-refute` sets `suspicion` to 0. This is needed because the
+/// suspicion timeout and the length of a run are derived from the settings.
 pub(super) fn read(values: &Values) -> Config {
     let off = off::<Line>(&RULES, values);
     let unless = |line: Line, value: u32| if off.meets(line.into()) { 0 } else { value };
@@ -134,7 +139,7 @@ impl Config {
         Span(self.period.0 / 3)
     }
 
-    /// Returns the lateness of a timer beyond which a member concludes that it was paused.
+    /// Returns how late a timer may fire before the member concludes that it was paused.
     pub fn asleep(&self) -> Span {
         self.answer()
     }
@@ -161,8 +166,9 @@ pub(super) fn cast(protocol: &FailureDetector) -> Vec<Role> {
     (0..protocol.swim.members).map(NodeId).map(role).collect()
 }
 
-/// Returns the state at first boot or after a crash, which only the instance number on disk
-/// survives. With all-to-all heartbeats, the configured addresses supply the whole membership list.
+/// Returns a member's state at first boot or after a crash. Only the instance number on disk
+/// survives a crash. With all-to-all heartbeats, a member always starts with the full membership
+/// list, which comes from its configuration.
 pub(super) fn boot(protocol: &FailureDetector, me: NodeId, before: Option<&Member>) -> Member {
     match (before, protocol.swim.probe) {
         (Some(before), Order::RoundRobin | Order::Random) => Member::returner(before.life_on_disk),
@@ -215,8 +221,9 @@ pub(super) fn step(
     }
 }
 
-/// Returns whether released versions diverge at this step. They mistook two things for a pause of
-/// the member: a deadline that a confirmation moved into the past, and a clock jump.
+/// Returns whether released versions handled this step differently. They mistook two things for a
+/// pause of the member: a suspicion deadline that a confirmation moved into the past, and a clock
+/// jump.
 pub(super) fn is_corrected(now: &Moment<'_, FailureDetector>) -> bool {
     let sets_clock = matches!(fault(now), Some(Fault::Clock(_, offset, _)) if *offset != 0);
     sets_clock
@@ -232,7 +239,8 @@ pub(super) fn settle(protocol: &FailureDetector) -> Span {
     Span(guarantees::bound(&protocol.swim).0 + slack.0)
 }
 
-/// Returns the commands for members. All other interventions are faults.
+/// Returns the commands that the user can give to a member. Crashes, pauses and the like are not
+/// listed, because the simulator provides them as faults.
 pub(super) fn commands() -> Vec<CommandSpec> {
     let spec = |verb, label| CommandSpec { verb, label, to: "member", args: &[] };
     vec![spec("leave", text::LEAVE), spec("join", text::JOIN)]
@@ -247,8 +255,9 @@ pub(super) fn look(message: &Message) -> Look {
     }
 }
 
-/// Returns the size of a message: 24 bytes of header (from, to, kind, number), 8 per incarnation, 2
-/// per member id, and 13 per update or list entry (two ids, a state and an incarnation).
+/// Returns the size of a message in bytes: 24 for the header (from, to, kind, sequence number), 8
+/// per incarnation, 2 per member id, and 13 per update or membership list entry (two ids, a state
+/// and an incarnation).
 pub(super) fn bytes(message: &Message) -> u64 {
     let own = match message {
         Message::Ping { .. }

@@ -1,5 +1,6 @@
-//! The protocol period: evaluate the last probe, ping the next target, and probe indirectly if it
-//! does not answer.
+//! One SWIM protocol period: a member evaluates its last probe and pings the next target. If the
+//! target has not answered after a third of the period, the member asks k others to ping it (a
+//! ping-req). The diagram shows a period in which no ack arrives.
 //!
 //! ```text
 //! ├──────── PING ───▶ silent … │ PING-REQ ─▶ k others ─▶ PING … │ suspect
@@ -96,8 +97,8 @@ impl Handler<'_, '_> {
         self.ping_dead_member();
     }
 
-    /// Returns whether a timer that fired `late` after its deadline is treated as a pause of this
-    /// member.
+    /// Returns whether this member concludes that it was paused, given a timer that fired `late`
+    /// after its deadline. It never does if the `blame-no-other` rule is switched off.
     pub(super) fn was_paused(&mut self, late: Span) -> bool {
         if late <= self.config().asleep() {
             return false;
@@ -118,7 +119,8 @@ impl Handler<'_, '_> {
             _ if now == 0 => Last::Unknown,
             Some(probe) => Last::Silent(probe.target),
             None if self.member.attended.values().any(|at| *at == now) => Last::Answered,
-            // The target was declared dead in the meantime, which canceled the probe.
+            // The target was marked as dead or as having left in the meantime, which canceled the
+            // probe.
             None => Last::Unknown,
         }
     }
@@ -146,8 +148,9 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Pings a dead member or an unknown seed once every n − 1 periods, so that the two sides of a
-    /// healed partition reconnect. A missing ack has no effect. memberlist and Serf have similar
+    /// Pings a dead member, or a seed node that is missing from the membership list, so that the
+    /// two sides of a healed partition reconnect. This happens once every n − 1 periods if the list
+    /// has n − 1 other members. A missing ack has no effect. memberlist and Serf have similar
     /// mechanisms, but the SWIM paper has none.
     fn ping_dead_member(&mut self) {
         let others = (self.member.roster.len() as u32).max(1);
@@ -175,8 +178,8 @@ impl Handler<'_, '_> {
         number
     }
 
-    /// Returns the updates to piggyback on a message to `to`. If `to` is not listed as alive, its
-    /// own entry comes first, so that it can refute (Lifeguard's buddy system).
+    /// Returns the updates to piggyback on a message to `to`. If `to` is not listed as alive, the
+    /// update that says so comes first, so that `to` can refute it (Lifeguard's buddy system).
     pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<News> {
         let by = self.io.me();
         let standing = self.member.roster.get(&to).copied();

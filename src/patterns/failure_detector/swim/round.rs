@@ -1,6 +1,8 @@
-//! Round-robin probe target selection: each member once per round, reshuffled for every round.
+//! Round-robin selection of probe targets. In each round, a member probes every other member once,
+//! in an order that is reshuffled for every round.
 //!
-//! The diagram shows two rounds over the targets A to D, in a group of n members.
+//! The diagram shows two rounds over the targets A to D. It marks the worst case: C comes first in
+//! one round and last in the next. n is the group size, including the prober.
 //!
 //! ```text
 //! … │ C A D B │ B D A C │ …      between two probes of one member at most 2(n − 1) − 1 periods
@@ -17,15 +19,15 @@ use std::rc::Rc;
 
 /// The current round of probes.
 ///
-/// The order is copy-on-write, because a group of 200 has 200 orders of 199 entries in every copy
-/// of the state.
+/// `order` is copy-on-write, because replay keeps many copies of the state, and in a group of 200
+/// each of the 200 members has an order of 199 targets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Round {
     pub(super) order: Rc<Vec<NodeId>>,
     pub(super) next: u16,
 }
 
-/// Shuffles `all` uniformly (Fisher–Yates), with `roll` as the source of randomness.
+/// Shuffles `all` uniformly (Fisher–Yates). `roll(n)` must return a random integer below n.
 pub fn shuffle(all: &mut [NodeId], mut roll: impl FnMut(u32) -> u32) {
     for last in (1..all.len()).rev() {
         all.swap(last, roll(last as u32 + 1) as usize);
@@ -113,7 +115,8 @@ mod tests {
         assert!(rounds.len() >= 49, "{} of 50 orders differ", rounds.len());
     }
 
-    /// The paper's bound holds even if members join and leave at any time.
+    /// The SWIM paper's bound on the time between two probes of a member holds even if members join
+    /// and leave at any time.
     #[test]
     fn every_member_is_probed_within_two_rounds() {
         for n in [3_u16, 4, 8, 30] {
@@ -154,7 +157,8 @@ mod tests {
             shuffle(&mut all, |sides| random.roll(sides));
             counts[usize::from(all[0].0) * 2 + usize::from(all[1].0 > all[2].0)] += 1;
         }
-        // Five standard deviations of a binomial count: √(6000 · 1/6 · 5/6) = 28.9.
+        // Each count is binomial, with a standard deviation of √(6000 · 1/6 · 5/6) = 28.9. Allow
+        // five standard deviations.
         assert!(counts.iter().all(|count| count.abs_diff(1_000) < 145), "{counts:?}");
     }
 

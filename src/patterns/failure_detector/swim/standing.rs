@@ -1,26 +1,27 @@
 //! Member states, and the precedence of membership updates.
 //!
-//! Below, `a < b` means that update `b` overrides update `a`, and the number in parentheses is the
-//! incarnation. The second line says who may issue the update: any member, or only the member that
-//! it describes (its owner).
+//! Below, `a < b` means that update `b` overrides update `a`. The number in parentheses is the
+//! incarnation number, which a member increments to refute a suspicion. The second line says who
+//! may issue the update: any member, or only the member that it describes (its owner).
 //!
 //! ```text
 //! alive(0) < suspect(0) < alive(1) < suspect(1) < …   < dead   < the next instance: alive(0) < …
 //!       any member        its owner                any member    its owner
 //! ```
 //!
-//! The order is total, so merging takes the maximum, and updates may be duplicated, delayed or
-//! reordered. Within an instance, the order is that of the SWIM paper (Das, Gupta and Motivala
-//! 2002, section 4.2): alive(i) overrides alive(j) and suspect(j) for i > j; suspect(i) overrides
-//! alive(j) for i ≥ j and suspect(j) for i > j; dead overrides everything.
+//! The order is total, so merging takes the maximum, and it does no harm if updates are duplicated,
+//! delayed or reordered. Until a member is declared dead, the order is that of the SWIM paper (Das,
+//! Gupta and Motivala 2002, section 4.2): alive(i) overrides alive(j) and suspect(j) for i > j;
+//! suspect(i) overrides alive(j) for i ≥ j and suspect(j) for i > j; dead overrides everything.
 //!
 //! A member that was declared dead therefore cannot return under the same identity. The paper gives
 //! it a new name. Here it keeps its name and starts a new *instance*, whose number is stored on
-//! disk, and a later instance overrides an earlier one. A voluntary leave also ends an instance,
-//! and it overrides dead.
+//! disk. Any update about a later instance overrides all updates about an earlier one. Leaving
+//! voluntarily also ends an instance, and the state "left" overrides "dead".
 //!
-//! memberlist differs: dead(i) overrides alive(j) and suspect(j) only for i ≥ j, and alive(j)
-//! overrides dead(i) for j > i, so its incarnation number also counts instances.
+//! HashiCorp's memberlist library differs: dead(i) overrides alive(j) and suspect(j) only for i ≥
+//! j, and alive(j) overrides dead(i) for j > i. A dead member can thus return with a higher
+//! incarnation number, so memberlist needs no instance numbers.
 
 use std::cmp::Ordering;
 
@@ -45,7 +46,7 @@ pub enum State {
     Alive,
     /// The member failed a probe and may still refute.
     Suspect,
-    /// The member is considered crashed and is no longer probed.
+    /// The member is considered crashed and is no longer probed regularly.
     Dead,
     /// The member has announced that it is leaving.
     Left,
@@ -95,7 +96,8 @@ impl Standing {
         let Incarnation { life, number } = self.incarnation;
         match self.state {
             State::Alive | State::Suspect => (life, State::Alive, number, self.state),
-            // For a member that is gone, the state takes precedence over the incarnation number.
+            // Dead and left override alive and suspect whatever their incarnation numbers, so the
+            // state is compared before the number.
             State::Dead | State::Left => (life, self.state, number, self.state),
         }
     }
@@ -148,8 +150,9 @@ mod tests {
         assert!(dead(of(1, 0)).overrides(None));
     }
 
-    /// The cases of memberlist's `state_test.go`: current entry, update and resulting entry. The
-    /// last two follow the SWIM paper and differ from memberlist, as the module docs explain.
+    /// The cases of memberlist's `state_test.go`, as (test name, current entry, update, resulting
+    /// entry). The last two follow the SWIM paper and differ from memberlist, as the module docs
+    /// explain.
     #[test]
     fn updates_apply_as_in_memberlist() {
         let (alive, suspect, dead) = (

@@ -1,5 +1,6 @@
 //! The SWIM story: a member crashes, is detected and rejoins, and then another member is merely
-//! slow.
+//! slow. Defines the scripted events, the condition that triggers each story part, and the
+//! questions for the learner.
 //!
 //! Each part depends only on observed events, so it can narrate any run. The wording is in
 //! `text.rs`.
@@ -211,8 +212,8 @@ fn declared_dead(now: &Now) -> Option<String> {
     })
 }
 
-/// Narrates the step after which all members know of a death, because the last uninformed member
-/// has learned of it or has dropped out.
+/// Narrates the step after which all running members know of a death. In that step, the last member
+/// that did not know either learns of the death, or itself crashes, pauses or leaves.
 fn all_know(now: &Now) -> Option<String> {
     let mut dead: Vec<NodeId> = notes(now).filter_map(|(_, note)| dead(note)).collect();
     let leaves =

@@ -1,8 +1,9 @@
 //! Lifeguard's suspicion timeout, which starts long and shrinks as other members confirm the
 //! suspicion.
 //!
-//! Below, m is the suspicion multiplier, n is the group size, and C is the number of confirmations
-//! so far.
+//! Below, m is the suspicion multiplier (the `suspicion` setting), n is the group size, C is the
+//! number of confirmations so far, and K is the number of confirmations that reduces the timeout to
+//! its minimum. `least` and `most` are the minimum and maximum timeouts.
 //!
 //! ```text
 //! most ┤▔▔▔▔▔╲
@@ -12,11 +13,11 @@
 //!         0  1  2  K  confirmations
 //! ```
 //!
-//! The formula is Lifeguard's (Dadgar, Phillips and Currey 2017), and the constants are
-//! memberlist's: the maximum is six times the minimum, and K = m − 2 independent confirmations
-//! reduce the timeout to the minimum. A group too small for K confirmations uses the minimum from
-//! the start. Rounding also follows memberlist: three decimal places for the logarithm, and whole
-//! milliseconds between the two bounds.
+//! The formula is Lifeguard's (Dadgar, Phillips and Currey 2017). The constants are those of
+//! HashiCorp's memberlist library: the maximum is six times the minimum, and K = m − 2. A group too
+//! small for K confirmations uses the minimum from the start. Rounding also follows memberlist:
+//! log10 n is truncated to three decimal places, and a timeout between the minimum and the maximum
+//! is truncated to whole milliseconds.
 
 use crate::sim::Span;
 
@@ -42,7 +43,8 @@ pub fn most(multiplier: u32, members: u32, period: Span) -> Span {
 /// Returns K, the number of independent confirmations that reduce the timeout to its minimum.
 pub fn confirmations(multiplier: u32, members: u32) -> u32 {
     let wanted = multiplier.saturating_sub(2);
-    // Neither the suspect nor its first accuser can confirm.
+    // Neither the suspect nor its first accuser can confirm, which leaves `members` − 2 candidates.
+    // If that is too few, no confirmations are expected.
     if members.saturating_sub(2) < wanted { 0 } else { wanted }
 }
 
@@ -61,7 +63,7 @@ pub fn timeout(confirmed: u32, wanted: u32, least: Span, most: Span) -> Span {
 mod tests {
     use super::*;
 
-    /// `TestUtil_SuspicionTimeout` of memberlist.
+    /// The cases of memberlist's `TestUtil_SuspicionTimeout`.
     #[test]
     fn the_minimum_timeout_is_logarithmic_in_the_group_size() {
         for (members, ms) in
@@ -87,7 +89,8 @@ mod tests {
             let timeout = timeout(confirmed, 3, least, most).0 as i64;
             assert_eq!(timeout - elapsed * 1_000, left * 1_000, "{confirmed}");
         }
-        // `TestSuspicion_Timer`, which uses a real clock and a tolerance of 25 ms.
+        // The cases of memberlist's `TestSuspicion_Timer`, which uses a real clock and therefore a
+        // tolerance of 25 ms.
         let (least, most) = (Span::ms(500), Span::seconds(2));
         for (confirmed, ms) in [(0, 2_000), (1, 1_250), (2, 810), (3, 500)] {
             let found = timeout(confirmed, 3, least, most);

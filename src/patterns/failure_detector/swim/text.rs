@@ -302,8 +302,8 @@ pub fn missed(who: NodeId, about: NodeId, periods: u32) -> String {
     )
 }
 
-/// Describes that all members know of a death. `periods` is the time since `about` crashed, if it
-/// did.
+/// Describes the moment at which all members know of a death. `periods` is the number of periods
+/// since `about` crashed, or `None` if it is not down.
 pub fn all_know(about: NodeId, periods: Option<u64>) -> String {
     let since = periods.map(|periods| format!(", {} after the crash", many(periods, "period")));
     format!(
@@ -407,7 +407,7 @@ pub fn on_disk(who: NodeId, life: u64) -> String {
     format!("{} has instance number {life} on its disk.", member(who))
 }
 
-// Flags on the diagram.
+// Short labels (flags) that mark notable events in the diagram.
 
 pub fn flag(note: &Note) -> Option<String> {
     match note {
@@ -430,9 +430,9 @@ pub fn flag(note: &Note) -> Option<String> {
     }
 }
 
-// Events.
+// Names and descriptions of messages, timers and notes.
 
-/// Formats as `2`, or as `2 of instance 3` after the first instance.
+/// Formats as `2` in the first instance, and as `2 of instance 3` in a later one.
 impl fmt::Display for Incarnation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.life {
@@ -488,7 +488,8 @@ pub fn message_title(message: &Message) -> String {
     format!("{name} + “{} {verb} {}”{more}", first.about.0 + 1, first.standing.state)
 }
 
-/// Returns a member's state in words, with its incarnation unless that is the first.
+/// Returns a member's state in words, followed by its instance or incarnation number unless both
+/// still have their initial values.
 fn standing(is: Standing) -> String {
     let state = match is.state {
         State::Alive => "alive",
@@ -503,7 +504,8 @@ fn standing(is: Standing) -> String {
     }
 }
 
-/// Formats as `PING`, `PING +M8 suspect(0)` or `PING +M8 suspect(0) +2`.
+/// Formats as `PING`, `PING +M8 suspect(0)` or `PING +M8 suspect(0) +2`. The first piggybacked
+/// update is spelled out, and further ones are only counted.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

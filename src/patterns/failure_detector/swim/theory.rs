@@ -1,8 +1,9 @@
 //! Closed-form results for SWIM: the time to the first probe of a crashed member, and the false
 //! positive rate (Das, Gupta and Motivala 2002, section 3.1).
 //!
-//! Each of the n − 1 other members picks one probe target per period. Times are in whole periods,
-//! and 1 means that the first period after the crash contains a probe.
+//! In a group of n, each of the n − 1 other members picks one probe target per period. E is the
+//! expected time from the crash to the first probe, in whole periods: 1 means that the first period
+//! after the crash contains a probe. The sum runs over j = 0, 1, 2, ….
 //!
 //! ```text
 //! at random     P(no probe within one period)   = (1 − 1/(n − 1))^(n − 1)  →  1/e
@@ -21,7 +22,8 @@ pub fn first_probe_random(members: u32) -> f64 {
 }
 
 /// Returns the expected periods until a crashed member is first probed, with shuffled round-robin
-/// targets. The crash occurs `passed` whole periods (0 to n − 2) into every member's round.
+/// targets. The crash occurs `passed` whole periods after all members started a round. A round
+/// lasts `members` − 1 periods, so only the remainder of `passed` modulo that length matters.
 pub fn first_probe_round_robin(members: u32, passed: u32) -> f64 {
     let others = members.saturating_sub(1).max(1);
     let passed = passed % others;
@@ -43,22 +45,22 @@ pub fn unanswered(delivered: f64, up: f64, k: u32) -> f64 {
 }
 
 /// Returns the probability that a live member of a large group is suspected within the mean
-/// detection time. The paper calls this PM(T).
+/// detection time. The SWIM paper calls this PM(T). The parameters are those of `unanswered`.
 pub fn false_detection(delivered: f64, up: f64, k: u32) -> f64 {
     up * unanswered(delivered, up, k) * first_probe_among(up)
 }
 
-/// Returns the probability that one prober does not reach a given member within `j` periods. The
-/// prober is `passed` periods into a round of length `others`, in which the member's position is
-/// uniform.
+/// Returns the probability that one prober does not probe a given member within the next `j`
+/// periods. The prober is `passed` periods into a round of `others` periods, in which the member's
+/// position is uniformly random.
 fn miss_probability(others: u32, passed: u32, j: u32) -> f64 {
     let m = f64::from(others);
     let left = others - passed;
     if j <= left {
         return 1.0 - f64::from(j) / m;
     }
-    // The remaining case: the member's turn in this round came before the crash, and the next round
-    // has not reached it yet.
+    // `j` reaches into the next round. The member is missed only if its turn in the current round
+    // came before the crash, and its turn in the next round has not come yet.
     let into = (j - left).min(others);
     f64::from(passed) / m * (1.0 - f64::from(into) / m)
 }
@@ -77,8 +79,9 @@ mod tests {
             assert!((found - expected).abs() < 1e-9, "{members}: {found}");
         }
         // With three members, each of the two probers misses the target in the first period with
-        // probability 1/2, which gives 1 + (1/2)². One period into the round, each also misses it
-        // in the second period with probability 1/4, which adds (1/4)².
+        // probability 1/2, so E = 1 + (1/2)². If the crash occurs one period into the round, each
+        // prober misses it in both of the first two periods with probability 1/4, which adds
+        // (1/4)².
         assert!((first_probe_round_robin(3, 0) - 1.25).abs() < 1e-12);
         assert!((first_probe_round_robin(3, 1) - (1.0 + 0.25 + 0.0625)).abs() < 1e-12);
     }
@@ -130,7 +133,8 @@ mod tests {
             }
             let mean = total as f64 / f64::from(runs);
             let expected = first_probe_round_robin(members, passed);
-            // The standard deviation of one run is below 1, so five standard errors are 0.035.
+            // The standard deviation of one run is below 1, so five standard errors over 20,000
+            // runs are at most 5 / √20,000 ≈ 0.035.
             assert!((mean - expected).abs() < 0.035, "{members} {passed}: {mean} {expected}");
         }
     }

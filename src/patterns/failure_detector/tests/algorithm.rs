@@ -10,7 +10,8 @@ use crate::patterns::testing::rules;
 
 #[test]
 fn every_line_runs_in_a_story_or_an_experiment() {
-    // The monitor's first boot is not a visible step, so one run restarts the monitor.
+    // The line `first-heartbeat` runs when the monitor boots. Its first boot is not a visible step,
+    // so one of these runs restarts the monitor.
     let more = [
         "dup=5%",
         "do=0.delay.M-G.1.3s",

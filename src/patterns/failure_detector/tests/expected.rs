@@ -10,7 +10,8 @@ use crate::sim::Time;
 
 const MODELS: [&str; 5] = ["normal", "logistic", "exponential", "timeout", "adaptive"];
 
-/// Returns the services that raised an alert or a suspicion by missing their first heartbeat.
+/// Returns the name of the service for each alert or suspicion that was raised because a first
+/// heartbeat never arrived.
 fn unheard(query: &str) -> Vec<String> {
     let all = notes::<FailureDetector>(query).into_iter();
     let missed = all.filter_map(|(_, _, note)| match note {
@@ -40,8 +41,9 @@ fn a_service_that_is_never_heard_is_suspected() {
     }
 }
 
-/// The delay is one period plus the network delay, plus the silence that the bootstrap gaps of 0.75
-/// s and 1.25 s allow: a mean of 1 s plus 5.612 times a σ of 0.25 s.
+/// The first heartbeat is due after 1.02 s: one interval plus the network delay. The suspicion
+/// follows 2.403 s later. That is the silence allowed by the two initial estimated gaps of 0.75 s
+/// and 1.25 s: their mean of 1 s plus 5.612 times their σ of 0.25 s.
 #[test]
 fn silence_begins_when_the_first_heartbeat_is_due() {
     let trace = run("services=1&latency=constant&workload=empty&do=100ms.stop.S1");
@@ -59,7 +61,8 @@ fn a_restarted_monitor_detects_crashes_during_its_downtime() {
         assert_eq!(count(&trace, "suspects"), 1, "{model}");
         holds(&trace, COMPLETE);
         holds(&trace, SERVED);
-        // The service restarts before the monitor can miss it.
+        // Here the service stops and is restarted while the monitor is down, so the monitor has
+        // nothing to detect.
         let trace = run(&format!(
             "{base}&do=5s.crash.M~5.1s.stop.S1~5.2s.restore.S1~6s.restart.M~20s.calm.S2"
         ));
@@ -96,8 +99,8 @@ fn timely_first_heartbeats_raise_no_alarm() {
     }
 }
 
-/// The monitor does not know the instance number, so the orchestrator only ensures that some
-/// instance runs.
+/// Without any heartbeat, the monitor does not know the service's instance number. It therefore
+/// asks the orchestrator only to ensure that some instance runs, which is already the case.
 #[test]
 fn a_live_service_that_was_never_heard_is_not_restarted() {
     let trace = run("services=1&workload=empty&do=0.cut.S1-M~10s.heal");
@@ -114,8 +117,9 @@ fn a_restart_does_not_set_the_clock_back() {
     assert_eq!(count(&trace, "clock-was-set"), 1);
 }
 
-/// A backward jump smaller than the time since the last event is undetectable and shortens the
-/// measured silence, so the exact time of the suspicion is not guaranteed.
+/// The monitor cannot detect a backward clock jump that is smaller than the time since its last
+/// step. Such a jump shortens the measured silence, so `EXACTLY` is violated but is not promised
+/// for this run.
 #[test]
 fn a_clock_that_was_set_back_a_little_excuses_the_monitor() {
     let base = "workload=empty&services=1&model=exponential&latency=constant&do=20s.crash.S1";
@@ -143,8 +147,8 @@ fn a_clock_that_was_set_forward_is_not_a_pause() {
     }
 }
 
-/// An external pause and a garbage collection look the same to the monitor: its timers are overdue
-/// and its messages are waiting.
+/// A pause fault and a garbage collection look the same to the monitor: afterward, its timers are
+/// overdue and messages are waiting.
 #[test]
 fn the_pause_guard_covers_external_and_gc_pauses() {
     for model in MODELS {

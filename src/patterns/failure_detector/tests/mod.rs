@@ -1,5 +1,6 @@
-//! One test per claim, which runs the claim's experiment and asserts its outcome. Statistical
-//! claims are checked over many seeds. Claims 9 to 12 are in `swim/tests/`.
+//! Tests of the φ accrual detector. Each of the pattern's numbered claims has a test that runs the
+//! claim's experiment and asserts its outcome. Statistical claims are checked over many seeds.
+//! Claims 9 to 12 are about SWIM and are tested in `swim/tests/`.
 
 mod algorithm;
 mod clock_jumps;
@@ -36,7 +37,7 @@ fn run_experiment(id: &str) -> Trace {
     run(experiment::<FailureDetector>(id))
 }
 
-/// Returns the events that report `fact`, in order.
+/// Returns the indices of the events that have a note with the id `fact`, in order.
 pub(super) fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     (0..=trace.last()).filter(is_it).collect()
@@ -68,8 +69,9 @@ fn silences(query: &str) -> Vec<Span> {
 #[test]
 fn claim_1_a_crash_is_found_at_the_closed_form_time() {
     let trace = run_experiment("crash-found");
-    // The last heartbeat before 20 s leaves at 19.5 s and arrives at 19.52 s. Mean 1 s, σ at its
-    // floor of 0.1 s, y = 5.612001244.
+    // The last heartbeat before the crash at 20 s leaves at 19.5 s and arrives at 19.52 s. The mean
+    // gap is 1 s and σ is at its floor of 0.1 s. φ reaches 8 at 5.612001244 σ above the mean, which
+    // is a silence of 1.561201 s.
     assert_eq!(when(&trace, "suspects"), Time(19_520_000 + 1_561_201));
     assert_eq!(silences(experiment::<FailureDetector>("crash-found")), [Span(1_561_201)]);
     assert_eq!(metric(&trace, "detection_ms"), Some(1_081.201));
@@ -99,8 +101,8 @@ fn every_model_suspects_at_its_closed_form_time() {
                 ("exponential", mean * phi * std::f64::consts::LN_10),
                 ("timeout", 7e6),
             ] {
-                // A threshold that is reached within one heartbeat interval always raises a false
-                // alarm.
+                // Skip a threshold that is reached within one heartbeat interval, because it raises
+                // a false alarm before the crash.
                 if us <= heartbeat as f64 {
                     continue;
                 }
@@ -125,8 +127,9 @@ fn claim_2_a_timeout_is_wrong_where_phi_adapts() {
     assert!(adapts * 5.0 < fixed, "φ {adapts}, timeout {fixed}");
 }
 
-/// A false alarm restarts the service, so each pair of experiments has identical heartbeats only
-/// until then. The experiments' descriptions state that time.
+/// Each pair of experiments compares two detector settings on the same heartbeats. A false alarm
+/// restarts the service, so the heartbeats are identical only until the first one. The experiments'
+/// descriptions state that time, which `tenths` gives in tenths of a second.
 #[test]
 fn heartbeats_are_the_same_until_the_first_false_alarm() {
     let heard = |id: &str, until: Time| -> Vec<(Time, NodeId)> {
@@ -247,8 +250,8 @@ fn a_machine_that_crashes_comes_back() {
     holds(&trace, SERVED);
 }
 
-/// φ is calibrated: with independent normal gaps of known mean and σ, one gap in 10^φ exceeds the
-/// silence at which φ is reached.
+/// φ is calibrated: with independent, normally distributed gaps of known mean and σ, one gap in
+/// 10^x is long enough for φ to exceed x.
 #[test]
 fn phi_is_calibrated_for_normal_gaps() {
     const GAPS: u32 = 1_000_000;
@@ -295,7 +298,8 @@ fn measured_detection_time_matches_theory() {
         let detector = FailureDetector::new(&FailureDetector::params().resolve(&typed).0);
         let expected = detector.theory()[0].mean;
         let measured = mean(&query, "detection_ms", 200);
-        // Three standard errors of a uniform time in a period: 3 · 1000 / √12 / √200 = 61 ms.
+        // The crash time is uniform within a heartbeat interval of 1000 ms. Allow three standard
+        // errors over 200 seeds: 3 · 1000 / √12 / √200 = 61 ms.
         assert!((measured - expected).abs() < 62.0, "{model}: {measured} ≠ {expected}");
     }
 }
@@ -323,7 +327,8 @@ fn the_displayed_tail_matches_phi() {
     let shown = trace.distribution(0, 0, events(&trace, "suspects")[0]).expect("gaps");
     assert_eq!(shown.tail, Some(1.561201));
     assert!(shown.words.contains("= 1.0 × 10⁻⁸, so φ = 8.0"), "{}", shown.words);
-    // The density integrates to 1. The tail beyond the silence is only 10⁻⁸, which is negligible.
+    // The density integrates to 1 over the plotted range, because the tail that lies outside it is
+    // below 10⁻⁸.
     let width = shown.fit[1].0 - shown.fit[0].0;
     let all: f64 = shown.fit.iter().map(|(_, density)| density * width).sum();
     assert!((all - 1.0).abs() < 1e-6, "{all}");

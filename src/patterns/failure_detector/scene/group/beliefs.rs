@@ -1,4 +1,6 @@
-//! The inset that groups the members by the state in which they list one member.
+//! The inset that shows what the group believes about one member, the subject. Every other member
+//! is drawn in one of three lanes, depending on whether it considers the subject alive, suspect or
+//! dead.
 
 use super::{Group, member_name};
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
@@ -12,7 +14,8 @@ const LANES: [(&str, Color, Sign); 3] = [
     ("dead", Color::Bad, Sign::Cross),
 ];
 
-/// Returns the members that list `subject` as alive, as a suspect, and as dead or gone.
+/// Returns three groups of members: those that consider `subject` alive, those that suspect it, and
+/// those that consider it dead or to have left.
 pub(super) fn sorted(group: &Group<'_>, subject: NodeId) -> [Vec<NodeId>; 3] {
     let mut lanes = [Vec::new(), Vec::new(), Vec::new()];
     for (id, member) in group.active_members().filter(|(id, _)| *id != subject) {
@@ -26,7 +29,8 @@ pub(super) fn sorted(group: &Group<'_>, subject: NodeId) -> [Vec<NodeId>; 3] {
     lanes
 }
 
-/// Returns the time until the first member declares `subject` dead, unless it refutes.
+/// Returns the time that `subject` has left to refute before the first member declares it dead, or
+/// `None` if no member suspects it.
 fn time_to_refute(group: &Group<'_>, subject: NodeId) -> Option<Span> {
     let left = group.active_members().filter_map(|(id, member)| {
         let now = group.shot.world.slot(id).clock.stopwatch(group.shot.now());

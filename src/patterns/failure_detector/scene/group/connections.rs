@@ -1,11 +1,13 @@
-//! The connections between members: those used in the last period, and those that are cut.
+//! Draws the connections between SWIM members that were used in the last protocol period, and those
+//! that a network fault has cut.
 
 use super::{Group, add_chip, swim_note};
 use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign};
 use crate::patterns::failure_detector::swim::Note;
 use crate::sim::NodeId;
 
-/// More cut connections than this are drawn as one shape, without crosses.
+/// Maximum number of cut connections that are drawn individually, each with a cross. Any more are
+/// drawn together as one shape, without crosses.
 const CUTS_MAX: usize = 16;
 
 /// Returns straight lines between pairs of members, as one faint shape.
@@ -20,7 +22,8 @@ fn lines(group: &Group<'_>, key: &str, pairs: &[(NodeId, NodeId)], style: (Color
     Item { opacity: 0.4, ..Item::new(key, group.ring.room.area()).shape(shape).backdrop() }
 }
 
-/// Returns the routine traffic of the last period: one ping for each member, or a full mesh.
+/// Returns faint lines for the routine traffic of the last period: one line for each member's ping,
+/// or a full mesh with all-to-all heartbeats.
 pub(super) fn recent(group: &Group<'_>) -> Item {
     let (shot, config) = (group.shot, &group.detector.swim);
     let is_recent = |event: u32| shot.now().since(shot.trace.record(event).time) < config.period;

@@ -1,5 +1,6 @@
-//! The scene of SWIM and of all-to-all heartbeats: members on an ellipse, the trail of one probe,
-//! and an inset that shows what the members think of one of them.
+//! The scene of SWIM and of all-to-all heartbeats. It shows the members on an ellipse, arrows for
+//! the messages of one indirect probe, and an inset with what the other members believe about one
+//! member.
 
 mod beliefs;
 mod connections;
@@ -23,10 +24,10 @@ use crate::sim::{NodeId, Status};
 use probe::Probe;
 use ring::Ring;
 
-/// The words, color and sign of a chip.
+/// The text, color and optional pictogram of a chip (a small status label).
 type Chip<'w> = (&'w str, Color, Option<Sign>);
 
-/// The text, color and sign of the chip for a member's decision.
+/// The text, color and pictogram of the chip that announces a member's decision.
 type Decision = (String, Color, Sign);
 
 /// The drawing context for a SWIM group: one moment of the run, with its layout.
@@ -82,7 +83,7 @@ pub(super) fn draw(
         }
     }
     if let Some(probe) = &probe {
-        // Place the messages first, so that the trail's labels can avoid them.
+        // Place the messages first, so that the labels of the probe's arrows can avoid them.
         scene.place_capsules();
         probe.add_trail(&group, &busy, &mut scene);
     }
@@ -98,7 +99,8 @@ fn swim_note(note: &message::Note) -> Option<&Note> {
     }
 }
 
-/// Adds a chip at the first of `places` where it covers nothing, if there is one.
+/// Adds a chip at the first of `places` where it fits into the scene and covers nothing. If there
+/// is no such place, the chip is omitted.
 fn add_chip(scene: &mut Scene, key: &str, places: &[Point], (words, color, sign): Chip<'_>) {
     let is_free = |chip: &Item| {
         let solid = scene.items.iter().filter(|item| !item.is_backdrop).map(|item| item.bounds);
@@ -141,13 +143,16 @@ impl<'s> Group<'s> {
         })
     }
 
-    /// Returns the members that are in the group and have not crashed. Only their lists count.
+    /// Returns the members that are in the group and have not crashed. The scene shows only what
+    /// these members believe.
     fn active_members(&self) -> impl Iterator<Item = (NodeId, &'s Member)> {
         let is_down = |id: NodeId| self.shot.status(id) == Status::Down;
         self.members().filter(move |(id, member)| member.phase == Phase::In && !is_down(*id))
     }
 
-    /// Returns the member in the inset: the one that most recently failed or was suspected.
+    /// Returns the member that the inset is about: the one most recently involved in a crash,
+    /// pause, failed ping, suspicion, refutation, departure or restart. Until then, it is the last
+    /// member.
     fn subject(&self) -> NodeId {
         let noted = self.shot.notes().iter().rev().find_map(|(event, node, note)| {
             let id = match swim_note(note)? {
@@ -171,7 +176,8 @@ impl<'s> Group<'s> {
         })
     }
 
-    /// Returns a disc with the member's number. It widens to name a state other than running.
+    /// Returns a disc with the member's number. If the member is crashed, paused, joining or has
+    /// left, returns a wider box that also names that state.
     fn member(&self, id: NodeId, member: &Member, color: Color) -> Item {
         let (center, radius) = (self.ring.place(id), self.ring.radius);
         let (key, number) = (format!("member-{}", id.0 + 1), (id.0 + 1).to_string());
@@ -198,7 +204,7 @@ impl<'s> Group<'s> {
         decided.last()
     }
 
-    /// Adds a chip beside a member.
+    /// Adds a chip with the decision of member `id` at a free place near that member.
     fn add_decision(&self, id: NodeId, (words, color, sign): Decision, scene: &mut Scene) {
         let is_narrow = self.ring.room == Room::Narrow;
         let words = if is_narrow { words.replace("Member ", "") } else { words };

@@ -1,4 +1,5 @@
-//! The trail of a probe that got no ack: the direct ping, and the pings through other members.
+//! Draws the trail of an indirect probe: an arrow for the direct ping that got no ack, and an arrow
+//! for each message that then went through other members.
 
 use super::{Group, swim_note};
 use crate::draw::{Color, Dash, Item, Point, Scene, Shape, Sign, Track};
@@ -19,7 +20,7 @@ pub(super) struct Probe<'s> {
     relays: &'s [NodeId],
 }
 
-/// One finished message of a probe.
+/// One arrow of the trail: a message of the probe that has arrived or has gone unanswered.
 struct Hop {
     from: NodeId,
     to: NodeId,
@@ -88,7 +89,8 @@ impl<'s> Probe<'s> {
         hops
     }
 
-    /// Draws the hops, and labels those that have room and no message on them.
+    /// Draws an arrow for each hop. A hop gets a label if there is room for one and its two members
+    /// are not in `busy`, the pairs between which a labeled message is drawn.
     pub(super) fn add_trail(
         &self,
         group: &Group<'_>,
@@ -107,7 +109,8 @@ impl<'s> Probe<'s> {
     }
 }
 
-/// Returns a line with an arrowhead, or a dashed one with a cross if the color is red.
+/// Returns the arrow of a hop. A failed hop (`Color::Bad`) is dashed and ends in a cross instead of
+/// an arrowhead.
 fn arrow(key: &str, track: &Track, color: Color) -> Item {
     let before_end = |distance: f64| 1.0 - distance / track.length();
     let shapes = if color == Color::Bad {

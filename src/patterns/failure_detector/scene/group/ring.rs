@@ -1,14 +1,15 @@
-//! Positions of the members on an ellipse, and the tracks between them.
+//! Positions of the SWIM members on an ellipse, and the paths (tracks) on which messages move
+//! between them.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::sim::NodeId;
 
-/// Number of steps in which the ellipse is measured.
+/// Number of line segments that approximate the ellipse when its arc length is measured.
 const STEPS: u32 = 240;
 
 pub(super) struct Ring {
     pub(super) room: Room,
-    /// The radius of a member.
+    /// The radius of the disc that represents a member.
     pub(super) radius: f64,
     /// The space for the inset.
     pub(super) inset: Rect,
@@ -17,7 +18,8 @@ pub(super) struct Ring {
 }
 
 impl Ring {
-    /// Returns `None` for a group whose members would touch.
+    /// Lays out a group of `members`. Returns `None` if there are so many that their discs would
+    /// touch.
     pub(super) fn new(members: u16, room: Room) -> Option<Ring> {
         let (center, radii, inset, most) = match room {
             Room::Wide => ((396.0, 220.0), (356.0, 190.0), Rect::new(804.0, 8.0, 228.0, 424.0), 24),

@@ -1,4 +1,5 @@
-//! Tests that the story attributes a confirmed suspicion to the right member.
+//! Tests that the story names the right member as the source when a second member confirms a
+//! suspicion.
 
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::swim::text;
@@ -26,8 +27,9 @@ fn a_member_does_not_hear_its_own_suspicion() {
             let mentions: Vec<usize> =
                 nodes.map(|id| text.matches(trace.name(id)).count()).collect();
             assert!(mentions.iter().all(|count| *count <= 1), "{query}: {text}");
-            // The text names two members if the confirmation came from the member's own probe, and
-            // also a third, the other accuser, if it came by gossip.
+            // If the member's own probe confirmed the suspicion, the text names two members: that
+            // member and the suspect. If the confirmation came by gossip, it also names the other
+            // accuser.
             let named: usize = mentions.iter().sum();
             own += u32::from(named == 2);
             gossiped += u32::from(named == 3);

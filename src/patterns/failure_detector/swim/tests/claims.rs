@@ -1,4 +1,5 @@
-//! Tests claims 9 to 12 and the broken rules, using their experiments and statistics over seeds.
+//! Tests the pattern's numbered claims about SWIM (9 to 12) and SWIM's broken rules. The tests run
+//! the corresponding experiments, and check statistical claims over many seeds.
 
 use crate::lesson::Lesson;
 use crate::patterns::failure_detector::FailureDetector;
@@ -47,7 +48,8 @@ fn sample(query: &str, name: &str, seeds: u64) -> (f64, f64) {
     (mean, (variance / n).sqrt())
 }
 
-/// Claim 9: SWIM sends two messages per member and period, and all-to-all sends n − 1.
+/// Claim 9: per member and period, SWIM sends two messages, whereas all-to-all heartbeats send n −
+/// 1 in a group of n.
 #[test]
 fn swim_costs_the_same_per_member_whatever_the_size() {
     assert_eq!(metric(&claim("constant-load"), "messages"), Some(2.0));
@@ -75,7 +77,8 @@ fn a_crash_costs_little() {
     }
 }
 
-/// Claim 10: the mean is within five standard errors of theory, and hardly depends on n.
+/// Claim 10: the mean time from a crash to the first probe is within five standard errors of its
+/// theoretical value, which hardly depends on the group size.
 #[test]
 fn a_crash_is_probed_as_soon_as_theory_says() {
     assert!(metric(&claim("first-probe"), "first_probe").is_some());
@@ -130,7 +133,8 @@ fn all_members_learn_of_a_crash() {
     assert!(stage("first_probe") < stage("suspected"));
     assert!(stage("suspected") + 3.0 < stage("declared"));
     assert!(stage("declared") <= stage("known"));
-    // Dissemination takes logarithmic time: 25 times the members need only a few more periods.
+    // Dissemination takes logarithmic time: a group that is 25 times as large needs only a few more
+    // periods.
     let known = |members: u32| {
         let query = format!("detector=swim&members={members}&skip=2&skip=3&skip=4&periods=24");
         let trace = run::<L>(&query);
@@ -180,9 +184,9 @@ fn a_slow_member_refutes_its_suspicion() {
     assert!(badges(&trace).iter().all(|badge| badge == "8 up"), "{:?}", badges(&trace));
 }
 
-/// Across seeds, the slow member always refutes when suspected, and nearly always in time. Its
-/// pause uses three of the four or more periods of the timeout, and the refutation must still
-/// spread.
+/// Across seeds, the paused member always refutes when suspected, and nearly always in time. It can
+/// be too late because its pause takes three periods, the suspicion timeout can be as short as
+/// four, and the refutation still has to spread.
 #[test]
 fn suspicion_protects_slow_members() {
     let (mut refuted, mut died, mut late) = (0, 0, 0);

@@ -16,8 +16,9 @@ fn choose<'w>(rng: &mut Pcg32, words: &[&'w str]) -> &'w str {
     words[below(rng, words.len() as u64) as usize]
 }
 
-/// Returns a query with random settings and random faults in the first 40 s, and the group size.
-/// Only some of the faults are repaired.
+/// Returns (a link query with random settings and random faults in the first 40 s, the group size).
+/// `number` is the seed, and `loss` lists the loss rates to choose from. Only some of the faults
+/// are repaired.
 fn random_faults(number: u64, loss: &[&str]) -> (String, u64) {
     let rng = &mut Random::stream(number, Tag::Test, [77, 0, 0]);
     let members = 3 + below(rng, 8);
@@ -53,7 +54,8 @@ fn random_faults(number: u64, loss: &[&str]) -> (String, u64) {
     (query, members)
 }
 
-/// No guarantee is violated in 1,200 random runs, and enough of the runs exercise completeness.
+/// No guarantee is violated in 1,200 random runs. Enough of the runs contain a crash and last long
+/// enough to put completeness (`LEARN`) to the test.
 #[test]
 fn guarantees_hold_under_random_faults() {
     let (mut judged, mut deaths) = (0, 0);
@@ -93,7 +95,8 @@ fn the_group_recovers_after_faults_are_repaired() {
     }
 }
 
-/// The completeness bound matches the formula, and no run exceeds it.
+/// `bound`, the worst-case time until all members have detected a crash, has the expected value. No
+/// run exceeds it, and the slowest run comes within one period of it.
 #[test]
 fn the_completeness_bound_holds_and_is_tight() {
     let config = |query: &str| {
@@ -114,6 +117,6 @@ fn the_completeness_bound_holds_and_is_tight() {
         let known = trace.metrics.iter().find(|metric| metric.name == "known");
         longest = longest.max(known.and_then(|known| known.value).expect("everybody knows"));
     }
-    // The bound is 2 · 3 + 1 periods of probing plus a suspicion timeout of two periods.
+    // With 4 members, the bound is 9 periods: 2 · 3 + 1 for probing, plus a suspicion timeout of 2.
     assert!((8.0..=9.0).contains(&longest), "{longest}");
 }

@@ -141,7 +141,7 @@ fn confirmations_count_accusers() {
     assert!(fixture.member.suspicions.is_empty(), "refuted");
 }
 
-/// A member that was paused when the timeout expired gives the suspect another period.
+/// A member that was paused when its suspicion timeout expired gives the suspect another period.
 #[test]
 fn a_paused_member_extends_the_suspicion_timeout() {
     let mut fixture = Fixture::new("members=3");

@@ -31,8 +31,8 @@
 //! the [failure detectors](patterns::failure_detector::watch) and the
 //! [CRDTs](patterns::vector_clock::crdt).
 //!
-//! The modules that only the page and the command use are public, but hidden here: `session`,
-//! `guide`, `native` and parts of `view`.
+//! The modules that only the page and the command-line program use are public, but hidden from this
+//! documentation: `session`, `guide`, `native` and parts of `view`.
 //!
 //! # Further reading
 //!

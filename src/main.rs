@@ -1,6 +1,7 @@
 //! Entry point of the `patternscope` command. The page is a separate program, in `page/`.
 
-/// Empty for wasm32, where Cargo builds this binary along with the browser tests.
+/// Does nothing on wasm32. It exists only because Cargo also builds this binary for the browser
+/// tests.
 #[cfg(target_arch = "wasm32")]
 fn main() {}
 

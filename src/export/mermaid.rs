@@ -1,6 +1,7 @@
 //! Exports a run as a Mermaid sequence diagram, for wikis and pull requests.
 //!
-//! Messages become arrows, and other events become notes. Sample output is on the left:
+//! Messages become arrows, and other events become notes. In this sketch of the output, the Mermaid
+//! source is on the left and its explanation is on the right:
 //!
 //! ```text
 //! A->>B: WRITE v2A (6ms to 12.636ms)     a message, drawn when it arrives; `--` for answers,
@@ -9,7 +10,7 @@
 //! ```
 //!
 //! The diagram shows every event in order. It omits messages that are still in flight when the run
-//! ends. Mermaid rejects long texts: see [`caution`].
+//! ends. By default, Mermaid rejects a source of more than 50,000 characters: see [`caution`].
 
 use super::document::{end_word, loss_word};
 use crate::link::Link;
@@ -116,8 +117,9 @@ impl Drawing<'_> {
         self.out.push('\n');
     }
 
-    /// Writes an event: an arrow for a delivered or lost message, and a note otherwise. Its
-    /// announcements and violations follow as notes.
+    /// Writes an event: an arrow for a delivered or lost message, and a Mermaid note otherwise.
+    /// Adds one more note for each announcement of a node and for each guarantee that the event
+    /// breaks.
     fn event(&mut self, index: u32) {
         let trace = self.trace;
         let record = trace.record(index);

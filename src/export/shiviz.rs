@@ -8,10 +8,11 @@
 //! Clinic_A {"Clinic_A":2}                              the second line is the host and its clock
 //! ```
 //!
-//! The hosts are exactly the nodes. A host's clock counts its own events and merges other clocks
-//! only on delivery, so every line that ShiViz draws between hosts is a message. A global event,
-//! such as the start or a partition, is logged at every host. A message fault is logged at the
-//! sender. A lost message has no event of its own: the sending event mentions the loss.
+//! Each node is one ShiViz host. A host's clock counts its own events and merges another clock only
+//! when a message is delivered, so every edge that ShiViz draws between hosts is a message. A
+//! global event, such as the start or a partition, is logged at every host. A message fault is
+//! logged at the sender. A lost message has no event of its own: the sending event mentions the
+//! loss.
 
 use super::document::loss_word;
 use crate::run::trace::{Ending, Record, RecordKind, Trace};
@@ -59,7 +60,8 @@ pub fn shiviz(trace: &Trace) -> String {
     out
 }
 
-/// Returns the hosts at which an event is logged.
+/// Returns the indices of the hosts at which an event is logged: the event's node, or else the
+/// sender of its message, or else all hosts.
 fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
     let decided = record.message.map(|id| trace.letters[id as usize].name.from);
     match record.node.or(decided) {
@@ -82,8 +84,9 @@ fn hosts(trace: &Trace) -> Vec<String> {
     hosts
 }
 
-/// Describes an event, its announcements, and the messages that it sent and that were lost. For an
-/// event at several hosts, only the parts that concern `host` are included.
+/// Returns the log text of an event: its caption, its announcements, and a sentence for each
+/// message that it sends and that is later lost. For an event that is logged at several hosts, only
+/// the announcements and messages of `host` are included.
 fn describe(trace: &Trace, record: &Record, host: usize) -> String {
     let mut text = record.text.clone();
     let several = event_hosts(trace, record).len() > 1;
@@ -109,8 +112,9 @@ fn line(text: &str) -> String {
     text.replace(ends, " ")
 }
 
-/// Formats a clock as `{"Clinic_A":2,"Clinic_B":1}`. Host names need no escaping, because they
-/// contain only letters, digits and `_`.
+/// Formats a clock as `{"Clinic_A":2,"Clinic_B":1}`, without the counters that are 0. Host names
+/// need no JSON escaping, because `hosts` replaces quotes, backslashes and control characters with
+/// `_`.
 fn json(hosts: &[String], clock: &Clock) -> String {
     let known = hosts.iter().zip(clock).filter(|(_, count)| **count > 0);
     let entries: Vec<String> = known.map(|(host, count)| format!("\"{host}\":{count}")).collect();

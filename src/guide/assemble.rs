@@ -1,4 +1,5 @@
-//! Assembles the guide's texts from the patterns' profiles, at compile time.
+//! Assembles the guide's texts at compile time, from the text files that each pattern registers in
+//! its `Profile`.
 //!
 //! Each result is a separate constant, so a wasm chunk contains only the texts that it uses.
 
@@ -34,7 +35,8 @@ macro_rules! by_name {
     }};
 }
 
-/// The profiles in the order of the learning path.
+/// The profiles in the order of the learning path, which is the order in which the home page
+/// presents the patterns.
 const PATH: [&Profile; COUNT] = learning_path();
 
 pub(super) const HOME: &str = joined!(home(&PATH));
@@ -57,8 +59,8 @@ const fn learning_path() -> [&'static Profile; COUNT] {
     path
 }
 
-/// Joins the patterns' texts for the home page. Omits a question that is the same as the previous
-/// pattern's.
+/// Joins the patterns' texts for the home page. Each text is a heading with a question, followed by
+/// the pattern's card. Consecutive patterns with the same question share one heading.
 const fn home(path: &[&Profile]) -> Pieces {
     let (mut pieces, mut previous, mut at) = (Pieces::EMPTY, "", 0);
     while at < path.len() {
@@ -74,7 +76,8 @@ const fn home(path: &[&Profile]) -> Pieces {
     pieces
 }
 
-/// Joins the rows of "Which pattern when?" in the order of their ranks.
+/// Joins all patterns' rows for the page "Which pattern when?". The rows are sorted by the number
+/// in the `# rank N` heading above them.
 const fn which(profiles: &[Profile]) -> Pieces {
     let (mut pieces, mut at) = (Pieces::EMPTY, 0);
     pieces.push("# which\n");
@@ -138,12 +141,12 @@ struct Pieces {
 impl Pieces {
     const EMPTY: Pieces = Pieces { ranked: [(0, ""); PIECES_MAX], count: 0 };
 
-    /// Adds `text` with the lowest rank.
+    /// Adds `text` with rank 0, the lowest.
     const fn push(&mut self, text: &'static str) {
         self.insert(0, text);
     }
 
-    /// Adds `lines`, and the final line break if the file lacks it.
+    /// Adds `lines` with this rank, and appends a line break if they do not end with one.
     const fn insert_lines(&mut self, rank: u32, lines: &'static str) {
         self.insert(rank, lines);
         if !matches!(lines.as_bytes(), [.., b'\n']) {

@@ -25,7 +25,8 @@ fn a_card_shows_the_chapter_of_its_bookmark() {
     for lesson in catalog.iter() {
         let name = lesson.about().name;
         for (index, chapter) in lesson.storyboard().expect(name).chapters.iter().enumerate() {
-            // A bookmark holds the session's form of the link, which may differ from the chapter's.
+            // Open a session to get the link, because a real bookmark stores the session's link,
+            // which may differ from the one that the chapter declares.
             let link = Session::open(&catalog, chapter.link(name)).expect(name).link;
             let standing =
                 |it: &str| if it == name { Standing::Begun(1, 9) } else { Standing::New };

@@ -1,5 +1,8 @@
-//! The closing page of a story: interview questions, when to use the pattern, and common mistakes.
-//! The `page` crate, or the command line for a static page, adds the pictures of the run.
+//! The closing page, which follows a pattern's story: interview questions, when to use the pattern,
+//! and common misconceptions.
+//!
+//! This module renders only the text. The pictures of the run are added by the `page` crate, or by
+//! the command line for a static page.
 
 use super::read::{Item, Section};
 use super::write::{Place, plain, question, seen, sentences, sources};
@@ -7,18 +10,18 @@ use super::{closing, next};
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
-/// A highlight of the story that the closing page recalls.
+/// A key moment of the story, which the closing page recaps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seen {
     /// A short title.
     pub title: String,
     /// A one-sentence summary.
     pub text: String,
-    /// The event that shows the highlight.
+    /// The number of the event at which this moment occurs.
     pub at: u32,
 }
 
-/// Returns the highlights of the default run of `pattern`, each with the id of its story part.
+/// Returns the key moments of the default run of `pattern`, each with the id of its story part.
 pub fn seen_parts(pattern: &str) -> Vec<(Seen, &'static str)> {
     let all = closing(pattern);
     let items = all.iter().filter(|section| section.kind == "seen").flat_map(|it| &it.items);
@@ -113,7 +116,8 @@ pub fn onward(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
     }
 }
 
-/// Renders a reason to use this pattern or an alternative, with systems that do.
+/// Renders one reason to use this pattern, or to use the alternative `instead`. Real systems that
+/// make this choice follow in small print.
 fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
     let systems = item.part(if instead.is_some() { 2 } else { 1 });
     html! {

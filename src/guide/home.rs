@@ -1,4 +1,5 @@
-//! The home page: a live scene, a card for each pattern, and links to the guide.
+//! The home page: an animated scene that the reader can crash, a card for each pattern, and links
+//! to the guide.
 
 mod flipbook;
 mod live;
@@ -21,7 +22,7 @@ pub const PROMISE: &str = super::assemble::PROMISE;
 /// The number of chapters in every story.
 pub(super) const CHAPTERS: usize = 3;
 
-/// A pattern on the home page.
+/// The data for one pattern's card on the home page.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     /// The question that the pattern answers.
@@ -32,19 +33,20 @@ pub struct Entry {
     pub hook: &'static str,
     /// The story's length, in minutes.
     pub minutes: u32,
-    /// The query of the first chapter, or `""`. It is repeated here because the home page loads no
-    /// pattern.
+    /// The link query of the first chapter, or `""`. It duplicates the query in the pattern's
+    /// storyboard, because the home page does not load any pattern's code.
     first_chapter: &'static str,
 }
 
 impl Entry {
-    /// Returns the link at which its story begins.
+    /// Returns the link at which the pattern's story begins.
     pub fn start(&self) -> Link {
         Link::parse(&format!("{}?{}", self.pattern, self.first_chapter))
     }
 
-    /// Returns the index of the chapter that `link` belongs to. A link to the default run always
-    /// belongs to the second chapter.
+    /// Returns the index of the chapter that `link` belongs to, without loading the pattern. The
+    /// start link is the first chapter, the default run is always the second, and any other link
+    /// counts as the last.
     pub(super) fn chapter(&self, link: &Link) -> usize {
         let sorted = |mut link: Link| {
             sort_by_key(&mut link.params, |(name, _)| name.clone());
@@ -92,7 +94,8 @@ pub fn picture(_entry: &Entry, trace: &Trace) -> Markup {
     pictures::still(trace, trace.last(), &Direction::default())
 }
 
-/// Returns the home page. `picture` returns the markup for the name of a pattern or for [`LIVE`].
+/// Returns the home page. Given a pattern's name, `standing` returns the reader's progress and
+/// `picture` returns the markup of its poster. Given [`LIVE`], `picture` returns the live scene.
 pub fn home(
     catalog: &Catalog,
     standing: impl Fn(&str) -> Standing,
@@ -136,7 +139,8 @@ pub fn home_with_bookmarks(
     }
 }
 
-/// Returns the link to the story that the reader has begun, or else to the next new one.
+/// Renders the main button. It continues the first story that is in progress, or else starts the
+/// first one that is new. Renders nothing if all stories are finished.
 fn start(cards: &[Card]) -> Markup {
     let is_new = |card: &&Card| card.standing == Standing::New;
     let begun = cards.iter().find(|card| matches!(card.standing, Standing::Begun(..)));

@@ -1,8 +1,9 @@
 //! The guide: the home page, closing pages, interview questions, a pattern chooser, comparisons and
 //! the glossary.
 //!
-//! The text files are parsed into sections, which are rendered as markup. Tests run the links in
-//! them to verify their claims.
+//! The guide's text files are parsed into sections, which are rendered as markup. A statement in
+//! these files can link to runs that demonstrate it, and tests check each statement against its
+//! runs.
 //!
 //! ```text
 //! texts/*.txt ─read─▶ sections ─┬─▶ markup ─▶ the lab, and static pages that need no engine
@@ -33,8 +34,8 @@ pub const HOME: &str = assemble::HOME;
 pub const WHICH: &str = assemble::WHICH;
 /// The text of the comparison pages.
 pub const COMPARISONS: &str = include_str!("texts/comparisons.txt");
-/// The ids of the comparisons, listed separately so that looking up a page by name does not pull in
-/// their text.
+/// The ids of the comparisons. They are repeated here so that code that only looks up a page by
+/// name does not link the whole text of the comparisons into its wasm chunk.
 const COMPARISON_IDS: &[&str] = &[
     "two-phase-commit-and-raft",
     "saga-and-two-phase-commit",
@@ -46,7 +47,7 @@ const COMPARISON_IDS: &[&str] = &[
 ];
 /// The text of the glossary.
 pub const GLOSSARY: &str = include_str!("texts/glossary.txt");
-/// The sources for statements about real systems.
+/// The sources for statements about real systems, one per line: `key | name | statement`.
 const SOURCES: &str = include_str!("texts/documents.txt");
 
 /// The text of each pattern's closing page, by pattern name, in the order of the learning path.
@@ -64,7 +65,8 @@ pub fn next(pattern: &str) -> Option<&'static str> {
     CLOSINGS.get(at + 1).map(|(name, _)| *name)
 }
 
-/// Returns the source with this key: its name, and the statement that it supports.
+/// Returns the name of the source with this citation key, and the statement that the source
+/// supports.
 pub fn document(key: &str) -> Option<(&'static str, &'static str)> {
     SOURCES.lines().find_map(|line| {
         let (known, rest) = line.split_once(" | ")?;

@@ -7,7 +7,7 @@ use crate::view::stage::{self, Element, element};
 use crate::view::{Sheet, number, svg, tableau};
 use maud::{Markup, PreEscaped, html};
 
-/// The size of the row of cards that stands in for a missing scene.
+/// The width and height of the row of node cards that is drawn for a run without a scene.
 const CARDS: (f64, f64) = (360.0, 130.0);
 /// The margin around a scene, for the halos of highlighted items.
 const MARGIN: f64 = 6.0;
@@ -17,7 +17,8 @@ pub fn poster(lesson: &dyn AnyLesson) -> Markup {
     canvas(POSTER, "", &items(&stage::poster(lesson)))
 }
 
-/// Returns the scene after `event` in the narrow room, or a row of cards if the run has no scene.
+/// Returns the scene after `event` in the narrow layout, or a row of node cards if the run has no
+/// scene.
 pub fn still(trace: &Trace, event: u32, direction: &Direction) -> Markup {
     match stage::scene(trace, event, Room::Narrow, direction) {
         Some(scene) => canvas(scene.room.area().grown(MARGIN), "", &items(&scene.layers())),
@@ -43,7 +44,7 @@ fn items(all: &[Item]) -> Markup {
     }
 }
 
-/// Returns the element of one shape.
+/// Returns the SVG element for one shape.
 pub(super) fn shape(shape: &Shape) -> Markup {
     let Element { tag, attributes, text } =
         element(shape, &|color| format!("var({})", color.variable()));

@@ -14,7 +14,8 @@
 pub struct Section<'t> {
     /// The kind of section, such as `ask`.
     pub kind: &'t str,
-    /// A stable id, for a section that has stored state. May be empty.
+    /// A stable id, such as the key under which the page stores the reader's progress on an
+    /// interview question. May be empty.
     pub id: &'t str,
     /// The title. May be empty.
     pub title: &'t str,

@@ -13,7 +13,8 @@ use crate::link::Link;
 use crate::session::Session;
 use maud::{Markup, html};
 
-/// Returns the part to show and the takeaway for each chapter of `pattern`.
+/// Returns the lines of the `recap.txt` of `pattern`, one for each chapter. The fields of a line
+/// are the id of the story part to show, a title and a text.
 pub(super) fn lines(pattern: &str) -> Vec<Item<'static>> {
     let text = RECAPS.iter().find(|(name, _)| *name == pattern).map_or("", |(_, text)| text);
     sections(text).pop().map(|section| section.items).unwrap_or_default()
@@ -49,8 +50,8 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
         Some(line) => (line.part(1), line.part(2).to_string()),
         None => (part.title, part.pieces().map(|(piece, _)| piece).collect()),
     };
-    // A bare event number selects the last story part at that event. An earlier part needs a suffix
-    // with its position, as in `12.1`.
+    // Several story parts can share an event, and `at=12` selects the last of them. To select an
+    // earlier one, append its 1-based position among them, as in `at=12.1`.
     let at = if parts.get(index + 1).is_some_and(|next| next.event == part.event) {
         let number = parts[..=index].iter().filter(|other| other.event == part.event).count();
         format!("{}.{number}", part.event)
@@ -61,7 +62,8 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
     Some(Recap { link, chapter: chapter.title, title, text })
 }
 
-/// Returns a card for each chapter of `pattern`. It shows the scene that a click on it opens.
+/// Renders a card for each chapter of `pattern`. A card shows the scene of one story part, and
+/// links to that part.
 pub fn cards(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
     html! {
         @for (number, recap) in (1..).zip(recaps(catalog, pattern)) {

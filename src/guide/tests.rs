@@ -6,7 +6,7 @@ use super::write::plain;
 use super::*;
 use crate::patterns::catalog;
 
-/// Returns every text of the guide with its file name.
+/// Returns every text of the guide, with the name of its pattern or page for failure messages.
 fn texts() -> Vec<(&'static str, &'static str)> {
     let others =
         [("home", HOME), ("which", WHICH), ("comparisons", COMPARISONS), ("glossary", GLOSSARY)];

@@ -4,8 +4,8 @@ use super::document;
 use super::read::{Item, Section};
 use maud::{Markup, html};
 
-/// The URL of the lab, relative to a static page. It names the file because some hosts have no
-/// directory indexes.
+/// The URL of the lab, relative to a static page. It names `index.html` explicitly, because some
+/// web hosts do not serve that file for the URL of its folder.
 pub(crate) const LAB: &str = "./index.html";
 
 /// The context in which a page is rendered, which determines the form of its URLs.
@@ -53,7 +53,7 @@ pub fn seen(place: Place, item: &Item<'_>) -> Markup {
     }
 }
 
-/// Returns `text` without its citation keys.
+/// Returns `text` without its citations, such as `[riak]`.
 pub fn plain(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -65,8 +65,9 @@ pub fn plain(text: &str) -> String {
     out
 }
 
-/// Splits `text` at its next citation into the text before, the keys and the text after. Brackets
-/// that contain anything but known keys, such as a vector, are not citations.
+/// Splits `text` at its next citation, such as `[riak]`. Returns the text before it, the
+/// comma-separated keys in the brackets, and the text after it. Brackets that contain anything but
+/// known keys, such as the vector `[1, 0]`, are not citations.
 fn split_citation(text: &str) -> Option<(&str, &str, &str)> {
     let mut from = 0;
     loop {

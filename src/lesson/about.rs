@@ -26,7 +26,7 @@ pub struct TradeOff {
     pub text: &'static str,
     /// Whether this is an advantage.
     pub good: bool,
-    /// The number of the claim that demonstrates it.
+    /// The number of the pattern's claim that demonstrates this trade-off.
     pub claim: u8,
 }
 

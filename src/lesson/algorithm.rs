@@ -1,5 +1,5 @@
-//! The pseudocode listing shown beside a run: its lines by role, and the rules among them that can
-//! be switched off.
+//! The pseudocode listing that is shown beside a run. Its lines are grouped by role, such as
+//! coordinator. Some lines are rules, which the learner can switch off.
 //!
 //! A pattern writes the listing as text, in the form in which the learner reads it:
 //!
@@ -10,9 +10,10 @@
 //! 10a ○   first write it back to W = {w} clinics    ○ a rule that is off by default
 //! ```
 //!
-//! Each line corresponds to a variant of an enum in the pattern, in the same order ([`lines!`]).
-//! The engine passes a variant to [`Context::line`](crate::sim::Context::line), which highlights
-//! the line and returns whether it is switched on.
+//! Each line corresponds to a variant of an enum that the pattern declares with [`lines!`], in the
+//! same order. When the protocol reaches a line, it passes the variant to
+//! [`Context::line`](crate::sim::Context::line). That call records the line for highlighting, and
+//! returns whether the line is switched on.
 //!
 //! Patterns in this crate can also use a freer format, in which only some lines have an id and the
 //! order does not matter: see `algorithm/pseudocode.rs`.
@@ -31,13 +32,14 @@ use crate::sim::lines::Lines;
 use crate::sim::sorted::sort_by_key;
 use std::fmt::Write;
 
-/// A pseudo-line for pseudocode that lists the same line in two handlers. A step that also reports
-/// this marker highlights the second occurrence. The marker has no id, so exports never show it.
+/// A marker bit, not a real line, for pseudocode that lists the same line in two handlers. If a
+/// step reports this marker along with that line, the second occurrence is highlighted instead of
+/// the first. The marker has no id, so exports never show it.
 pub(crate) const SECOND_PLACE: Lines = Lines::at(63);
-/// Marks a pseudocode line tagged `~id`: it is switched off with the line `id`, but never
-/// highlighted.
+/// A marker bit for a pseudocode line that is never highlighted: one tagged `~id`, which is
+/// switched off together with the line `id`, or one tagged `-id`, which replaces that line.
 const NEVER_LIT: Lines = Lines::at(62);
-/// The comment on code that runs in place of a rule that is off.
+/// The comment that is appended to a line that runs in place of a switched-off rule.
 const INSTEAD: &str = "  // instead";
 
 /// An enum of a listing's lines, from top to bottom. Declare it with [`lines!`].
@@ -83,8 +85,8 @@ pub struct Algorithm {
     pub rows: Vec<Row>,
     /// The lines that are switched off.
     pub off: Lines,
-    /// Minor lines, such as sending a reply. A minor line is the current line only if the step ran
-    /// no other.
+    /// Minor lines, such as sending a reply. A minor line becomes a step's current line only if the
+    /// step ran nothing but minor lines.
     pub asides: Lines,
 }
 
@@ -100,8 +102,8 @@ pub enum Row {
 /// A line of the listing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// The value by which the engine refers to the line. A line without an id has the value of the
-    /// line that it belongs to, if any: see [`Algorithm::owner`].
+    /// The bit by which the protocol refers to the line. A line without an id has the bit of the
+    /// line that it is tagged with, if any, and possibly a marker bit: see [`Algorithm::owner`].
     pub line: Lines,
     /// The stable id used in links and exports. Empty if the line has none.
     pub id: &'static str,
@@ -135,9 +137,10 @@ pub struct Rule {
     pub off: Option<(&'static str, &'static str)>,
     /// The purpose of the line.
     pub why: &'static str,
-    /// The guarantee that is violated without the line.
+    /// The id of the guarantee that is violated if the line is switched off.
     pub breaks: &'static str,
-    /// A link query whose run keeps the guarantee with the line, and violates it without.
+    /// The link query of an example run. The run keeps the guarantee while the line is on, and
+    /// violates it once the line is switched off.
     pub run: &'static str,
     /// A model check that finds the shortest violation, or `None` if the checker cannot find one.
     pub check: Option<Check>,
@@ -175,7 +178,7 @@ impl Algorithm {
     /// # Panics
     ///
     /// If `text` does not follow the format in the module documentation. That is a bug in the
-    /// pattern, which its first test finds.
+    /// pattern, and any test that builds the listing reveals it.
     pub fn read<L: Named>(
         text: &str,
         rules: &'static [Rule],
@@ -234,9 +237,9 @@ impl Algorithm {
         })
     }
 
-    /// Returns the lines that have an id, in the order that exports and links use. A numbered
-    /// listing has them from top to bottom. Pseudocode has them in the order of their declaration,
-    /// so rearranging it changes no export.
+    /// Returns the lines that have an id, in the order that exports and links use. For a listing
+    /// from `read`, that is top to bottom. For the freer pseudocode format, it is the order of the
+    /// enum's variants, so that rearranging the pseudocode changes no export.
     pub fn lines(&self) -> impl Iterator<Item = &Line> {
         let mut lines: Vec<&Line> = self.all_lines().filter(|line| line.is_named()).collect();
         if self.is_pseudocode() {
@@ -245,7 +248,8 @@ impl Algorithm {
         lines.into_iter()
     }
 
-    /// Returns whether the listing is pseudocode, in which some lines have no id.
+    /// Returns whether the listing uses the freer pseudocode format, in which some lines have no
+    /// id.
     pub fn is_pseudocode(&self) -> bool {
         self.all_lines().any(|line| !line.is_named())
     }
@@ -261,13 +265,15 @@ impl Algorithm {
         self.all_lines().filter(|it| it.is_named()).find(owns)
     }
 
-    /// Returns whether `line` is switched off, by itself or with its [owner](Algorithm::owner).
+    /// Returns whether `line` is switched off, either directly or because its
+    /// [owner](Algorithm::owner) is.
     pub fn is_off(&self, line: &Line) -> bool {
         let is_switchable = line.is_named() || !line.line.meets(SECOND_PLACE);
         is_switchable && !line.is_replacement() && self.off.meets(line.line)
     }
 
-    /// Returns the lines to highlight, given the lines that each of `steps` reached.
+    /// Returns the lines to highlight for several steps. Each item of `steps` is the set of lines
+    /// that one step reached.
     pub(crate) fn lit(&self, steps: impl IntoIterator<Item = Lines>) -> Lit {
         let twice = self.all_lines().filter(|it| !it.is_named() && it.line.meets(SECOND_PLACE));
         let twice = twice.fold(Lines::NONE, |all, line| all.with(line.line));
@@ -289,8 +295,9 @@ impl Algorithm {
         self.all_lines().find(is_second).filter(|_| came.meets(SECOND_PLACE)).or(Some(line))
     }
 
-    /// Returns the current line of a step that reached the lines `came`: the last one that ran,
-    /// preferring lines that are not minor.
+    /// Returns the current line of a step that reached the lines `came`. Among those that are
+    /// switched on, this is the last one in the order of `lines`. Minor lines count only if no
+    /// other line ran.
     pub fn present(&self, came: Lines) -> Option<&Line> {
         let ran = came.without(self.off);
         let apart = ran.without(self.asides);
@@ -326,7 +333,7 @@ impl Algorithm {
     }
 }
 
-/// The lines of a listing that some steps have run.
+/// The lines of a listing to highlight, because the given steps ran them.
 #[derive(Copy, Clone, Debug)]
 pub struct Lit {
     first: Lines,
@@ -335,7 +342,7 @@ pub struct Lit {
 }
 
 impl Lit {
-    /// Returns whether `line` has run.
+    /// Returns whether `line` is highlighted.
     pub fn contains(self, line: &Line) -> bool {
         if line.is_named() {
             self.first.meets(line.line)
@@ -347,9 +354,10 @@ impl Lit {
     }
 }
 
-/// The column, from 0, at which an unindented line begins.
+/// The 0-based column at which the code of an unindented line begins, after the line number and the
+/// rule marker.
 const CODE_COLUMN: usize = 6;
-/// The offset of the line ids from that column.
+/// The number of columns that plain-text output reserves for a line's code, before the line's id.
 const ID_OFFSET: usize = 48;
 
 impl Line {

@@ -15,7 +15,7 @@ pub struct Listed {
     pub about: About,
     /// The pattern's experiments.
     pub presets: &'static [Preset],
-    /// Aliases, each with the settings that it implies, such as `detector=swim`.
+    /// Pairs of an alias and the link query that it implies, such as `detector=swim`.
     pub also: &'static [(&'static str, &'static str)],
     /// The pattern's exercises, in the format that [`exercise`] parses.
     pub exercises: &'static str,
@@ -29,8 +29,8 @@ impl Listed {
         Listed { about, presets, also: &[], exercises, lesson }
     }
 
-    /// Drops the data that only an open lesson displays. In the page, that data loads with the
-    /// lesson.
+    /// Drops the data that is displayed only once the pattern is open: its simplifications,
+    /// trade-offs, sources and experiments. In the page, that data loads with the pattern's code.
     pub fn in_short(self) -> Listed {
         let about = About { omitted: "", trade_offs: &[], sources: &[], ..self.about };
         Listed { about, presets: &[], ..self }
@@ -55,7 +55,7 @@ impl Listed {
 /// All patterns, in teaching order.
 pub struct Catalog {
     listed: Vec<Listed>,
-    /// A run that was derived in advance.
+    /// A link and its trace, which `keep` stored for the next call of `run`.
     prefetched: RefCell<Option<(Link, Trace)>>,
 }
 
@@ -65,8 +65,8 @@ impl Catalog {
         Catalog { listed, prefetched: RefCell::new(None) }
     }
 
-    /// Returns the run of `link`, reusing the one derived in advance if it matches. Returns `None`
-    /// if the pattern is unknown.
+    /// Returns the trace of `link`. Reuses the trace that `keep` stored if it is of the same run,
+    /// and simulates the link otherwise. Returns `None` if the pattern is unknown.
     pub fn run(&self, link: &Link) -> Option<Trace> {
         let lesson = self.get(&link.pattern)?;
         let prefetched = self.prefetched.take().filter(|(known, _)| known.same_experiment(link));
@@ -94,9 +94,9 @@ impl Catalog {
         Some((self.lookup(name)?.0.lesson)())
     }
 
-    /// Normalizes `link`: replaces an alias with the pattern's name and the settings that it
-    /// implies, and expands the link's exercise. Returns `link` unchanged if the pattern is
-    /// unknown.
+    /// Normalizes `link`. Replaces an alias with the pattern's name and the settings that the alias
+    /// implies. If the link belongs to an exercise, also applies that exercise's setup. Returns
+    /// `link` unchanged if the pattern is unknown.
     pub fn meant(&self, link: Link) -> Link {
         let link = self.called_by_name(link);
         match self.exercise(&link) {
@@ -105,8 +105,8 @@ impl Catalog {
         }
     }
 
-    /// Resolves an alias like `meant`, but does not expand the exercise, so the pattern need not be
-    /// loaded.
+    /// Resolves an alias like `meant`, but does not look up the link's exercise, so the pattern's
+    /// code need not be loaded.
     pub fn called_by_name(&self, link: Link) -> Link {
         let Some((listed, settings)) = self.lookup(&link.pattern) else { return link };
         if link.pattern == listed.about.name {
@@ -149,7 +149,8 @@ impl Catalog {
             listed.also.iter().find(|(also, _)| *also == word).map(|(_, settings)| *settings)
         };
         let found = self.listed.iter().find_map(|listed| Some((listed, also(listed)?)));
-        // Fall back to the last word, because `name` may be a sentence that ends with the link.
+        // Fall back to the last word of `name`. If the user pasted a sentence that ends with a
+        // link, the whole sentence up to the `?` was parsed as the pattern's name.
         found.or_else(|| self.lookup(name.trim().rsplit_once(' ')?.1))
     }
 

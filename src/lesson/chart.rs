@@ -43,7 +43,8 @@ pub struct Line {
     pub shades: Vec<Shade>,
 }
 
-/// Selects the intervals of a node's state ([`Lesson::lasting`](super::Lesson::lasting)) to shade.
+/// Selects the time intervals to shade: those in which a node is in a given state, as reported by
+/// [`Lesson::lasting`](super::Lesson::lasting).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shade {
     /// The node that has the state, such as the monitor that suspects a server.
@@ -62,7 +63,7 @@ pub struct Level {
     /// The parameter that dragging the threshold edits. It must be a number, or a duration if the
     /// chart's unit is "us", "ms" or "s".
     pub param: Option<&'static str>,
-    /// The tone of crossing the threshold.
+    /// The tone that says how serious it is to cross the threshold.
     pub tone: Tone,
 }
 
@@ -80,7 +81,7 @@ pub struct Distribution {
     pub samples: Vec<f64>,
     /// The fitted probability density, as (x, density) points from left to right.
     pub fit: Vec<(f64, f64)>,
-    /// The start of the measured tail, from which the density is shaded.
+    /// The x value from which the area under the density is shaded, such as the current silence.
     pub tail: Option<f64>,
     /// A caption for the tail: "P(gap > 1.4 s) = 0.0000316, so φ = 4.5".
     pub words: String,
@@ -91,7 +92,7 @@ pub struct Distribution {
 pub struct Curve {
     /// The samples in time order, to be joined by straight segments.
     pub dots: Vec<Dot>,
-    /// The events that are marked as ticks.
+    /// The numbers of the events that are marked as ticks.
     pub ticks: Vec<u32>,
 }
 
@@ -100,7 +101,7 @@ pub struct Curve {
 pub struct Dot {
     /// The time of the sample.
     pub time: Time,
-    /// The last event applied to the sampled state.
+    /// The number of the last event before the sample was taken.
     pub after: u32,
     /// The value, which is always finite. `None` leaves a gap in the line.
     pub value: Option<f64>,
@@ -113,15 +114,15 @@ pub trait Walk {
     fn step(&mut self) -> bool;
     /// See [`Lesson::sample`](super::Lesson::sample).
     fn sample(&self, chart: &str, line: usize, now: Time) -> Option<f64>;
-    /// Whether the next event may cause a discontinuity in a line.
+    /// Whether the next event may cause a discontinuity in the line with index `line`.
     fn jumps(&self, chart: &str, line: usize) -> bool;
-    /// Returns the line on which the next event is marked as a tick.
+    /// Returns the index of the line on which the next event is marked as a tick, if any.
     fn tick(&self, chart: &str) -> Option<usize>;
 }
 
 impl Chart {
-    /// Converts a `value` on this chart to the nearest value that `param` accepts under `values`,
-    /// in link syntax.
+    /// Converts `value`, in this chart's unit, to the nearest value that `param` accepts under the
+    /// settings `values`. Returns it as text for a link.
     pub fn typed(&self, param: &Param, values: &Values, value: f64) -> String {
         let amount = (value * self.amounts(param)).round();
         let (least, most) = param.range_for(values);

@@ -1,5 +1,5 @@
 //! `Direction`: the display options that the story passes to a scene, such as the items to
-//! highlight.
+//! highlight. The name is meant as in "stage direction".
 
 /// The display options that the current story part passes to a scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -10,7 +10,7 @@ pub struct Direction {
     /// The keys of the items to highlight. If empty, the scene highlights the node at which the
     /// current event happened.
     pub focus: &'static [&'static str],
-    /// The event after which lost messages stay visible in the scene. With `None`, a lost message
-    /// is visible only at the event in which it is lost.
+    /// Messages that were lost after the event with this number stay visible in the scene. With
+    /// `None`, a lost message is visible only at the event in which it is lost.
     pub losses_after: Option<u32>,
 }

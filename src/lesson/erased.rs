@@ -53,7 +53,8 @@ pub trait AnyLesson: Sync {
     fn topics(&self) -> &'static [Phrase] {
         &[]
     }
-    /// Returns the displayed title of the property called `name`, regardless of the settings.
+    /// Returns the displayed title of the guarantee called `name`, or `name` itself if the pattern
+    /// declares no wording for it.
     fn title_of(&self, name: &'static str) -> &'static str {
         find(name, self.phrases().guarantees).map_or(name, |phrase| phrase.title)
     }
@@ -83,7 +84,8 @@ pub trait AnyLesson: Sync {
     fn asked(&self, check: &Check) -> Vec<String>;
     /// Starts a model check.
     fn check(&self, check: &Check) -> Box<dyn Checking>;
-    /// Simulates `link` and returns its trace. The link's pattern name is ignored.
+    /// Simulates `link` with this lesson and returns the trace. The pattern name in the link is
+    /// ignored.
     fn run(&self, link: &Link) -> Trace {
         self.run_within(link, EVENTS_MAX)
     }
@@ -93,7 +95,8 @@ pub trait AnyLesson: Sync {
         let Trace { metrics, verdicts, end, .. } = self.run(link);
         Measured { metrics, verdicts, end }
     }
-    /// Measures `link` with each seed in the inclusive range `seeds`, until `take` returns false.
+    /// Measures `link` once for each seed in the inclusive range `seeds`, and passes the seed and
+    /// the result to `take`. Stops early if `take` returns false.
     fn measure_each(
         &self,
         link: &Link,
@@ -103,12 +106,13 @@ pub trait AnyLesson: Sync {
         let run = |seed: u32| link.clone().with_param("seed", Some(&seed.to_string()));
         let _ = (seeds.0..=seeds.1).all(|seed| take(seed, self.measure(&run(seed))));
     }
-    /// Starts deriving the run of `link` incrementally.
+    /// Starts simulating `link` in small slices, so that the caller can do other work in between.
     fn derive(&self, link: &Link) -> Deriving;
-    /// Simulates the first `events` events of `link`, from 1 to [`EVENTS_MAX`]. Tests use this when
-    /// many whole runs would take too long.
+    /// Simulates only the first `events` events of `link`. `events` must be between 1 and
+    /// [`EVENTS_MAX`]. Tests use this when many whole runs would take too long.
     fn run_within(&self, link: &Link, events: u32) -> Trace;
-    /// Compares the replayed state with the live state after every step.
+    /// Checks that replaying the trace of `link` gives the same state as the original simulation,
+    /// after each of its first `events` events.
     #[cfg(test)]
     fn replays(&self, link: &Link, events: u32) -> Result<(), String>;
 }
@@ -238,7 +242,8 @@ impl<L: Lesson> AnyLesson for Entry<L> {
     }
 }
 
-/// Returns the violation of the guarantee with this title, by which measurements identify it.
+/// Returns the statement that the guarantee with this title was broken. It takes a title instead of
+/// an id, because surveys and comparisons identify guarantees by title.
 pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
     let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
     lesson.statements().violation(phrase.map_or(title, |phrase| phrase.id), title)

@@ -42,11 +42,12 @@ pub struct Lasting {
     pub words: String,
     /// The state's tone.
     pub tone: Tone,
-    /// Short labels of concurrent branches, which are drawn as a fork in the lane. If empty, the
-    /// state is drawn as a bar.
+    /// Short labels of the state's parallel branches, such as concurrent versions. The diagram
+    /// draws them as a fork in the node's lane. If empty, the state is drawn as a bar.
     pub strands: Vec<String>,
-    /// The true time at which the state expires, if the node's clock keeps its rate and nothing
-    /// intervenes. `None` for a state that does not expire.
+    /// The simulated time at which the state expires, assuming that the node's clock keeps its rate
+    /// and nothing intervenes. It is global time, not a reading of the node's clock. `None` for a
+    /// state that does not expire.
     pub until: Option<Time>,
     /// The name of the resource, such as "the lease", if at most one node should hold it at a time.
     pub sole: Option<&'static str>,
@@ -69,8 +70,8 @@ impl Lasting {
 /// One cell in a row, such as an entry of a vector clock or a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cell {
-    /// The cell's key, such as "S1" or "3". It must be unique in its row, because changes are
-    /// matched by it.
+    /// The cell's key, such as "S1" or "3". It must be unique in its row, because a diff pairs old
+    /// and new cells by it.
     pub label: String,
     /// The value, in a few characters.
     pub value: String,
@@ -123,17 +124,19 @@ pub struct Mark {
     /// The name, such as "commit". Marks with the same name are drawn alike.
     pub name: String,
     /// The code of the node that the mark describes, such as a follower. Empty if the mark
-    /// describes the row's own node, in which case it covers every cell up to its position.
+    /// describes the node that owns the row. Such a mark covers every cell up to its position, as a
+    /// commit index does.
     pub whose: String,
     /// The position in the pattern's own terms, such as a log index.
     pub value: String,
-    /// The marked cell, from 1. 0 is before the first cell, and the length plus 1 is the next free
-    /// slot.
+    /// The 1-based index of the marked cell. 0 means before the first cell, and the number of cells
+    /// plus 1 means the next free slot.
     pub at: u32,
 }
 
 impl Mark {
-    /// Creates a mark of the row's own node at cell `at`, displayed as `value`.
+    /// Creates a mark that describes the node that owns the row. It is at the cell with the 1-based
+    /// index `at`, and is displayed as `value`.
     pub fn new(name: &str, value: impl ToString, at: u32) -> Mark {
         Mark { name: name.to_string(), whose: String::new(), value: value.to_string(), at }
     }
@@ -148,7 +151,8 @@ impl Mark {
         others.iter().find(|other| (&other.name, &other.whose) == (&self.name, &self.whose))
     }
 
-    /// Whether the mark has moved since `before`. A new mark has not moved.
+    /// Whether the mark's value differs from that of the same mark in `before`. Returns false if
+    /// `before` does not have the mark.
     pub fn moved(&self, before: &[Mark]) -> bool {
         self.among(before).is_some_and(|was| was.value != self.value)
     }
@@ -173,8 +177,8 @@ pub fn mark_names<'m>(marks: impl IntoIterator<Item = &'m Mark>) -> Vec<&'m str>
     names
 }
 
-/// Converts a vector clock to one cell per entry, and highlights the entry `own`. `about` returns
-/// an entry's tooltip.
+/// Converts a vector clock, given as (key, counter) pairs, to one cell per pair. The cell with the
+/// key `own` is highlighted. `label` and `about` return a cell's label and tooltip.
 pub fn clock_cells<K: Copy + PartialEq>(
     entries: impl IntoIterator<Item = (K, u64)>,
     own: K,
@@ -193,7 +197,7 @@ pub fn clock_cells<K: Copy + PartialEq>(
 /// One line of a card.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
-    /// The row's name. It must be unique in its card, because changes are matched by it.
+    /// The row's name. It must be unique in its card, because a diff pairs old and new rows by it.
     pub name: String,
     /// The value as text. For a row of cells, a summary of all of them.
     pub value: String,
@@ -263,11 +267,11 @@ pub enum Picture {
     },
     /// The pulse of a monitored node.
     Pulse {
-        /// Number of heartbeats missed since the last one.
+        /// Number of heartbeats missed since the last one that arrived.
         missed: u8,
         /// The suspicion level, as a percentage of the threshold for taking action.
         level: u16,
-        /// The alert threshold, from 0 to 100.
+        /// The alert threshold, on the same scale as `level`, or `None` if there are no alerts.
         alert: Option<u8>,
     },
     /// Stock in crates, with one pile for each version.
@@ -294,9 +298,9 @@ pub enum Picture {
     },
     /// Data that a node stores for others.
     Data {
-        /// The value, in one word.
+        /// A one-word description of the data, such as "positions".
         value: String,
-        /// The age of the value.
+        /// The age of the data, such as "up to date" or "2 s old".
         about: String,
     },
 }
@@ -361,8 +365,9 @@ pub fn beside<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<Beside<'c>> {
     now.chain(gone.map(|(_, cell)| Beside { was: Some(cell), is: None })).collect()
 }
 
-/// Returns the names of the rows that differ between `before` and `after`. A row's tone is ignored,
-/// because another node's step can change it.
+/// Returns the names of the rows in `after` that are new or differ from `before`. A row's tone is
+/// ignored, because it can change without any change to this node, as when a write at another node
+/// makes the value stale.
 pub fn changed<'c>(before: &Card, after: &'c Card) -> Vec<&'c str> {
     let same = |old: &Row, new: &Row| *old == Row { tone: old.tone, ..new.clone() };
     let was = |row: &Row| before.rows.iter().any(|old| old.name == row.name && same(old, row));

@@ -41,9 +41,9 @@ pub struct Run<'r, L: Lesson> {
 
 /// A pattern with its settings: a [`Protocol`], plus everything that the page needs to teach it.
 ///
-/// The 14 required methods give a complete, playable lesson. All other methods have defaults, and
-/// each group of them adds one feature, so a pattern can adopt the groups one at a time.
-/// `tests/extension` is a complete example.
+/// The 14 required methods give a complete, playable lesson. All other methods have defaults. Each
+/// group of them in the table below adds one feature, so a pattern can adopt the groups one at a
+/// time. `tests/extension` is a complete example.
 ///
 /// Methods without `self` describe the pattern as a whole. The others may depend on the settings
 /// that were passed to [`new`]. All of them must be deterministic, because the same link must
@@ -163,7 +163,8 @@ pub trait Lesson: Protocol {
     /// Returns the commands and faults of the default run. A link can skip any of them.
     fn script(&self) -> Vec<Cue<Self>>;
 
-    /// Returns the parts of the story. Each waits for a trigger, so the story fits any run.
+    /// Returns the parts of the story. Each part is narrated when its trigger condition occurs, not
+    /// at a fixed event, so the story adapts to any run.
     fn beats(&self) -> Vec<Beat<Self>>;
 
     /// Returns the experiments. Together they should demonstrate every claim and every deliberately
@@ -201,13 +202,13 @@ pub trait Lesson: Protocol {
     // Wording
 
     /// Returns the wording for the ids of the pattern's guarantees, story parts, experiments and
-    /// checks. A pattern without phrases uses sentences in place of ids.
+    /// checks. A pattern that returns no phrases must use displayable text as its ids.
     fn phrases() -> Phrases {
         Phrases::default()
     }
 
-    /// Returns plain statements of what happened, for verdicts. Without them, verdicts quote the
-    /// titles of guarantees and the labels of metrics.
+    /// Returns the plain sentences with which verdicts say what happened in a run. Without them,
+    /// verdicts quote the titles of guarantees and the labels of metrics.
     fn statements() -> Statements {
         Statements::default()
     }
@@ -237,14 +238,15 @@ pub trait Lesson: Protocol {
         false
     }
 
-    /// Whether the story can begin without `node`. If so, the stage shows the node only from the
-    /// first event that involves it.
+    /// Whether the story can begin without `node`. If so, the stage hides the node until the first
+    /// event that involves it.
     fn joins_later(&self, _node: NodeId) -> bool {
         false
     }
 
-    /// Returns headings, each with a hint, for the experiments that go beyond the story. A topic
-    /// has the id of its first experiment, and extends to the next topic.
+    /// Returns the headings that group the experiments beyond the story, each with a hint. A
+    /// heading's id is the id of the first experiment under it, and its group extends to the next
+    /// heading.
     fn topics() -> &'static [Phrase] {
         &[]
     }
@@ -260,14 +262,14 @@ pub trait Lesson: Protocol {
     /// [`storyboard`](Self::storyboard). Without a scene, the nodes are shown as a ring of
     /// [cards](Self::card).
     ///
-    /// The layout may depend on the settings and the room, but not on the current event, so that
-    /// items do not move during playback.
+    /// The layout may depend on the settings and on the available size (the room), but not on the
+    /// current event, so that items do not move during playback.
     fn scene(&self, _shot: &Shot<'_, Self>, _room: Room) -> Option<Scene> {
         None
     }
 
     /// Draws the picture for the pattern's card on the home page, within
-    /// [`POSTER`](crate::draw::POSTER). `shot` is the last part of the first chapter, and the
+    /// [`POSTER`](crate::draw::POSTER). `shot` is the moment of the first chapter's last part. The
     /// picture should show the failure that ends that chapter.
     fn poster(&self, _shot: &Shot<'_, Self>) -> Vec<Item> {
         Vec::new()
@@ -286,14 +288,14 @@ pub trait Lesson: Protocol {
         Vec::new()
     }
 
-    /// Returns the timer of `node` for which the stage shows a countdown while it is armed. Called
-    /// after each event at the node.
+    /// Returns the timer of `node` whose remaining time the stage shows as a countdown. The
+    /// countdown appears only while that timer is set. Called after each event at the node.
     fn awaits(&self, _world: &World<Self>, _node: NodeId) -> Option<Self::Timer> {
         None
     }
 
-    /// Returns the card of `node` for the stage, which does not show rows. Override this to skip
-    /// the rows if the cluster is large and its cards are long.
+    /// Returns the card of `node` for the stage, which ignores the card's `rows`. If the cluster is
+    /// large and its cards have many rows, override this to save the time of building them.
     fn glance(&self, world: &World<Self>, node: NodeId) -> Card {
         self.card(world, node)
     }
@@ -304,15 +306,17 @@ pub trait Lesson: Protocol {
         None
     }
 
-    /// Returns the largest number that `node` would now accept with the command `verb`, if its
-    /// state sets a limit. The command's form suggests no more than that.
+    /// Returns the largest numeric argument of the command `verb` that `node` would accept in its
+    /// current state, or `None` if the state sets no limit. The command's form suggests no more
+    /// than that.
     fn largest_number(&self, _world: &World<Self>, _node: NodeId, _verb: &str) -> Option<i64> {
         None
     }
 
     // Diagram
 
-    /// Returns a few characters with which the diagram flags `note`, or `None` for no flag.
+    /// Returns a label of a few characters that the diagram shows as a flag at the event that
+    /// announces `note`, or `None` for no flag.
     fn flag(&self, _note: &Self::Note) -> Option<String> {
         None
     }
@@ -327,11 +331,11 @@ pub trait Lesson: Protocol {
         &[]
     }
 
-    /// Returns the ongoing states of `node`, such as being in doubt or holding a lease, which are
-    /// drawn as bars on its lane.
+    /// Returns the ongoing states of `node`, such as being in doubt or holding a lease. The diagram
+    /// draws them as bars on the node's lane.
     ///
-    /// Called after each event at the node, so the result may depend only on the node's own state
-    /// and on whether it is up.
+    /// This is called only after events at the node itself. The result must therefore depend only
+    /// on the node's own state and on whether it is up.
     fn lasting(&self, _world: &World<Self>, _node: NodeId) -> Vec<Lasting> {
         Vec::new()
     }
@@ -368,7 +372,8 @@ pub trait Lesson: Protocol {
     fn exercises() -> &'static str {
         ""
     }
-    /// Returns the pattern's ready [worksheet](crate::worksheet) as a file, or `""` if it has none.
+    /// Returns the text of the pattern's built-in [worksheet](crate::worksheet) file, or `""` if it
+    /// has none.
     fn worksheet() -> &'static str {
         ""
     }
@@ -386,27 +391,30 @@ pub trait Lesson: Protocol {
         Vec::new()
     }
 
-    /// Returns the value of a line, given by chart name and line index, at true time `now`. The
-    /// world is the state after the last event. The value may depend on `now`, so a line can move
-    /// between events.
+    /// Returns the value of one line of a chart at the simulated time `now`. The first argument is
+    /// the chart's name, `line` is the line's index, and the world is the state after the last
+    /// event before `now`. The value may depend on `now`, so a line can rise or fall between
+    /// events.
     fn sample(&self, _: &str, _line: usize, _: &World<Self>, _now: Time) -> Option<f64> {
         None
     }
 
-    /// Whether `event` may cause a discontinuity in a line. Returning false only saves samples, so
-    /// true is always correct.
+    /// Whether `event` may cause a discontinuity in a chart line. If so, the line is also sampled
+    /// just before and just after the event. Returning true is always correct, and false only saves
+    /// those samples.
     fn jumps(&self, _chart: &str, _line: usize, _event: &Event<Self>) -> bool {
         true
     }
 
-    /// Returns the line of `chart` on which `event` is marked as a tick if it takes effect. For
-    /// example, a delivered heartbeat is a tick on its sender's line.
+    /// Returns the index of the line of `chart` on which `event` is marked as a tick, provided that
+    /// the event takes effect. For example, a delivered heartbeat is a tick on its sender's line.
     fn tick(&self, _chart: &str, _event: &Event<Self>) -> Option<usize> {
         None
     }
 
-    /// Returns the distribution behind a line at true time `now`, such as that of the gaps between
-    /// heartbeats. The arguments are those of [`sample`](Self::sample).
+    /// Returns the distribution from which a chart line's value is computed at the simulated time
+    /// `now`, such as that of the gaps between heartbeats. The arguments are those of
+    /// [`sample`](Self::sample).
     fn distribution(
         &self,
         _chart: &str,
@@ -425,7 +433,8 @@ pub trait Lesson: Protocol {
         None
     }
 
-    /// Returns the operator tree at true time `now`. `world` is the state after the last event.
+    /// Returns the operator tree at the simulated time `now`. `world` is the state after the last
+    /// event before that time.
     fn tree(&self, _world: &World<Self>, _now: Time) -> Tree {
         Tree::default()
     }
@@ -455,8 +464,8 @@ pub trait Lesson: Protocol {
         crate::check::begin::<Self>(check)
     }
 
-    /// Whether the protocol depends on timing. If so, results of the untimed checker do not apply
-    /// to its runs, and are not used to prove that an exercise's solution is minimal.
+    /// Whether the protocol depends on timing. If so, results of the untimed model checker do not
+    /// apply to its runs, so they are not used to prove that an exercise's solution is minimal.
     fn rests_on_time() -> bool {
         false
     }
@@ -493,22 +502,24 @@ pub trait Lesson: Protocol {
         Span(0)
     }
 
-    /// Whether a step may take longer than an animation frame. If so, each step is first dry-run
-    /// incrementally. The protocol must do its work [`in_slices`](crate::run::in_slices) and
-    /// memoize the results.
+    /// Whether simulating one step may take longer than an animation frame. If so, each step is
+    /// first dry-run in small slices, between which the page stays responsive. The protocol must do
+    /// its work [`in_slices`](crate::run::in_slices) and memoize the results, so that the real step
+    /// is then fast.
     fn is_slow(&self) -> bool {
         false
     }
 
     /// Whether [`new`](Self::new) reads the seed. If not, runs that differ only in their seed share
-    /// one instance, which is faster. True is always correct.
+    /// one instance of the lesson, which is faster. Returning true is always correct.
     fn looks_at_seed() -> bool {
         true
     }
 
     /// Whether a released version handled this step differently, because of a bug that has since
-    /// been fixed. If a shared link's digest diverges from this step on, the page reports that the
-    /// link is from an earlier version instead of reporting a mismatch.
+    /// been fixed. A shared link has a digest of its run. If the run no longer matches that digest
+    /// from this step on, the page reports that the link is from an earlier version instead of
+    /// reporting a mismatch.
     fn is_corrected(&self, _moment: &Moment<'_, Self>) -> bool {
         false
     }

@@ -48,7 +48,7 @@ pub struct Theory {
 /// The start or the end of a client operation.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Milestone {
-    /// The operation starts. The step that reports this counts as the request.
+    /// The operation starts. The step that reports this counts as the client's request.
     Begins(OpId),
     /// The operation ends, either successfully or with a final refusal.
     Completes(OpId),
@@ -68,7 +68,7 @@ pub struct Costs {
     /// Number of completed operations ([`Milestone::Completes`]).
     pub operations: u64,
     /// Number of messages on the causal chain from an operation's request to its completion, summed
-    /// over all operations. Waiting for a timer adds none.
+    /// over all operations. Waiting for a timer does not count as a message delay.
     pub message_delays: u64,
 }
 
@@ -98,7 +98,7 @@ pub fn figure(value: Option<f64>) -> String {
     let text = text.trim_end_matches('0').trim_end_matches('.');
     let (whole, rest) = text.split_at(text.find('.').unwrap_or(text.len()));
     let (sign, digits) = match whole.strip_prefix('-') {
-        // Avoid a negative zero.
+        // A small negative number rounds to "-0". Show it without the sign.
         Some("0") if rest.is_empty() => ("", "0"),
         Some(digits) => ("−", digits),
         None => ("", whole),

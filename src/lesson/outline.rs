@@ -10,6 +10,6 @@ pub struct Outline {
     pub words: String,
     /// The members of the group.
     pub nodes: Vec<NodeId>,
-    /// The style, which matches the messages that formed the group.
+    /// The drawing style. Use that of the messages that formed the group.
     pub look: Look,
 }

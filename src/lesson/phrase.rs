@@ -26,7 +26,7 @@ pub struct Elsewhere {
     pub part: &'static str,
     /// The index of the answer that is correct in this run.
     pub answer: usize,
-    /// The link without the pattern's name.
+    /// The run's link, without the pattern's name.
     pub run: &'static str,
 }
 
@@ -35,15 +35,15 @@ pub struct Elsewhere {
 pub struct Phrases {
     /// The guarantees, each with a description. The id is the property's name.
     pub guarantees: &'static [Phrase],
-    /// The story's parts, each with the text that is shown if it does not occur. The id is the
-    /// title of the [`Beat`](super::Beat).
+    /// The story's parts, each with the text that is shown if the part does not occur. A part's id
+    /// is the `title` field of its [`Beat`](super::Beat).
     pub parts: &'static [Phrase],
     /// The experiments, each with a hint about what to watch for.
     pub experiments: &'static [Phrase],
     /// The model checks.
     pub checks: &'static [Phrase],
-    /// Pairs of a guarantee's id and its stable name in exports. In a pattern without `guarantees`
-    /// phrases, the exported name is also the property's name.
+    /// Pairs of a guarantee's id and its stable name in exports. A pattern that leaves `guarantees`
+    /// empty names its properties by their exported names instead of by their ids.
     pub exported: &'static [(&'static str, &'static str)],
     /// Runs in which the prediction questions have other answers than in the story.
     pub elsewhere: &'static [Elsewhere],
@@ -65,7 +65,7 @@ pub const fn said_of(id: &str, all: &'static [Phrase]) -> &'static Phrase {
     panic!("no phrase has this id")
 }
 
-/// Returns the description in `all` for this id.
+/// Returns the description for this id from `all`, a list of (id, description) pairs.
 ///
 /// # Panics
 ///
@@ -81,8 +81,8 @@ pub const fn described_by(id: &str, all: &'static [(&'static str, &'static str)]
     panic!("nothing is said of this id")
 }
 
-/// Pairs each option of a parameter with its description from `all`, which must list the options in
-/// the same order.
+/// Pairs each keyword in `words`, the options of a parameter, with its description. `all` holds
+/// (keyword, description) pairs, and must list the same keywords in the same order.
 pub const fn described<const N: usize>(
     words: [&'static str; N],
     all: &'static [(&'static str, &'static str)],
@@ -126,7 +126,8 @@ impl Phrases {
         }
     }
 
-    /// Returns the id, if any, and the exported name of the property called `name`.
+    /// Returns the id and the exported name of a guarantee. `name` may be either of the two. For a
+    /// guarantee that is not in `exported`, returns no id and `name` itself.
     pub(crate) fn export(&self, name: &'static str) -> (Option<&'static str>, &'static str) {
         let known = self.exported.iter().find(|(id, export)| *id == name || *export == name);
         known.map_or((None, name), |(id, export)| (Some(id), export))

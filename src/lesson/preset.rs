@@ -1,4 +1,5 @@
-//! Experiments: predefined links that demonstrate a claim or a mistake.
+//! Experiments: predefined links that demonstrate one of a pattern's claims, or what fails when one
+//! of its rules is left out.
 
 use super::phrase::Phrase;
 

@@ -1,4 +1,5 @@
-//! `Shot`, the input for drawing a scene: the typed state of a finished run at one event.
+//! `Shot`, the input for drawing a scene: the state of a finished run at one event, with the
+//! pattern's own types.
 
 use super::direction::Direction;
 use super::look::Look;
@@ -42,7 +43,8 @@ impl<'s, P: Protocol> Shot<'s, P> {
         self.trace.record(self.event).time
     }
 
-    /// Returns whether the story gives this cue.
+    /// Returns whether the current chapter or story part sets this cue, a named flag that changes
+    /// what the scene draws.
     pub fn has_cue(&self, cue: &str) -> bool {
         self.direction.cues.contains(&cue)
     }
@@ -57,7 +59,8 @@ impl<'s, P: Protocol> Shot<'s, P> {
         !self.world.reaches(a, b) || !self.world.reaches(b, a)
     }
 
-    /// Returns every note so far, oldest first, with its event and its node.
+    /// Returns every note that a node has announced so far, oldest first, as (event number, node,
+    /// note).
     pub fn notes(&self) -> &'s [(u32, NodeId, P::Note)] {
         &self.notes[..self.notes.partition_point(|(event, ..)| *event <= self.event)]
     }
@@ -75,8 +78,8 @@ impl<'s, P: Protocol> Shot<'s, P> {
     /// lost.
     pub fn flights(&self) -> Vec<(Flight, Sent<'s, P>)> {
         let visible = visible_flights(self.trace, self.event, self.direction).into_iter();
-        // Hide a message that was lost because its receiver was down, once the receiver has
-        // restarted. Otherwise the node would seem to still lose messages.
+        // A message that was lost because its receiver was down is shown only while the receiver is
+        // still down. Otherwise a restarted node would seem to keep losing messages.
         let visible = visible.filter(|flight| {
             let message = &self.trace.letters[flight.id as usize];
             !matches!(message.ending, Ending::Lost(_, Loss::Down))

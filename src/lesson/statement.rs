@@ -16,7 +16,7 @@ pub struct Statements {
     metrics: &'static [Quantity],
 }
 
-/// The two outcomes of a guarantee.
+/// The statements for the two outcomes of a guarantee: it was broken, or it was not.
 #[derive(Copy, Clone, Debug)]
 pub struct Statement {
     guarantee: &'static str,
@@ -24,11 +24,11 @@ pub struct Statement {
     absent: &'static str,
 }
 
-/// Declares the outcomes of the guarantee with this name.
+/// Declares the statements for the guarantee with this id.
 ///
-/// `happened` describes a violation or, for a "sometimes" property, the state that is reached.
-/// `absent` is its negation. The word "yet" may be appended to `absent`, unless the guarantee is
-/// checked only at the end of a run.
+/// `happened` describes a violation. For a "sometimes" property, which asks that some state is
+/// reached, it describes that state. `absent` is the negation of `happened`. It must still read
+/// well with "yet" appended, unless the guarantee is checked only at the end of a run.
 pub const fn statement(
     guarantee: &'static str,
     happened: &'static str,
@@ -37,7 +37,7 @@ pub const fn statement(
     Statement { guarantee, happened, absent }
 }
 
-/// The statement of a metric's value, for the goals of exercises.
+/// The sentence template that states a metric's value, for feedback on the goals of exercises.
 #[derive(Copy, Clone, Debug)]
 pub struct Quantity {
     metric: &'static str,
@@ -65,12 +65,14 @@ pub const fn quantity(metric: &'static str, unit: Unit, template: &'static str) 
 }
 
 impl Quantity {
-    /// Sets the text that replaces the verdict if the metric is 0 and the goal requires more.
+    /// Sets the feedback that is shown instead of the template if the metric is 0 and the
+    /// exercise's goal requires more.
     pub const fn if_zero(self, text: &'static str) -> Quantity {
         Quantity { zero: Some(text), ..self }
     }
 
-    /// Sets the text that replaces the verdict if the metric has no value.
+    /// Sets the feedback that is shown instead of the template if the run has no value for the
+    /// metric.
     pub const fn if_unmeasured(self, text: &'static str) -> Quantity {
         Quantity { unmeasured: Some(text), ..self }
     }
@@ -88,7 +90,8 @@ impl Quantity {
         self.template.replace("{}", &self.with_noun(value))
     }
 
-    /// Returns the statement that the metric has a bound. `qualifier` is "at least", for example.
+    /// Returns the template filled in with a bound instead of a value, such as "at least 3
+    /// queries". `qualifier` is the text before the number.
     pub(crate) fn describe_bound(&self, qualifier: &str, bound: f64) -> String {
         let amount = match self.unit {
             Unit::Count(_, many) if bound == 0.0 && qualifier != "at least" => format!("no {many}"),
@@ -106,8 +109,9 @@ impl Quantity {
         }
     }
 
-    /// Formats a value without its noun. Times are not rounded to three digits, because a near miss
-    /// would then read the same as its goal.
+    /// Formats a value without the noun of a count. Times keep up to three decimals. If they were
+    /// rounded to three significant digits, a time that just misses a goal would read the same as
+    /// the goal.
     pub(crate) fn amount(&self, value: f64) -> String {
         let digits = |value: f64| figure(Some(value)).replace('\u{202f}', ",");
         match self.unit {
@@ -121,17 +125,19 @@ impl Quantity {
 }
 
 impl Statements {
-    /// Creates the table. If several guarantees are broken, the first one listed is reported.
+    /// Creates a pattern's statements. List the guarantees by importance: if several are broken,
+    /// the first one is reported.
     pub const fn new(guarantees: &'static [Statement], metrics: &'static [Quantity]) -> Statements {
         Statements { guarantees, metrics }
     }
 
-    /// Returns the position of a guarantee in the table.
+    /// Returns the index of a guarantee in `guarantees`. A lower index means more important.
     pub(crate) fn rank(&self, guarantee: &str) -> Option<usize> {
         self.guarantees.iter().position(|it| it.guarantee == guarantee)
     }
 
-    /// Returns the verdict whose guarantee is listed first.
+    /// Returns the verdict whose guarantee is listed first. A guarantee that is not listed at all
+    /// ranks before the listed ones.
     pub fn most_important<'v>(
         &self,
         verdicts: impl Iterator<Item = &'v Verdict>,
@@ -149,13 +155,15 @@ impl Statements {
         Some(self.guarantees[self.rank(guarantee)?].absent)
     }
 
-    /// Returns the statement that a guarantee was broken. Without one, it quotes the title.
+    /// Returns the statement that a guarantee was broken. If the pattern declares none, returns a
+    /// generic statement that quotes `title`.
     pub fn violation(&self, guarantee: &str, title: &str) -> String {
         let quoted = || format!("a guarantee was broken (“{title}”)");
         self.happened(guarantee).map_or_else(quoted, str::to_string)
     }
 
-    /// Returns the violation of `verdict` with a capital letter.
+    /// Returns the statement that the guarantee of `verdict` was broken, with its first letter
+    /// capitalized.
     pub fn headline(&self, verdict: &Verdict) -> String {
         capital(&self.violation(verdict.name, verdict.title))
     }

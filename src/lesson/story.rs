@@ -17,10 +17,12 @@ pub type Pick<P> = Box<dyn Fn(NodeId, NodeId, &<P as Protocol>::Message) -> bool
 pub enum Cue<P: Protocol> {
     /// An intervention at a fixed time.
     At(Time, Intervention<P>),
-    /// An intervention with a delay after the first step at which the condition holds.
+    /// An intervention that happens a fixed delay after the first step at which the condition
+    /// holds.
     Once(Condition<P>, Span, Intervention<P>),
-    /// A fault for the first sent message that matches, whatever its ordinal. The string describes
-    /// the fault in advance: "the write to Clinic D is slow".
+    /// A fault for the first message that matches the predicate, however many messages were sent
+    /// before it. The string describes the fault while the message is not yet known, such as "the
+    /// write to Clinic D is slow".
     Sent(Pick<P>, MessageFault, String),
 }
 
@@ -39,7 +41,8 @@ impl<P: Protocol> Cue<P> {
         Cue::Once(Box::new(when), wait, act)
     }
 
-    /// Applies `fate` to the first message that matches `pick`. `words` describes this in advance.
+    /// Applies the fault `fate` to the first message that matches `pick`. `words` describes the
+    /// fault while that message is not yet known.
     pub fn sent(
         pick: impl Fn(NodeId, NodeId, &P::Message) -> bool + 'static,
         fate: MessageFault,
@@ -116,7 +119,8 @@ impl<'m, P: Protocol> Moment<'m, P> {
 /// A part of the story. It waits for a trigger and then narrates what happened. If the trigger
 /// never occurs, the story says so.
 pub struct Beat<P: Protocol> {
-    /// The part's id. A pattern without ids uses a title that is true under all settings.
+    /// The part's id. A pattern without phrases puts the displayed title here, which must then be
+    /// true under all settings.
     pub title: &'static str,
     /// The trigger: returns the narration if the part occurs at this moment.
     pub when: fn(&Moment<'_, P>) -> Option<String>,
@@ -127,7 +131,8 @@ pub struct Beat<P: Protocol> {
     pub predict: Option<Prediction<P>>,
 }
 
-/// A question about what happens next. The run itself determines the answer.
+/// A question that asks the learner to predict what happens next. The correct answer is not fixed,
+/// but is read from the rest of the run.
 pub struct Prediction<P: Protocol> {
     /// The question.
     pub question: &'static str,
@@ -135,7 +140,7 @@ pub struct Prediction<P: Protocol> {
     pub premise: fn(&Moment<'_, P>) -> bool,
     /// The answers to choose from.
     pub options: &'static [&'static str],
-    /// Called on each step after the part: returns the index of the option that the step proves
-    /// correct.
+    /// Called for each step after the part, until it returns the index of the option that turned
+    /// out to be correct.
     pub settle: fn(&Moment<'_, P>) -> Option<usize>,
 }

@@ -1,7 +1,8 @@
 //! The story of a pattern that draws a scene: its chapters and their parts.
 //!
-//! A chapter is a link, so its run is fixed and its parts are tied to event numbers. Any other run
-//! of the pattern is narrated by [`Lesson::beats`](super::Lesson::beats), which fit every run.
+//! A chapter is one fixed link, so its run is always the same and its parts can be tied to event
+//! numbers. Any other run of the pattern is narrated by [`Lesson::beats`](super::Lesson::beats),
+//! whose parts wait for trigger conditions instead.
 
 use crate::draw::Color;
 use crate::link::Link;
@@ -12,18 +13,19 @@ use crate::run::trace::{NarratedPart, Question};
 pub struct Storyboard {
     /// The chapters, in order.
     pub chapters: &'static [Chapter],
-    /// The settings above the scene: the parameter's name and a short label. A parameter is left
-    /// out while it does not [apply](super::Param::applies).
+    /// The settings that are shown above the scene, as (parameter name, short label) pairs. A
+    /// parameter is left out while it does not [apply](super::Param::applies).
     pub settings: &'static [(&'static str, &'static str)],
     /// Display names for the values of those settings: the value in a link, and its name.
     pub value_names: &'static [(&'static str, &'static str)],
-    /// The words that texts mark as `[[word]]`.
+    /// The colored words. The text of a part refers to one as `[[word]]`.
     pub words: &'static [Word],
     /// The ids of the three experiments to try first.
     pub suggested: &'static [&'static str],
 }
 
-/// A word of the story in the color of the thing that it names.
+/// A word in the story's text that is shown in the same color as the thing that it names in the
+/// scene.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Word {
     /// The text between the brackets.
@@ -53,12 +55,13 @@ pub struct Chapter {
     pub title: &'static str,
     /// The chapter's link, without the pattern's name: `r=1&w=1`.
     pub query: &'static str,
-    /// Cues that the scene gets throughout the chapter.
+    /// The cues that are set throughout the chapter. A cue is a named flag that changes what the
+    /// scene draws.
     pub cues: &'static [&'static str],
     /// Settings that are not shown above the scene, because they have not been introduced yet.
     pub hidden_settings: &'static [&'static str],
-    /// Whether the event line and the labels of the diagram are hidden, because they would show a
-    /// mechanism that is not introduced yet.
+    /// Whether to hide the caption of the current event and the labels in the diagram, because they
+    /// would show a mechanism that the story has not introduced yet.
     pub hides_mechanism: bool,
     /// The parts, in order. The first is at the event where the link opens.
     pub parts: &'static [Part],
@@ -77,13 +80,13 @@ pub struct Part {
     pub text: &'static str,
     /// The keys of the scene's items to highlight.
     pub focus: &'static [&'static str],
-    /// Cues that the scene gets at this part only.
+    /// The cues that are set for this part only, in addition to the chapter's.
     pub cues: &'static [&'static str],
     /// A question that the next part answers.
     pub quiz: Option<Quiz>,
     /// The text behind "More detail", or `""`.
     pub detail: &'static str,
-    /// Other runs to offer: a button's label and a link without the pattern's name.
+    /// Other runs that the part offers as buttons: (label, link without the pattern's name).
     pub runs: &'static [(&'static str, &'static str)],
 }
 
@@ -147,8 +150,8 @@ impl Part {
 }
 
 impl Storyboard {
-    /// Returns the index of the chapter whose run `link` asks for, whatever the order of its
-    /// parameters.
+    /// Returns the index of the chapter that has the same run as `link`. The order of the link's
+    /// parameters does not matter.
     pub fn chapter_of(&self, link: &Link) -> Option<usize> {
         self.chapters.iter().position(|chapter| {
             let own = chapter.link(&link.pattern);
@@ -170,7 +173,7 @@ impl Chapter {
         Link::parse(&format!("{pattern}?{}", self.query))
     }
 
-    /// Returns the parts in the form in which a trace holds its story.
+    /// Converts the chapter's parts to `NarratedPart`s, the type in which a trace stores its story.
     pub(crate) fn narrated(&self) -> Vec<NarratedPart> {
         let narrate = |(place, part): (usize, &Part)| NarratedPart {
             name: part.id,

@@ -6,7 +6,8 @@
 pub struct Study {
     /// The parameter whose values are most worth comparing side by side, with the same seed.
     pub compare: Option<&'static str>,
-    /// A link query, such as `workload=probe`, under which a survey measures the pattern instead of
-    /// the story's script. Empty if the script is the best workload.
+    /// A link query for surveys, such as `workload=probe`. It replaces the story's script with a
+    /// workload that is better suited to measuring the pattern. Empty if the script is the best
+    /// workload.
     pub measure: &'static str,
 }

@@ -1,4 +1,5 @@
-//! Parameter sweeps: predefined surveys that plot metrics against the values of one parameter.
+//! Parameter sweeps: predefined surveys that run many seeds for each value of one parameter, and
+//! plot metrics against those values.
 //!
 //! Each point of a plot is the mean of a metric over many seeds:
 //!
@@ -75,9 +76,9 @@ pub struct Setting {
 pub struct Sweep {
     /// The name on the command line, such as "unavailability".
     pub name: &'static str,
-    /// The question: "What a shorter lease costs".
+    /// The question that the sweep answers, such as "What a shorter lease costs".
     pub title: &'static str,
-    /// A hint about what to look for in the result, and its cause.
+    /// A hint that says what to look for in the result, and why it happens.
     pub watch: &'static str,
     /// The number of the claim that the sweep demonstrates, from 1.
     pub claim: u8,
@@ -107,7 +108,8 @@ impl Sweep {
     /// Maximum total number of runs.
     pub const RUNS_MAX: usize = 4_000;
 
-    /// Returns the link for a series, before the swept parameter is set.
+    /// Returns the link for the series `setting`: the base query plus the series' own query. The
+    /// parameter on the x-axis is not set yet.
     pub fn link(&self, pattern: &str, setting: &Setting) -> Link {
         let (base, more) = (self.base, setting.link);
         let (base, more) = (format!("{pattern}?{base}"), format!("{pattern}?{more}"));

@@ -1,8 +1,8 @@
 //! Learner-facing text that all patterns share: event captions, descriptions of interventions, and
 //! linearizability verdicts.
 //!
-//! Each sentence is built from facts. Text that is specific to a pattern is in that pattern's
-//! `text` module.
+//! The functions only format the facts that they are given. Text that is specific to a pattern is
+//! in that pattern's `text` module.
 
 use crate::link::actor::Actor;
 use crate::sim::SortedSet;
@@ -46,13 +46,13 @@ pub(crate) fn fsync_completed(node: &str) -> String {
     format!("The forced write of {node} is on disk.")
 }
 
-/// Returns the caption for a client command.
+/// Returns the caption for a client command. `void` is the reason that it had no effect, if any.
 pub(crate) fn command_issued(node: &str, command: &dyn Display, void: Option<&str>) -> String {
     with_effect(format!("{node} is asked: {command}"), void)
 }
 
-/// Turns the description of an intervention into a sentence, and adds the reason if it had no
-/// effect.
+/// Turns the description of an intervention into a sentence. If the intervention had no effect,
+/// `void` is the reason, which is appended.
 pub(crate) fn with_effect(words: String, void: Option<&str>) -> String {
     match void {
         None => format!("{}.", capital(&words)),
@@ -73,8 +73,9 @@ pub fn many(count: impl Into<u64>, what: &str) -> String {
     }
 }
 
-/// Splits `text` into pieces, each with whether it is a vector such as `[1, 0]` that must stay on
-/// one line. A vector that is too long for a narrow column counts as ordinary text.
+/// Splits `text` into pieces. The flag is true for a piece that is a vector such as `[1, 0]`, which
+/// must not be wrapped across lines. A vector that is too long for a narrow column counts as
+/// ordinary text.
 pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
     const LENGTH_MAX: usize = 36;
     let (mut pieces, mut start) = (Vec::new(), 0);
@@ -91,8 +92,8 @@ pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
     pieces
 }
 
-/// Capitalizes the first character if it is a Latin-1 letter. Symbols such as φ are unchanged, and
-/// the page needs no Unicode case tables.
+/// Capitalizes the first character if it is a Latin-1 letter. This leaves symbols such as φ
+/// unchanged, and keeps the Unicode case tables out of the page's WebAssembly.
 pub fn capital(text: &str) -> String {
     let large = |letter: char| match u8::try_from(letter) {
         Ok(small @ (b'a'..=b'z' | 0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(small - 0x20),
@@ -102,10 +103,10 @@ pub fn capital(text: &str) -> String {
     chars.next().map(large).into_iter().chain(chars).collect()
 }
 
-// Histories.
+// Linearizability verdicts.
 
-/// Returns the reason that a history is not linearizable. `operations` is the smallest set that
-/// proves it.
+/// Returns the reason that a history is not linearizable. `operations` is the smallest set of
+/// operations for which no valid order exists.
 pub fn no_order(operations: &[String]) -> String {
     format!("no order explains: {}", operations.join("; "))
 }

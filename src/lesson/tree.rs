@@ -19,18 +19,19 @@ use crate::sim::time::NodeId;
 /// An operator tree at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tree {
-    /// The question that the tree computes, in one line.
+    /// A one-line description of the query that the tree answers.
     pub title: String,
     /// A short summary of the result once it is available, such as "7 rows". The rows are the
     /// root's output.
     pub result: Option<String>,
     /// Sentences about the whole tree, such as how it was chosen and its current status.
     pub remarks: Vec<String>,
-    /// The names of the values shown on every edge, such as "rows" and "bytes".
+    /// The names of the statistics that are shown for every operator's output, such as "rows" and
+    /// "bytes".
     pub columns: Vec<&'static str>,
     /// The operators in depth-first preorder.
     pub operators: Vec<Operator>,
-    /// The equivalent trees, including this one.
+    /// All candidate trees for the same query, including this one.
     pub alternatives: Vec<Alternative>,
 }
 
@@ -66,8 +67,8 @@ impl Progress {
 /// A node of the tree, with the edge to its parent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Operator {
-    /// The depth, which is 0 only for the root. The parent is the nearest preceding operator that
-    /// is one level higher.
+    /// The depth, which is 0 only for the root. The parent is the nearest preceding operator whose
+    /// depth is one less.
     pub depth: u16,
     /// A short description, such as "join on symbol".
     pub label: String,
@@ -86,7 +87,7 @@ pub struct Operator {
     pub weight: u64,
 }
 
-/// A value shown on an edge.
+/// One statistic of an operator's output, or one estimated cost of an alternative.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
     /// The value with its unit. Empty if it is not known yet.
@@ -102,7 +103,7 @@ impl Reading {
     }
 }
 
-/// A candidate tree for the same question, which may be the chosen one.
+/// A candidate tree for the same query, which may be the chosen one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Alternative {
     /// A short label, such as "hash join".

@@ -38,7 +38,8 @@ pub trait Choice: Copy + PartialEq + 'static {
 /// Declares an enum whose variants are the options of a parameter.
 ///
 /// Write each variant as `Variant = "word", "description";`. If the descriptions are kept
-/// elsewhere, write `enum Name with MEANINGS { Variant = "word"; }`.
+/// elsewhere, write `enum Name with MEANINGS { Variant = "word"; }`, where `MEANINGS` is a constant
+/// that lists (word, description) pairs in the order of the variants.
 #[macro_export]
 macro_rules! choice {
     ($(#[$about:meta])* $seen:vis enum $name:ident with $means:path {

@@ -6,7 +6,7 @@ use std::fmt;
 /// An invalid part of a link, and how it was handled.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Complaint {
-    /// The part as typed, truncated if it is very long.
+    /// The invalid part as the user entered it, truncated if it is very long.
     pub part: String,
     /// A sentence that says what is wrong and what is used instead.
     pub why: String,

@@ -1,7 +1,7 @@
-//! Undoes HTML damage to a link. Decodes escapes such as `&amp;`, and restores text that was
-//! wrongly decoded as an entity, such as `&cent` turned into `¢`.
+//! Repairs a link that has passed through HTML. Decodes escapes such as `&amp;`, and restores text
+//! that was wrongly decoded as an entity, such as `&cent` turned into `¢`.
 
-/// The entities for characters that occur in links. `&` comes first, and may be escaped repeatedly.
+/// The HTML entities for characters that occur in links, as (name, decoded text) pairs.
 const ENTITIES: &[(&str, &str)] = &[
     ("amp", "&"),
     ("#38", "&"),
@@ -34,7 +34,8 @@ const ENTITIES: &[(&str, &str)] = &[
     ("zerowidthspace", ""),
 ];
 
-/// Legacy entities that browsers decode even without a semicolon, which corrupts a name after `&`.
+/// Legacy entities that browsers decode even without a semicolon. This corrupts a parameter whose
+/// name starts with one of them: `&center=1` becomes `¢er=1`.
 const LEGACY_ENTITIES: &[(char, &str)] = &[
     ('¢', "&cent"),
     ('©', "&copy"),
@@ -70,7 +71,8 @@ pub(super) fn without_entities(text: &str) -> String {
             continue;
         }
         let mut sign = "&";
-        // Text that was escaped twice has `&amp;amp;`.
+        // Keep decoding while the result is `&`, because text that was escaped twice has
+        // `&amp;amp;`.
         while let Some((name, after)) = entity(rest).filter(|_| sign == "&") {
             (sign, rest) = (name, after);
         }

@@ -1,13 +1,13 @@
-//! Parses and formats links. Parsing never fails, knows no pattern, and preserves what the user
-//! typed.
+//! Parses and formats links. Parsing never fails, does not depend on any pattern, and preserves the
+//! text that the user entered.
 //!
 //! ```text
 //! #/quorum?n=5&r=2&w=2&seed=7&do=12ms.crash.E~40ms.restart.E&skip=2&at=17&run=24-kD93…
 //!   pattern └─── parameters ──┘ └───── interventions ──────┘ script └view┘ └── digest ──┘
 //! ```
 //!
-//! An [`exercise`](crate::exercise) adds parts of its own, and so do annotations of a run:
-//! `note=17.Why+does+D+wait%3F`.
+//! A link to an [`exercise`](crate::exercise) has further parts, such as `exercise=` and `goal=`. A
+//! run can also be annotated, with the event number and a text: `note=17.Why+does+D+wait%3F`.
 //!
 //! Damage from mail, chat and wiki software is undone here (`pasted.rs`). Misspelled settings and
 //! interventions are interpreted later, once the pattern's declarations are known.
@@ -27,7 +27,7 @@ pub use complaint::Complaint;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
-/// Maximum length of a link, in bytes. A percent-encoded byte counts as one.
+/// Maximum length of a link, in bytes. A percent-encoded byte such as `%20` counts as one byte.
 pub const LENGTH_MAX: usize = 120 * 1_024;
 
 /// Returns the length of `text` as [`LENGTH_MAX`] counts it.
@@ -36,10 +36,14 @@ pub fn length(text: &str) -> usize {
     text.len() - 2 * text.as_bytes().windows(3).filter(|three| is_code(three)).count()
 }
 
-/// The name of the placeholder parameter that replaces an overlong link. No pattern declares it.
+/// The name of a placeholder parameter, which holds the start of a link that exceeds `LENGTH_MAX`.
+/// No pattern declares it, so it produces a complaint.
 pub(crate) const TOO_LONG: &str = "…";
 
 /// The fragment of a URL: the whole input of a run, plus the state of the view.
+///
+/// A field that is described as "as typed" holds the text from the link, which has not been
+/// validated yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
     /// The pattern's name; empty for the home page.
@@ -48,15 +52,15 @@ pub struct Link {
     pub exercise: Option<String>,
     /// Parameters as typed, unknown ones included, in the order in which they were typed.
     pub params: Vec<(String, String)>,
-    /// The interventions that the exercise provides, as typed.
+    /// The interventions that are part of the exercise's setup (`given=`), as typed.
     pub given: Vec<String>,
-    /// Interventions as typed, in order.
+    /// The user's own interventions (`do=`), in order and as typed.
     pub acts: Vec<String>,
     /// The lines of the story's script to skip, as typed.
     pub skips: Vec<String>,
     /// The exercise's goals, as typed.
     pub goal: Option<String>,
-    /// The exercise's budget, as typed.
+    /// The exercise's budget, which limits the interventions that a solution may use, as typed.
     pub may: Option<String>,
     /// The task text of a custom exercise.
     pub task: Option<String>,
@@ -66,13 +70,15 @@ pub struct Link {
     pub at: Option<String>,
     /// The node, message or event that is selected, as typed.
     pub select: Option<String>,
-    /// The event that the selected one is compared with, as typed.
+    /// The node or event that the selection is compared with, as typed.
     pub with: Option<String>,
-    /// The cut through the lanes, as typed.
+    /// A cut through the space-time diagram, given as the last included event of each node, as
+    /// typed.
     pub cut: Option<String>,
     /// Whether the diagram shows each event's vector clock, as typed.
     pub clocks: Option<String>,
-    /// Whether only the stage, the diagram and the playback controls are shown, as typed.
+    /// The compact view to use when the lab is embedded in another page, such as `1` or `story`, as
+    /// typed.
     pub embed: Option<String>,
     /// The digest of the run that was shared.
     pub run: Option<String>,
@@ -88,8 +94,8 @@ impl Link {
     pub fn parse(text: &str) -> Link {
         let size = length(text);
         let link = (size <= LENGTH_MAX).then(|| Link::read(text));
-        // Also check the length after percent-encoding, which can make a link longer. Otherwise an
-        // accepted link could be too long to parse once it is shared.
+        // Also check the length of the link's formatted address, which can be longer than `text`.
+        // Otherwise a link could be accepted now, but be too long to parse once it is shared.
         let fits = |link: &Link| size < LENGTH_MAX / 4 || length(&link.address()) <= LENGTH_MAX;
         link.filter(fits).unwrap_or_else(|| Link::too_long(text))
     }
@@ -122,15 +128,16 @@ impl Link {
         link
     }
 
-    /// Returns the stand-in for an overlong link: its pattern, and its start as an unknown
-    /// parameter.
+    /// Returns the stand-in for an overlong link. It keeps the pattern's name, and holds the first
+    /// 200 characters of `text` in the parameter `TOO_LONG`.
     fn too_long(text: &str) -> Link {
         let beginning: String = text.chars().take(200).collect();
         let pattern = Link::parse(&beginning).pattern;
         Link { params: vec![(TOO_LONG.to_string(), beginning)], ..Link::of(&pattern) }
     }
 
-    /// Returns the last value typed for the parameter `name`.
+    /// Returns the value of the parameter `name`. If the link repeats the name, returns the last
+    /// value.
     pub fn param(&self, name: &str) -> Option<&str> {
         let typed = self.params.iter().rev().find(|(typed, _)| typed == name);
         typed.map(|(_, value)| value.as_str())
@@ -191,9 +198,10 @@ impl<'de> Deserialize<'de> for Link {
 }
 
 impl Link {
-    /// Returns the URL-safe form of the link, which survives mail, chat and Markdown. It has no
-    /// bare `%`, and ends with a letter or a digit, because such software treats other trailing
-    /// characters as punctuation. One digest in 32 ends with `_` or `-`.
+    /// Returns the URL-safe form of the link, which survives mail, chat and Markdown. Every literal
+    /// `%` is encoded. A trailing `_` or `-` is encoded too, because such software would treat it
+    /// as punctuation and cut it off. That case is common: one digest in 32 ends with one of the
+    /// two.
     pub fn address(&self) -> String {
         let mut text = self.text("-_.,:");
         escape_last(&mut text, &['_', '-']);
@@ -207,8 +215,8 @@ impl Link {
         if encoded.contains('%') {
             parts.push(pasted::VERBATIM_MARKER.to_string());
         }
-        // `~` separates the options of a multi-valued parameter, just as it separates
-        // interventions.
+        // Leave `~` unencoded in values. It separates the options of a multi-valued parameter, just
+        // as it separates interventions.
         let also_between = format!("{also}~");
         parts.extend(
             self.exercise.iter().map(|name| format!("exercise={}", encode_value(name, also))),
@@ -222,8 +230,9 @@ impl Link {
             }
             let all: Vec<String> = acts.iter().map(|act| encode(act, also)).collect();
             let mut all = all.join("~");
-            // The parser treats an encoded `~` as a separator if the list has no literal `~`.
-            // Prepend a literal one if the list would otherwise be misread.
+            // If a list of interventions has no literal `~`, the parser assumes that other software
+            // encoded the separators, and also splits at `%7E`. If that would misread this list,
+            // prepend a literal `~` to prevent it.
             if all.contains('%') && !all.contains('~') && parts::acts(&all) != *acts {
                 all.insert(0, '~');
             }
@@ -276,7 +285,8 @@ fn encode_text(text: &str) -> String {
     encode_value(text.trim(), "-_.").replace("%20", "+")
 }
 
-/// Percent-encodes a value. A leading `3D` is escaped, because `=3D` looks like quoted-printable.
+/// Percent-encodes a value. A leading `3D` is escaped too. Otherwise `name=3D…` would look like
+/// quoted-printable mail encoding, and the parser would decode it.
 fn encode_value(value: &str, also: &str) -> String {
     let text = encode(value, also);
     if text.starts_with("3D") { format!("%33{}", &text[1..]) } else { text }
@@ -290,8 +300,9 @@ fn escape_last(text: &mut String, signs: &[char]) {
     }
 }
 
-/// Percent-encodes everything but ASCII letters, digits and `also`. A `%` in `also` is kept unless
-/// two hexadecimal digits follow, so that `5%` stays readable and unambiguous.
+/// Percent-encodes everything but ASCII letters, digits and the characters in `also`. If `also`
+/// contains `%`, a `%` is still encoded when two hexadecimal digits follow it. So `5%` stays
+/// readable, but never looks like an escape.
 pub fn encode(text: &str, also: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for (at, c) in text.char_indices() {

@@ -1,8 +1,9 @@
 //! Splits a link into its parts at `&`, and a list of interventions at `~`.
 //!
-//! A free-text argument of an intervention may contain any character. So a percent-encoded or
-//! mangled `&` or `~` is treated as a separator only outside free text, or if no other
-//! interpretation is valid.
+//! Other software may have percent-encoded or replaced these separators, so variants such as `%7E`
+//! and `;` are accepted too. But a free-text argument of an intervention may contain any character.
+//! Inside free text, a variant therefore counts as a separator only if the context shows that it is
+//! one.
 
 use super::decode;
 use super::intervention::{holds_text, loose_time};
@@ -47,10 +48,12 @@ pub(super) fn parts(query: &str) -> Vec<(String, &str)> {
     all
 }
 
-/// Splits `part` at each `;` that is followed by another name.
+/// Splits `part` at each `;` that stands for `&`, which is one that is followed by `name=`. Inside
+/// free text, the name must also be a reserved one.
 fn pieces(part: &str) -> Vec<&str> {
     let (mut all, mut start) = (Vec::new(), 0);
-    // The start of the current intervention, in which a `;` may be free text.
+    // The offset at which the current intervention starts, or `None` outside a list of
+    // interventions. It is needed to tell whether a `;` may be part of free text.
     let mut act = None;
     for (at, c) in part.char_indices() {
         match c {
@@ -89,7 +92,8 @@ pub(super) fn acts(value: &str) -> Vec<String> {
             all.push(text);
             continue;
         }
-        // Software that encodes `~` also writes a space as `+`.
+        // This text had its separators mangled. Software that percent-encodes `~` also writes a
+        // space as `+`, so decode that too unless the list still has a literal `~`.
         let text = if is_exact { text } else { decode(&one.replace('+', " ")) };
         let mut start = 0;
         for (from, to) in separators {
@@ -115,7 +119,9 @@ pub(super) fn ends_with_text(link: &str) -> bool {
     acts.and_then(|(_, value)| self::acts(value).pop()).is_some_and(|act| holds_text(&act))
 }
 
-/// Returns the start and end offsets of each separator between two interventions in `text`.
+/// Returns the start and end offsets of each separator between two interventions in `text`, which
+/// is already decoded. `is_exact` says that the original list has a literal `~`. In that case,
+/// nothing inside free text counts as a separator.
 fn separators(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
     let mut holds = holds_text(text);
@@ -132,7 +138,8 @@ fn separators(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
         if !next.starts_with(|c: char| c.is_numeric() || c.is_whitespace() || c == '+') {
             continue;
         }
-        // Split only after a verb. Before the verb, a comma is part of the time.
+        // Split only if the current intervention already has a letter, and a time and a verb
+        // follow. Before the first letter, a comma is part of the time, as in `0,5s`.
         let start = all.last().map_or(0, |(_, start)| *start);
         let mut verb = text[start.min(at)..at].chars().take(NAME_MAX);
         let follows = |(_, verb): (String, &str)| verb.starts_with(char::is_alphabetic);

@@ -5,7 +5,8 @@
 //!                quorum?n=5&do=…                  recovered
 //! ```
 //!
-//! Only forms that the lab never writes are undone, so its own links pass through unchanged.
+//! Each repair applies only to text that the lab itself never writes, so the lab's own links pass
+//! through unchanged.
 
 use super::html::without_entities;
 use super::spelling::{ends_sentence, is_invisible, narrow, opens, quotes};
@@ -38,7 +39,8 @@ pub(crate) fn extract_link(text: &str) -> String {
     let found = without_entities(&found);
     let begun = found.trim_start_matches(is_before);
     let is_wrapped = found.starts_with(|c: char| opens(c) || quotes(c));
-    // Free text may end with any character, so keep its punctuation.
+    // If the whole text is a bare link that ends with free text, keep its trailing punctuation,
+    // because free text may end with any character.
     let is_whole = !is_address && !is_wrapped && parts::ends_with_text(begun);
     restore_delimiters(if is_whole { begun } else { without_punctuation(begun) })
 }
@@ -55,8 +57,8 @@ fn is_quoted_printable(text: &str) -> bool {
     false
 }
 
-/// Decodes quoted-printable. A browser strips line breaks from a URL, which leaves only the `=` of
-/// each soft break.
+/// Decodes quoted-printable. An `=` that starts no escape is dropped as a soft line break, even if
+/// no newline follows, because a browser strips the newlines from a URL.
 fn decode_quoted_printable(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -82,8 +84,8 @@ fn without_quote_markers(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Removes quoted-printable soft line breaks (`=` and a newline) from otherwise unencoded text. An
-/// `=` after the name of a part is literal, and is kept.
+/// Removes quoted-printable soft line breaks (`=` and a newline) from otherwise unencoded text. If
+/// the `=` ends a name, as in `&seed=`, it belongs to the link and only the newline is removed.
 fn without_soft_breaks(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -170,8 +172,9 @@ fn fragment(address: &str) -> &str {
     path.rfind('/').map_or("", |slash| &address[slash + 1..])
 }
 
-/// Returns the prefix of `text` that forms one link. It ends at a character that never occurs in a
-/// URL, or at whitespace after which prose continues.
+/// Returns the prefix of `text` that forms one link, with wrapped lines rejoined. The link ends at
+/// a character that never occurs in a URL, or at whitespace unless the next word looks like more of
+/// the link.
 fn extent(text: &str) -> String {
     let ends = |c: char| matches!(c, '"' | '<' | '>' | '|' | '`' | '”' | '“' | '»' | '«' | '）');
     let text = &text[..text.find(ends).unwrap_or(text.len())];
@@ -189,8 +192,8 @@ fn extent(text: &str) -> String {
         let names = next.trim_end_matches(ends_sentence).contains('.');
         let goes_on = out.ends_with(['&', '=', '~'])
             || next.contains(['&', '=', '~'])
-            // Treat a break after a long line as automatic wrapping, which happens at about 72
-            // characters. Manual breaks come earlier.
+            // A line break after 60 or more bytes is probably automatic wrapping, which happens at
+            // about 72 characters. Manual breaks come earlier.
             || broken && line >= 60 && (is_last || names)
             || broken && out.ends_with(['?', '#', '%', '/'])
             || !broken && names_node(&out, next)
@@ -208,7 +211,8 @@ fn extent(text: &str) -> String {
     out + rest
 }
 
-/// Whether `next` completes a node's name, such as "Clinic E".
+/// Whether `next` is a node's code that completes a name at the end of `before`, as "E" completes
+/// "Clinic".
 fn names_node(before: &str, next: &str) -> bool {
     let word = before.rsplit(|c: char| !c.is_alphabetic()).next().unwrap_or_default();
     let code = next.trim_end_matches(ends_sentence);
@@ -261,14 +265,16 @@ fn without_punctuation(text: &str) -> &str {
     text
 }
 
-/// Restores the delimiters of a link that were percent-encoded or typed as full-width characters.
+/// Restores the delimiters `?`, `=` and `&` of a link if they were percent-encoded, entered as
+/// full-width characters, or lost.
 fn restore_delimiters(text: &str) -> String {
     let mut text = text.split(":~:text=").next().unwrap_or_default().to_string();
     if text.split_once('?').is_some_and(|(_, query)| query.starts_with(VERBATIM_MARKER)) {
         return text;
     }
     for _ in 0..2 {
-        // A link that was encoded as a whole has no literal `=`.
+        // A link that was percent-encoded as a whole has no literal `=`. It may have been encoded
+        // twice, hence the loop.
         if !text.contains('=') && EQUALS.iter().any(|sign| text.contains(sign)) {
             text = decode(&text);
         }
@@ -280,7 +286,8 @@ fn restore_delimiters(text: &str) -> String {
     if let Some((at, sign)) = first(head, QUESTION_MARKS) {
         text.replace_range(at..at + sign, "?");
     }
-    // Use the last `#`, which skips a URL without a scheme and a repeated `#`.
+    // Drop everything up to the last `#` before the query. This removes the host and path of a URL
+    // that has no scheme, and a repeated `#`.
     let mut head = &text[..text.find('?').unwrap_or(text.len())];
     while let Some((at, sign)) = first(head, &["#", "%23", "%2523"]) {
         head = &head[at + sign..];
@@ -316,8 +323,9 @@ fn join_spaced_parts(link: &str) -> String {
     out
 }
 
-/// A marker at the start of the query that disables delimiter repair. It is written when the
-/// pattern's name contains encoded delimiters.
+/// A character at the start of the query that tells `restore_delimiters` to leave the link
+/// unchanged. The link formatter writes it if the pattern's name is percent-encoded, because those
+/// escapes could be mistaken for damaged delimiters.
 pub(super) const VERBATIM_MARKER: char = '=';
 
 /// `?`, percent-encoded once or twice, or full-width.

@@ -109,7 +109,8 @@ pub(super) struct Grading {
 impl Cli {
     /// Parses the arguments after the program's name.
     pub(super) fn from_args(args: impl Iterator<Item = String>) -> Result<Cli, clap::Error> {
-        // A link that was pasted with the dash of a list item is not a flag.
+        // A link that was copied from a bulleted list may start with the bullet's dash. Prepend a
+        // space, so that clap does not take it for a flag.
         let is_list_item = |arg: &str| arg.starts_with("- ") || arg.starts_with("-http");
         let args = args.map(|arg| if is_list_item(&arg) { format!(" {arg}") } else { arg });
         Cli::try_parse_from(std::iter::once("patternscope".to_string()).chain(args))

@@ -8,8 +8,8 @@ use std::fs;
 use std::io::{self, Read, Write};
 use std::path::Path;
 
-/// Grades the hand-ins in the last of `args`, which is a file or `-` for standard input. The others
-/// are links, or files with a worksheet or links.
+/// Grades the hand-ins in the last of `args`, which is a file or `-` for standard input. The other
+/// arguments define the tasks: each is a link to an exercise, or a file with a worksheet or links.
 pub(super) fn grade(
     catalog: &Catalog,
     args: &[String],
@@ -44,13 +44,15 @@ pub(super) fn grade(
     out.write_all(table.as_bytes()).map_err(|why| why.to_string())
 }
 
-/// Returns the text of the file `arg`, or `arg` itself if it is a link.
+/// Returns the text of the file `arg` if that file exists or `arg` looks like a file name.
+/// Otherwise `arg` is a link, and is returned unchanged.
 fn task(arg: &str) -> Result<String, String> {
     let is_file = Path::new(arg).is_file() || arg.contains('.') && !arg.contains(['?', '#', '%']);
     if is_file { read_text(arg) } else { Ok(arg.to_string()) }
 }
 
-/// Writes `results.json` into `folder`, or for a class into one subfolder per student.
+/// Writes Gradescope's `results.json` into `folder`. With several students, writes one file per
+/// student, each in its own subfolder.
 fn write_results(book: &Gradebook, folder: &Path) -> Result<(), String> {
     for (at, student) in book.students.iter().enumerate() {
         let is_alone = book.students.len() == 1;

@@ -24,7 +24,8 @@ pub fn main(args: impl Iterator<Item = String>) -> ExitCode {
     let mut out = io::BufWriter::new(io::stdout().lock());
     let outcome = match Cli::from_args(args) {
         Ok(cli) => run(&cli, &mut out),
-        // Reported here, because clap would exit with 2, and the released status for errors is 1.
+        // Report usage errors ourselves. clap would exit with status 2, but released versions exit
+        // with 1 for every error.
         Err(error) if error.use_stderr() => {
             Err(error.to_string().trim_start_matches("error: ").trim_end().to_string())
         }
@@ -50,7 +51,7 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         return serve::serve(address.as_deref(), out);
     }
     if let Some(shell) = cli.completions {
-        // Buffered, because the generator panics on a closed pipe.
+        // Generate into a buffer, because `clap_complete` panics if it writes to a closed pipe.
         let mut script = Vec::new();
         clap_complete::generate(shell, &mut Cli::command(), "patternscope", &mut script);
         return out.write_all(&script).map_err(|e| e.to_string());
@@ -69,7 +70,7 @@ fn output_format(cli: &Cli) -> Result<OutputFormat, String> {
     if cli.room.is_some() && !cli.scene {
         return Err("--room needs --scene".to_string());
     }
-    // The parser has checked that at most one of these is set.
+    // clap has already checked that at most one of these flags is set.
     let formats = [
         cli.json.then_some(OutputFormat::Json),
         cli.svg.then_some(OutputFormat::Svg),

@@ -19,8 +19,8 @@ use std::ops::Range;
 /// The style sheet for drawings, shared with the page.
 const DRAWING_CSS: &str = include_str!("../../static/drawing.css");
 
-/// Number of seeds per batch. Dispatching one short run to a thread takes about as long as
-/// simulating it.
+/// Number of seeds that a thread simulates at a time. Seeds are batched because handing one short
+/// run to a thread takes about as long as simulating it.
 const SEEDS_PER_BATCH: usize = 16;
 
 /// The output that the flags ask for.

@@ -39,8 +39,10 @@ pub fn prove_all(lessons: &[&dyn AnyLesson], out: &mut impl Write) -> io::Result
     })
 }
 
-/// Sort key that schedules the longest checks first, so that no core is idle at the end. The number
-/// of states before a violation is unknown, but it grows with the length of the counterexample.
+/// Sort key that starts the slowest checks first, so that cores do not idle while a late one
+/// finishes. Checks that expect a violation come first. Their number of states is unknown, but it
+/// grows with the length of the counterexample, so they are sorted by that. The others follow, by
+/// their expected number of states.
 fn longest_first(check: &Check) -> Reverse<(bool, u64)> {
     Reverse(match check.expected {
         Expected::Breaks(moves) => (true, moves as u64),
@@ -90,7 +92,8 @@ fn report(lesson: &dyn AnyLesson, check: &Check) -> String {
     lines.join("\n")
 }
 
-/// Finds a declared check by its number, or a rule's check by the name of its line.
+/// Finds one of the pattern's checks by its 1-based number, or a rule's check by the id of the
+/// rule's pseudocode line.
 fn find(lesson: &dyn AnyLesson, name: &str) -> Option<Check> {
     let declared = name.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
     let declared = declared.and_then(|at| lesson.checks().get(at)).copied();

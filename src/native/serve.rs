@@ -27,7 +27,8 @@ fn address(text: Option<&str>) -> Result<SocketAddr, String> {
 
 fn bind(address: SocketAddr) -> io::Result<TcpSocket> {
     let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
-    // Allows a restart while old connections linger. On Windows it would allow sharing the port.
+    // `SO_REUSEADDR` lets the server restart while old connections linger. Set it only on Unix,
+    // because on Windows it would let several processes share the port.
     socket.set_reuseaddr(cfg!(unix))?;
     socket.bind(address)?;
     Ok(socket)

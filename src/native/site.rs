@@ -26,7 +26,8 @@ use std::path::Path;
 const LOADING_SCREEN: &str = "<main class=\"arrival\"";
 /// Opening tag of the home page in `index.html`.
 const HOME: &str = "<main class=\"home\" id=\"home\">";
-/// The link preview of the home page and of the guide.
+/// The file name of the picture that social media and chat programs show for a link to the home
+/// page or to a page of the guide.
 const PREVIEW: &str = "preview.png";
 /// The Content Security Policy of pages without scripts.
 const POLICY: &str = "default-src 'none'; style-src 'self'; style-src-attr 'unsafe-inline'; \
@@ -37,7 +38,7 @@ struct Document {
     file: String,
     title: String,
     description: &'static str,
-    /// The file name of its link preview.
+    /// The file name of the picture that is shown in previews of links to this page.
     preview: String,
     body: Markup,
 }
@@ -99,8 +100,9 @@ fn documents(catalog: &Catalog) -> Vec<Document> {
     patterns.chain(pages).collect()
 }
 
-/// Returns plain links to the documents, because crawlers do not follow `#/` links. They are not
-/// part of [`home`], which also renders development builds, and those have no documents.
+/// Renders plain links to the static pages, because crawlers do not follow `#/` links. These links
+/// are not part of [`home`], because that function is also used in development builds, which have
+/// no static pages.
 fn links(documents: &[Document]) -> Markup {
     html! {
         details.sources.documents data-test="documents" {

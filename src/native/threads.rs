@@ -7,8 +7,8 @@ use std::num::NonZero;
 use std::sync::{Mutex, mpsc};
 use std::thread;
 
-/// Number of batches per core, so that the wait for the last one is short. Also the number of
-/// results per core that the channel buffers.
+/// Batches per core. Several small batches keep cores from idling while the last one finishes. This
+/// is also the number of results per core that the channel buffers.
 const BATCHES_PER_CORE: usize = 8;
 
 /// Applies `work` to every item, using one thread per core, and passes the results to `emit` in
@@ -21,7 +21,8 @@ pub fn in_order<Item: Send, Done: Send>(
     by_number(items.enumerate(), work, emit)
 }
 
-/// Like `in_order`, but emits the results in the order of the items' numbers, which count from 0.
+/// Like `in_order`, but each item comes with its position in the output, so items can be started in
+/// a different order. The positions must count from 0, without gaps.
 pub fn by_number<Item: Send, Done: Send>(
     items: impl Iterator<Item = (usize, Item)> + Send,
     work: impl Fn(Item) -> Done + Sync,

@@ -1,7 +1,8 @@
-//! An animation that needs no script: sampled frames, which `static/home.css` shows in turn.
+//! An SVG animation that needs no JavaScript. Its frames are computed in advance, and
+//! `static/home.css` shows them in turn.
 //!
-//! A shape is written once for all consecutive frames that have it, with the time at which it
-//! appears and the time for which it stays. Without animation, the last frame is shown.
+//! A shape that is unchanged over consecutive frames is written only once, with the time at which
+//! it appears and the time for which it stays. If animations are disabled, the last frame is shown.
 
 use crate::draw::{Item, Scene};
 use crate::guide::pictures;
@@ -11,7 +12,7 @@ use maud::{Markup, PreEscaped, html};
 /// The time between two frames of a transition, in ms.
 const FRAME_MS: u32 = 33;
 
-/// One shape, and the range of consecutive frames that show it.
+/// One shape, and the time range in which it is visible. The name comes from cel animation.
 struct Cel {
     markup: String,
     /// The opacity, in percent.
@@ -26,9 +27,9 @@ struct Cel {
 pub(super) struct Flipbook {
     /// The shapes of all frames, back to front.
     cels: Vec<Cel>,
-    /// The latest scene.
+    /// The scene of the latest frame, from which the next transition starts.
     scene: Scene,
-    /// The length so far, in ms.
+    /// The duration of the animation so far, in ms.
     now: u32,
 }
 
@@ -66,8 +67,8 @@ impl Flipbook {
                 cel.until.get_or_insert(now);
             }
         };
-        // Match shapes to existing cels only in back-to-front order, so that each frame keeps its
-        // z-order.
+        // Reuse a visible cel only if it is in front of the cel of the previous shape. This keeps
+        // `cels` in the back-to-front order of every frame.
         let mut next = 0;
         for (markup, opacity) in shapes {
             let is_same =
@@ -110,7 +111,7 @@ impl Flipbook {
 fn flatten(items: &[Item], inherited: f64, out: &mut Vec<(String, u32)>) {
     for item in items {
         let opacity = inherited * item.opacity;
-        // Steps of 5% let more frames share a cel.
+        // Round the opacity to a multiple of 5%, so that more consecutive frames can share a cel.
         let percent = (opacity * 20.0).round() as u32 * 5;
         if percent > 0 {
             out.extend(item.shapes.iter().map(|it| (pictures::shape(it).into_string(), percent)));

@@ -1,7 +1,9 @@
-//! The live scene of the home page: a bank transfer that waits for the reader to crash it.
+//! The live scene of the home page: an animated bank transfer that stops midway, until the reader
+//! clicks to crash its coordinator.
 //!
-//! It is the first chapter of two-phase commit, as two flipbooks. A `details` element switches
-//! between them, so the click needs neither the engine nor a script.
+//! It is the first chapter of two-phase commit, rendered as two CSS animations (flipbooks): one
+//! before the crash and one of the crash. An HTML `details` element switches between them, so the
+//! click needs neither the engine nor JavaScript.
 
 use super::flipbook::Flipbook;
 use crate::draw::{Rect, Room, Scene};
@@ -12,7 +14,7 @@ use crate::sim::{NodeId, Status};
 use crate::view::{number, stage};
 use maud::{Markup, PreEscaped, html};
 
-/// The name under which [`home`](super::home) asks for the [`live_scene`].
+/// The key that [`home`](super::home) passes to its `picture` callback to get the [`live_scene`].
 pub const LIVE: &str = "live";
 /// The pattern whose first chapter the live scene plays.
 pub const LIVE_PATTERN: &str = "two-phase-commit";
@@ -43,7 +45,8 @@ impl Transfer {
         Some(Transfer { trace, victim, crash })
     }
 
-    /// Returns the scene after `event`. Until the crash, the node to click is highlighted.
+    /// Returns the scene after `event`. It highlights the coordinator before the crash, and the
+    /// bank's total from the crash on.
     fn scene(&self, event: u32, room: Room) -> Option<Scene> {
         let focus: &[&str] = if event < self.crash { &["coordinator"] } else { &["total"] };
         stage::scene(&self.trace, event, room, &Direction { focus, ..Direction::default() })
@@ -52,7 +55,8 @@ impl Transfer {
     /// Returns two flipbooks: the run up to the crash, and the crash itself.
     fn flipbooks(&self, room: Room) -> Option<[Flipbook; 2]> {
         let mut before = Flipbook::new(self.scene(0, room)?);
-        // Skip the fault event that arms the mid-step crash: it changes nothing in the scene.
+        // Skip the fault event that only schedules the crash for the middle of a later step. It
+        // changes nothing in the scene.
         let is_visible = |event: &u32| self.trace.record(*event).kind != RecordKind::Fault;
         for event in (1..self.crash).filter(is_visible) {
             before.hold(PAUSE_MS);

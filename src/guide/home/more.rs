@@ -54,7 +54,7 @@ fn features(catalog: &Catalog) -> [Feature; 4] {
     ]
 }
 
-/// Returns a link to every page of the guide.
+/// Renders the links to all pages of the guide: first the featured pages, then the rest.
 pub(super) fn links(catalog: &Catalog) -> Markup {
     let features = features(catalog);
     let others =

@@ -1,7 +1,8 @@
-//! Parses pseudocode listings, and edits them by line id to form variants.
+//! Parses pseudocode listings. A pattern can then edit the listing by line id, to match the
+//! settings of a run.
 //!
-//! A `##` heading starts a role. A trailing `#` tag ties a line to a line id of the engine, as the
-//! table below describes.
+//! A `##` heading starts a role. A trailing `#` tag ties a line to one of the line ids that the
+//! protocol reports. In the table below, "the line" is the line that is tagged with the plain `id`.
 //!
 //! ```text
 //! ## Participant: each node with an account     a role, and who plays it
@@ -19,16 +20,17 @@
 //! | `# ^id` | in place of the line, when the step also runs [`SECOND_PLACE`] | never |
 //! | `# -id` | never | listed only while the line is off, as the code that runs instead |
 //!
-//! Ids may come in any order, and an id that the settings do not use is left out. Lines are
-//! numbered from top to bottom, and blank lines are ignored.
+//! Ids may appear in any order, and a listing may omit the ids that the current settings do not
+//! use. Lines are numbered from top to bottom, and blank lines are ignored.
 
 use super::{Algorithm, INSTEAD, Line, NEVER_LIT, Named, Part, Row, Rule, SECOND_PLACE, parts};
 use crate::sim::lines::Lines;
 use std::marker::PhantomData;
 use std::ops::Range;
 
-/// A listing under construction. Every method panics on an id that is unknown or not listed, so a
-/// variant cannot silently stop applying.
+/// A listing under construction. A method panics if it gets an id that is unknown, or is asked to
+/// edit a line that is not in the listing. So an edit cannot silently stop applying when the text
+/// changes.
 pub(crate) struct Pseudocode<L> {
     rows: Vec<Row>,
     rules: &'static [Rule],
@@ -37,7 +39,7 @@ pub(crate) struct Pseudocode<L> {
 }
 
 impl<L: Named> Pseudocode<L> {
-    /// Reads `text`, in which the lines `off` are switched off.
+    /// Parses `text`. `off` is the set of lines that are switched off.
     pub(crate) fn read(text: &str, rules: &'static [Rule], off: Lines) -> Self {
         let mut code = Pseudocode { rows: Vec::new(), rules, off, ids: PhantomData };
         code.append(text);
@@ -65,12 +67,13 @@ impl<L: Named> Pseudocode<L> {
         self.splice(at..at, text);
     }
 
-    /// Removes `line` and the lines that belong to it.
+    /// Removes `line`, and the lines tagged `+`, `~` or `-` with its id.
     pub(crate) fn remove(&mut self, line: L) {
         self.replace(line, "");
     }
 
-    /// Puts `text` in place of the whole handler that holds `line`.
+    /// Puts `text` in place of the whole handler that contains `line`. A handler is an unindented
+    /// line and the indented lines below it.
     pub(crate) fn replace_handler(&mut self, line: L, text: &str) {
         self.splice(self.handler(line), text);
     }
@@ -81,7 +84,9 @@ impl<L: Named> Pseudocode<L> {
         self.splice(end..end, text);
     }
 
-    /// Numbers the lines. Replacement lines do not count, so switching a rule changes no number.
+    /// Numbers the lines and returns the listing, with `asides` as its minor lines. A replacement
+    /// line (tagged `-`) gets a number such as "4a", so switching a rule off renumbers no other
+    /// line.
     pub(crate) fn finish(mut self, asides: Lines) -> Algorithm {
         let (mut number, mut named) = (0, Lines::NONE);
         for row in &mut self.rows {
@@ -119,7 +124,7 @@ impl<L: Named> Pseudocode<L> {
         self.rows.splice(range, rows);
     }
 
-    /// Parses one line. Returns `None` for the replacement of a line that is on.
+    /// Parses one line. Returns `None` for a line tagged `-id` while the line `id` is switched on.
     fn row(&self, text: &str) -> Option<Row> {
         if let Some(heading) = text.strip_prefix("## ") {
             let (role, who) = heading.split_once(": ").unwrap_or((heading, ""));

@@ -1,4 +1,4 @@
-//! Tests of the pseudocode reader, of variants by line id and of highlighting.
+//! Tests of parsing pseudocode, editing it by line id, and highlighting it.
 
 use super::{Algorithm, Line, Pseudocode, Row, Rule, SECOND_PLACE, Token};
 use crate::sim::Lines;
@@ -38,7 +38,8 @@ fn numbers<'l>(lines: impl Iterator<Item = &'l Line>) -> Vec<&'l str> {
     lines.map(|line| line.number.as_str()).collect()
 }
 
-/// Returns the lines with their indentation, and keywords in brackets.
+/// Returns the text of each line, indented by one space per level. Keywords are written as `[if]`,
+/// comments as `<text>` and parameters as `$name`.
 fn texts(algorithm: &Algorithm) -> Vec<String> {
     let token = |token: Token<'_>| match token {
         Token::Keyword(word) => format!("[{word}]"),

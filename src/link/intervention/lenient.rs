@@ -1,8 +1,9 @@
 //! Lenient parsing of hand-typed interventions: `12 ms.crash.Clinic E`, `0,5s.crash.e`,
 //! `12ms.kill.E`.
 //!
-//! This module sees only text that the strict parser rejected. It rewrites that text in canonical
-//! form, so the strict parser alone decides what is valid. Free-text arguments are left unchanged.
+//! An intervention is parsed leniently only after the strict parser has rejected it. This module
+//! rewrites the text in canonical form and the strict parser reads it again, so the strict parser
+//! alone decides what is valid. Free-text arguments are left unchanged.
 
 use super::{ArgKind, CommandSpec, Specs};
 use crate::link::actor::Actor;
@@ -32,7 +33,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("delay", &["slow", "postpone"]),
 ];
 
-/// Maximum length of a time, in bytes.
+/// Maximum number of bytes that are examined to find a time or a verb at the start of a text.
 const TIME_MAX: usize = 40;
 
 /// An intervention rewritten in canonical form.
@@ -48,8 +49,9 @@ pub fn loose_time(text: &str) -> Option<(String, &str)> {
     Some((guesses.into_iter().next()?, rest))
 }
 
-/// Returns every interpretation of the leading time, and the rest. Only a prefix is examined,
-/// because `text` may be the whole of a long link.
+/// Returns every interpretation of the time at the start of `text`, most likely first, and the text
+/// after it. Only the first `TIME_MAX` bytes are examined, because `text` may be the whole of a
+/// long link.
 fn time(text: &str) -> Option<(Vec<String>, &str)> {
     let before = |c: char| !c.is_alphanumeric() && c != '-' && c != '−';
     let head: String = beginning(text).chars().map(narrow).collect();
@@ -70,20 +72,21 @@ fn time(text: &str) -> Option<(Vec<String>, &str)> {
         None => return None,
     };
     let verb = after.trim_start_matches(['.', ' ', ':', '+']);
-    // `narrow` preserves the number of characters but not of bytes, so count characters.
+    // Map the position in `head` back to `text`. `narrow` preserves the number of characters but
+    // not of bytes, so count characters.
     let read = head.chars().count() - verb.chars().count();
     let (at, _) = text.char_indices().nth(read)?;
     (verb.len() < after.len()).then_some((guesses, &text[at..]))
 }
 
-/// Returns the prefix of `text` that a time and a verb can occupy.
+/// Returns at most the first `TIME_MAX` bytes of `text`, ending at a character boundary.
 fn beginning(text: &str) -> &str {
     let end = (0..=text.len().min(TIME_MAX)).rev().find(|end| text.is_char_boundary(*end));
     &text[..end.unwrap_or(0)]
 }
 
 /// Whether the intervention at the start of `text` may end in a free-text argument, which can
-/// contain any character.
+/// contain any character. Only the built-in verbs and their synonyms are known to have none.
 pub fn holds_text(text: &str) -> bool {
     let Some((_, rest)) = loose_time(text) else { return true };
     let verb = beginning(rest).split(|c: char| !c.is_alphanumeric()).next().map(fold);
@@ -159,7 +162,8 @@ impl Normalizer<'_> {
             let mut all = self.cast.iter().filter(|actor| fold(&last(&actor.name)) == folded);
             all.next().filter(|_| all.next().is_none())
         });
-        // "node E" and "the clinic E" are not names, but they are unambiguous.
+        // Also accept a generic noun before a node's code, as in "node E" or "the clinic E". That
+        // is not the node's name, but it is unambiguous.
         let general = |word: &str| {
             let kinds = self.cast.iter().map(|actor| actor.kind);
             same(word, kinds.chain(["node", "server", "replica", "member", "machine"])).is_some()

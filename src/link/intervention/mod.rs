@@ -28,15 +28,16 @@ use crate::sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
 /// The type of a command's argument.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum ArgKind {
-    /// Free text. Holds the form's suggestions, the first of which is the default.
+    /// Free text. The field lists the values that the form suggests. The first is the default.
     Word(&'static [&'static str]),
     /// An integer: the minimum, the maximum and the form's default.
     Number(i64, i64, i64),
     /// A node of this kind.
     Node(&'static str),
-    /// A row of the target node's card. The fields are a prefix of the row's name and an example of
-    /// the remainder. The form offers the rows that have the prefix, and a link contains only the
-    /// remainder. This must be the last argument, because it may contain dots.
+    /// A row of the target node's card, identified by its name. The first field is a prefix: the
+    /// form offers the rows whose names start with it, and a link contains only the rest of the
+    /// name. The second field is an example of that rest. This must be the command's last argument,
+    /// because it may contain dots.
     Row(&'static str, &'static str),
 }
 
@@ -58,7 +59,7 @@ pub struct CommandSpec {
     pub label: &'static str,
     /// The kind of node that accepts the command.
     pub to: &'static str,
-    /// The further arguments, in order.
+    /// The arguments that follow the target node, in order.
     pub args: &'static [ArgSpec],
 }
 
@@ -111,7 +112,8 @@ pub(crate) fn parse_with_fallback(
     Ok(Parsed { time, read, exact: Some(normalized.text), doubt: normalized.doubt })
 }
 
-/// A parsed intervention without the pattern's types. Only the pattern can build a command from it.
+/// A parsed intervention that does not use the pattern's types. A command is still a (target node,
+/// verb, arguments) triple, because only the pattern can turn it into its own command type.
 pub(crate) enum Read {
     Command(NodeId, &'static str, Vec<Arg>),
     Fault(Fault),
@@ -233,8 +235,8 @@ impl Reader<'_> {
         };
         let us = parse_us(size).and_then(|us| i64::try_from(us).ok()).ok_or(form)?;
         let rate = rate.trim_end_matches('%');
-        // Reuse the duration parser for a percentage with up to four decimals: 100 s is a million
-        // ppm.
+        // Reuse the duration parser to read a percentage with up to four decimals. Read as seconds,
+        // 100% gives 100,000,000 µs, so dividing by 100 gives parts per million (ppm).
         let ppm = parse_us(&format!("{rate}s")).filter(|us| us % 100 == 0).ok_or(form)? / 100;
         let ppm = u32::try_from(ppm)
             .ok()

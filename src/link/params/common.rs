@@ -1,4 +1,5 @@
-//! Parameters that most patterns share: message latency, and rules to leave out.
+//! Parameters that most patterns share: message latency, rules to switch off, and deliberately
+//! broken variants.
 
 use super::{Group, Kind, Param, Value, Values, text};
 use crate::lesson::phrase::said_of;
@@ -58,7 +59,8 @@ impl Param {
             .default(|_| Value::Several(0))
     }
 
-    /// Declares `mistake`, which selects a deliberately broken variant. The default is none.
+    /// Declares `mistake`, which selects a deliberately broken variant of the protocol. The default
+    /// is the first variant of `C`, which must stand for no mistake.
     pub fn mistake<C: Choice>() -> Param {
         let phrase = said_of("mistake", text::SETTINGS);
         Param::choice::<C>(phrase.id, phrase.title).about(phrase.text).group(Group::Mistake)

@@ -20,7 +20,8 @@ pub use values::Values;
 /// The value of a parameter.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
-    /// A fixed-point number. With d `decimals`, it counts units of 10^−d.
+    /// A fixed-point number, in units of the parameter's last decimal place. For example, 12.5 is
+    /// stored as 125 if the parameter has one decimal.
     Number(i64),
     /// A duration.
     Span(Span),
@@ -100,7 +101,8 @@ impl Param {
         }
     }
 
-    /// Declares a number with `decimals` decimal places and a unit. Set its range and default next.
+    /// Declares a number with `decimals` decimal places and a unit. The caller must also set its
+    /// `range` and `default`.
     pub fn number(
         name: &'static str,
         label: &'static str,
@@ -270,7 +272,8 @@ impl Param {
         }
     }
 
-    /// Converts `amount` to a value of this parameter's type.
+    /// Converts `amount` to a value of this parameter's type. `amount` is in microseconds for a
+    /// duration, and in units of the last decimal place for a number.
     pub fn of(&self, amount: i64) -> Value {
         match self.kind {
             Kind::Span => Value::Span(Span(amount.unsigned_abs())),
@@ -322,13 +325,14 @@ fn fixed(text: &str, decimals: u8) -> Option<i64> {
     whole.parse::<i64>().ok()?.checked_mul(tens)?.checked_add(rest)?.checked_mul(sign)
 }
 
-/// The parameters of a pattern, in dependency order.
+/// The parameters of a pattern. A parameter's range and default may depend only on the parameters
+/// before it.
 #[derive(Clone, Debug)]
 pub struct Params(Vec<Param>);
 
 impl Params {
-    /// Creates the list from `own`, followed by the parameters of every pattern: loss, duplication
-    /// and seed.
+    /// Creates the parameter list: the pattern's `own` parameters, followed by the three that every
+    /// pattern has (`loss`, `dup` and `seed`).
     ///
     /// # Panics
     ///

@@ -19,7 +19,8 @@ impl Param {
         self.read(text, values).map(|reading| reading.value)
     }
 
-    /// Like `parse`, but also returns a warning if `text` is ambiguous. Canonical text never is.
+    /// Like `parse`, but also returns a warning if `text` is ambiguous. Text in canonical syntax
+    /// never gets a warning.
     pub fn read(&self, text: &str, values: &Values) -> Result<Reading, String> {
         let mut why = match self.exact(text, values) {
             Ok(value) => return Ok(Reading { value, doubt: None }),

@@ -5,8 +5,8 @@ use crate::link::complaint::Complaint;
 use crate::link::spelling::{did_you_mean, fold, same};
 use crate::link::{LENGTH_MAX, TOO_LONG};
 
-/// Groups of synonymous names. A synonym is accepted if the pattern declares exactly one name of
-/// its group.
+/// Groups of synonymous parameter names. A link may use any name of a group, provided that the
+/// pattern declares exactly one name of that group.
 const SYNONYMS: &[&[&str]] = &[
     &["n", "nodes", "replicas", "servers", "members", "participants", "services", "machines"],
     &["loss", "drop", "drops", "lossrate", "packetloss"],
@@ -45,7 +45,8 @@ const TRACKING_PREFIXES: &[&str] = &["utm_", "mc_", "_hs", "hsa_", "pk_", "mtm_"
 /// Maximum number of complaints that get a spelling suggestion, which is expensive to compute.
 const SUGGESTIONS: usize = 50;
 
-/// The confidence that a name refers to a parameter.
+/// The way in which a name in a link matched a parameter, from least to most certain: by its label
+/// or a synonym, by ignoring case and punctuation, or exactly.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Confidence {
     Guessed,
@@ -53,19 +54,21 @@ enum Confidence {
     Exact,
 }
 
-/// A callback for each typed pair that is used. It receives the pair's index, the parameter, the
-/// value if it is valid, and the values of the earlier parameters.
+/// A callback for each `name=value` pair of the link that is chosen to set a parameter. It receives
+/// the pair's index, the parameter, the value if it is valid, and the values of the earlier
+/// parameters.
 type OnUsed<'u> = &'u mut dyn FnMut(usize, &Param, Option<Value>, &Values);
 
 impl Params {
-    /// Returns a value for every parameter: the one in `typed` if it is valid, and the default
-    /// otherwise. Invalid pairs become complaints. If a name is repeated, the last one wins.
+    /// Returns a value for every parameter. `typed` holds the link's (name, value) pairs as the
+    /// user entered them. A parameter gets its value from there if that is valid, and its default
+    /// otherwise. Invalid pairs become complaints. If a name is repeated, the last pair wins.
     pub fn resolve(&self, typed: &[(String, String)]) -> (Values, Vec<Complaint>) {
         self.resolved(typed, &mut |_, _, _, _| {})
     }
 
-    /// Returns `typed` with canonical names and values. Pairs that are already canonical or are
-    /// invalid stay unchanged, and tracking parameters are removed.
+    /// Returns the link's (name, value) pairs `typed` in canonical spelling. Unknown names and
+    /// invalid values stay as the user entered them. Tracking parameters are removed.
     pub fn exactly(&self, typed: &[(String, String)]) -> Vec<(String, String)> {
         let mut exact = typed.to_vec();
         self.resolved(typed, &mut |at, param, value, values| {
@@ -92,7 +95,8 @@ impl Params {
             let about = (0..).zip(&named).filter_map(|(at, named)| {
                 named.filter(|(of, _)| *of == number).map(|(_, confidence)| (at, confidence))
             });
-            // An exact name wins over inexact ones. Among equals, the last one wins.
+            // If several pairs name this parameter, use the one whose name matches best. If that is
+            // a tie, use the last one.
             let chosen = about.clone().max_by_key(|(_, confidence)| *confidence);
             if let Some((at, confidence)) = chosen {
                 let (name, text) = &typed[at];

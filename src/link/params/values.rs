@@ -7,7 +7,7 @@ use crate::sim::Span;
 /// A value for every parameter of a pattern, in declaration order.
 ///
 /// The getters panic if a name is not declared or has another type. That is a bug in the pattern,
-/// which its first test finds.
+/// and any test that reads the value reveals it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Values(Vec<(&'static str, Value)>);
 
@@ -26,7 +26,7 @@ impl Values {
         known.unwrap_or_else(|| panic!("no parameter called {name}")).1
     }
 
-    /// Returns a number, in units of its last decimal place.
+    /// Returns a number, in units of its last decimal place: 12.5 with one decimal is 125.
     pub fn number(&self, name: &str) -> i64 {
         match self.get(name) {
             Value::Number(amount) => amount,

@@ -33,14 +33,15 @@ pub fn numbers(text: &str, unit: &str) -> Vec<Guess> {
         "" | "$" => false,
         rest if rest.eq_ignore_ascii_case(unit) => false,
         "percent" | "pct" if unit == "%" => false,
-        // Prose follows the number, as in "17 shows it".
+        // Prose follows the number, as in "17 shows it". Accept the number, but warn the user.
         _ if rest.starts_with(' ') => true,
         _ => return seconds(&text, unit),
     };
     interpretations(number).into_iter().map(|text| Guess { text, told }).collect()
 }
 
-/// Interprets `text` as a duration, for a parameter that is a number of seconds.
+/// Interprets `text` as a duration such as `500ms`, and converts it to a number of seconds. Returns
+/// no guess unless the parameter's `unit` is "s".
 fn seconds(text: &str, unit: &str) -> Vec<Guess> {
     let (sign, size) = text.strip_prefix('-').map_or(("", text), |size| ("-", size));
     let times = if unit == "s" { times(size) } else { Vec::new() };
@@ -90,8 +91,8 @@ pub fn split(text: &str) -> (&str, &str) {
     (number, &text[number.len()..])
 }
 
-/// Returns the interpretations of `number`, in which a comma or a period may be a decimal or a
-/// thousands separator.
+/// Returns the canonical numbers that `number` may stand for, most likely first. There can be two,
+/// because a comma or a period may be either a decimal separator or a thousands separator.
 fn interpretations(number: &str) -> Vec<String> {
     let (sign, digits) = match number.strip_prefix('-') {
         Some(digits) => ("-", digits),
@@ -114,7 +115,8 @@ fn interpretations(number: &str) -> Vec<String> {
         && after.bytes().all(|byte| byte.is_ascii_digit())
     {
         let before = if before.is_empty() { Some("0".to_string()) } else { whole(before) };
-        // A separator that is repeated groups thousands, so it cannot be the decimal separator.
+        // If there are several separators and all are the same, as in `1,000,000`, they group
+        // thousands. The last one is then not a decimal separator.
         let is_repeated = signs > 1 && digits.matches(',').count() % signs == 0;
         all.extend(before.filter(|_| !is_repeated).map(|before| format!("{before}.{after}")));
     }

@@ -1,4 +1,4 @@
-//! Fuzzy matching of typed words against the words that a link may contain.
+//! Fuzzy matching of words that the user entered against the words that a link may contain.
 //!
 //! ```text
 //! "read-repair"  "Read Repair"  "READ_REPAIR"   the same word: accepted silently
@@ -9,13 +9,14 @@
 
 pub mod amounts;
 
-/// Synonyms for "off". A parameter declares one of them, and users try the others.
+/// Synonyms for "off". A parameter declares only one of them as an option, but users may enter any.
 pub const NO: &[&str] =
     &["off", "none", "no", "false", "0", "disabled", "disable", "never", "without"];
 /// Synonyms for "on".
 pub const YES: &[&str] = &["on", "yes", "true", "1", "enabled", "enable", "always", "with"];
 
-/// Maximum length of a declared word. Comparing longer input would only waste time.
+/// An upper bound on the length of a word that a pattern declares, in bytes. Input that is much
+/// longer cannot match, so it is rejected without a comparison.
 const WORD_MAX: usize = 40;
 
 /// Whether `c` is an invisible character that chat programs and word processors insert into links.
@@ -23,7 +24,8 @@ pub fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}')
 }
 
-/// Whether `c` is a joiner, a bidirectional control or a variation selector. Free text keeps these.
+/// Whether `c` is a joiner, a bidirectional control or a variation selector. These are invisible
+/// too, but they are not part of `is_invisible`, because free text must keep them.
 fn is_direction(c: char) -> bool {
     let joins = matches!(c, '\u{200c}'..='\u{200f}' | '\u{fe0e}' | '\u{fe0f}');
     joins || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
@@ -66,8 +68,8 @@ pub fn ends_sentence(c: char) -> bool {
         || matches!(c, '”' | '’' | '“' | '‘' | '«' | '»' | '‹' | '›')
 }
 
-/// Lowercases ASCII letters and Φ, which covers all declared words. Full Unicode case tables would
-/// be as large as this whole module.
+/// Lowercases ASCII letters and Φ, which covers all words that patterns declare.
+/// `str::to_lowercase` would add Unicode case tables that are as large as this whole module.
 pub fn lower(text: &str) -> String {
     text.to_ascii_lowercase().replace('Φ', "φ")
 }
@@ -78,8 +80,8 @@ pub fn fold(text: &str) -> String {
     lower(&letters)
 }
 
-/// Returns the word in `words` that equals `text`, ignoring case, hyphens, underscores and spaces.
-/// Returns `None` if the match is ambiguous.
+/// Returns the word in `words` that equals `text`, ignoring case, punctuation and spaces. Returns
+/// `None` if no word or several different words match.
 pub fn same<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
     let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(fold)?;
     let mut all = words.into_iter().filter(|word| !folded.is_empty() && fold(word) == folded);

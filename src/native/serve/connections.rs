@@ -1,13 +1,15 @@
 //! Accepts HTTP connections within the process's limit on file descriptors.
 //!
-//! A class opens more connections than a process may have descriptors, so:
+//! The browsers in a classroom can open more connections than a process may have file descriptors.
+//! Therefore:
 //!
-//! - A connection needs a slot. The others wait in the listen queue, which costs no descriptor.
-//! - At most half of the slots are kept alive between requests. All other responses say
-//!   `Connection: close`. Closing an idle connection unannounced instead would race with the
-//!   client's next request.
-//! - Browsers open connections in advance and may never use them. Those are closed when they keep
-//!   another client waiting.
+//! - A connection is served only once it has one of a fixed number of slots. Further connections
+//!   wait in the listen queue, where they use no descriptor.
+//! - At most half of the slots hold keep-alive connections. Responses on all other connections say
+//!   `Connection: close`. The alternative, closing an idle connection without notice, would race
+//!   with the client's next request.
+//! - Browsers open connections in advance and may never use them. Such a connection is closed when
+//!   another client is waiting for a slot.
 
 use super::files::Files;
 use hyper::header::{CONNECTION, HeaderValue};
@@ -28,8 +30,8 @@ use tokio_io_timeout::TimeoutStream;
 
 /// Upper bound on open connections, however high the descriptor limit is.
 const SLOTS_MAX: usize = 4_096;
-/// Descriptors that are not slots: one for the file being read, one for the connection that waits
-/// for a slot, and two for the C library.
+/// Number of descriptors that are kept free instead of becoming slots: one for the file being read,
+/// one for the accepted connection that waits for a slot, and two for the C library.
 const RESERVED: usize = 4;
 /// How long a client waits for a slot before unused connections are closed.
 const EVICT_AFTER: Duration = Duration::from_millis(100);
@@ -53,7 +55,8 @@ pub(super) struct Server {
 struct Shared {
     files: Files,
     keep_alive_slots: Arc<Semaphore>,
-    /// Notified while a client waits for a slot.
+    /// Notified repeatedly while a client waits for a slot. Connections that have never sent a
+    /// request then close.
     crowded: Notify,
 }
 
@@ -109,7 +112,8 @@ async fn serve_connection(stream: TcpStream, shared: Arc<Shared>) {
     let service = service_fn(|request| {
         is_used.store(true, Ordering::Relaxed);
         let shared = Arc::clone(&shared);
-        // In its own task, a read is not canceled halfway with its file still open.
+        // Respond in a separate task, which finishes even if the connection is dropped. Otherwise a
+        // read could be canceled halfway, with its file still open.
         let response = tokio::spawn(async move { shared.files.respond(request).await });
         async move {
             let mut response = response.await.map_err(io::Error::other)?;

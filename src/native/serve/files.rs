@@ -1,7 +1,8 @@
 //! Answers requests with the files of a folder, adding gzip and cache validation.
 //!
-//! Files are read whole and one at a time, so a slow client never keeps a file open. Every request
-//! reads the disk, so a rebuilt page is served at once. Only the compressed form is reused.
+//! Files are read into memory whole and one at a time, so a slow client never keeps a file open.
+//! Every request reads the file again, so a rebuilt page is served at once. The cache only avoids
+//! compressing and storing the same content again.
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -18,7 +19,8 @@ use std::path::Path;
 use tokio::sync::Mutex;
 use tower_http::services::ServeDir;
 
-/// Size of the cached files at which the cache is emptied. A page is far smaller.
+/// The cache is emptied once its files exceed this total uncompressed size, in bytes. A built page
+/// is far smaller.
 const CACHE_BYTES_MAX: usize = 128 << 20;
 /// Number of bytes read from a file at a time.
 const READ_BYTES: usize = 1 << 20;
@@ -28,7 +30,7 @@ const COMPRESSED: [&str; 6] =
 
 /// The files of a folder.
 pub(super) struct Files {
-    /// The lock is what limits open files to one.
+    /// Each request holds this lock while it reads, so at most one file is open at a time.
     reader: Mutex<Reader>,
 }
 
@@ -41,7 +43,7 @@ struct Reader {
 #[derive(Clone)]
 struct Content {
     plain: Bytes,
-    /// `None` where gzip does not make it smaller.
+    /// The compressed content, or `None` if gzip does not make it smaller.
     gzip: Option<Bytes>,
     hash: u64,
 }
@@ -61,7 +63,8 @@ impl Files {
             *response.status_mut() = StatusCode::INTERNAL_SERVER_ERROR;
             response
         });
-        // Not only for HTML: scripts such as the service worker keep their names across builds.
+        // Make browsers revalidate every file, not only HTML, because scripts such as the service
+        // worker keep their names across builds.
         response.headers_mut().insert(CACHE_CONTROL, HeaderValue::from_static("no-cache"));
         response.map(Full::new)
     }
@@ -69,15 +72,18 @@ impl Files {
 
 impl Reader {
     async fn respond(&mut self, mut request: Request<()>) -> io::Result<Response<Bytes>> {
-        // The headers depend on the content. Hyper leaves out the body of a response to HEAD.
+        // Treat HEAD as GET, because the response headers depend on the file's content. Hyper still
+        // leaves out the body of the response.
         if request.method() == Method::HEAD {
             *request.method_mut() = Method::GET;
         }
-        // Dates cannot tell an older build from the one that the browser has; the ETag can.
+        // Prefer the ETag to the date. If the server switches to an older build, the date would
+        // wrongly say that the browser's copy is still current.
         if request.headers().contains_key(IF_NONE_MATCH) {
             request.headers_mut().remove(IF_MODIFIED_SINCE);
         }
-        // A resumed download may be of another build or encoding, so it gets the whole file.
+        // Answer a resumed download with the whole file, because the part that the client has may
+        // be from another build or in another encoding.
         if request.headers().contains_key(IF_RANGE) {
             request.headers_mut().remove(RANGE);
         }
@@ -88,7 +94,7 @@ impl Reader {
             let content = self.content(body, &head.headers).await?;
             body = encode(&content, &asked, &mut head.headers);
             let etag = format!("\"{:016x}\"", content.hash);
-            // Weak, because both encodings share it.
+            // The ETag is weak, because the plain and the gzip response share it.
             let weak = HeaderValue::try_from(format!("W/{etag}")).map_err(io::Error::other)?;
             head.headers.insert(ETAG, weak);
             let matches = |tag: &str| tag == "*" || tag.trim_start_matches("W/") == etag;
@@ -129,7 +135,8 @@ fn gzip(plain: &[u8]) -> io::Result<Bytes> {
     encoder.finish().map(Bytes::from)
 }
 
-/// Returns the body for a client that sent the headers `asked`, and describes it in `headers`.
+/// Returns the gzip or the plain body, depending on the request headers `asked`. Sets the matching
+/// encoding and length in the response `headers`.
 fn encode(content: &Content, asked: &HeaderMap, headers: &mut HeaderMap) -> Bytes {
     let body = match &content.gzip {
         Some(packed) if accepts_gzip(asked) => {

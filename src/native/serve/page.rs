@@ -1,4 +1,5 @@
-//! Finds the built page, or builds it once from the sources that `cargo install` left behind.
+//! Finds the built web page for `--serve`. If there is none, builds it from the sources that `cargo
+//! install` left behind, and caches it:
 //!
 //! ```text
 //! <cache>/patternscope/
@@ -26,8 +27,9 @@ const CPU_MINUTES: usize = 30;
 /// Number of cores beyond which a build gets no faster.
 const CORES_MAX: usize = 4;
 
-/// Returns the folder of the page: beside this program as in the archive, in `dist` as in a
-/// clone, or in the cache.
+/// Returns the folder of the built page. Looks for `page` beside this program (the layout of a
+/// release archive), then for `dist` in the current directory (a clone), and then in the cache.
+/// Builds the page if none of them has it.
 pub(super) fn find_or_build() -> Result<PathBuf, String> {
     let program = env::current_exe();
     let beside = program.iter().map(|program| program.with_file_name("page"));
@@ -72,8 +74,9 @@ fn content_hash(file: &Path) -> io::Result<u64> {
 struct Installation {
     sources: PathBuf,
     cache: PathBuf,
-    /// Identifies the program without its sources, which Cargo may have deleted. The package
-    /// version would not do: it is the same for many commits.
+    /// A hash of the executable, which names its page in the cache. The sources cannot be hashed
+    /// instead, because Cargo may have deleted them. The package version would not do either: it is
+    /// the same for many commits.
     version: u64,
 }
 
@@ -95,7 +98,8 @@ impl Installation {
         fs::create_dir_all(&pages).map_err(at(&pages))?;
         let lock = self.cache.join("page-build.lock");
         let _lock = acquire(&lock).map_err(at(&lock))?;
-        // The process that held the lock may have built this page.
+        // Check again, because another process may have built this page while we waited for the
+        // lock.
         if !is_page(&page) {
             self.build_into(&page, build)?;
         }
@@ -139,7 +143,8 @@ impl Installation {
         }
         remove(page)?;
         fs::rename(&dist, page).map_err(at(page))?;
-        // The compiled files are large, but the page works whether or not they can be deleted.
+        // Delete the build folder to free disk space. A failure is only reported, because the page
+        // works anyway.
         if let Err(why) = remove(&work) {
             eprintln!("patternscope: {why}");
         }
@@ -205,7 +210,8 @@ fn check_cargo() -> Result<(), String> {
     ))
 }
 
-/// Runs `cargo xtask build` in `sources`, compiling into `CARGO_TARGET_DIR` or else `target`.
+/// Runs `cargo xtask build` in `sources`. It compiles into `CARGO_TARGET_DIR` if the user has set
+/// that, and into `target` otherwise.
 fn run_xtask(sources: &Path, target: &Path) -> Result<(), String> {
     let chosen = env::var_os("CARGO_TARGET_DIR").filter(|folder| !folder.is_empty());
     let target = chosen.as_deref().map_or(target, Path::new);
@@ -216,7 +222,8 @@ fn run_xtask(sources: &Path, target: &Path) -> Result<(), String> {
         .current_dir(sources)
         .env("CARGO_TARGET_DIR", target)
         .stdin(Stdio::null())
-        // Standard output is for the addresses.
+        // Send the build's output to standard error, because standard output is reserved for the
+        // server's URLs.
         .stdout(io::stderr())
         .status();
     match status {

@@ -1,4 +1,5 @@
-//! The URLs that `--serve` prints. They come from the list of network interfaces; nothing is sent.
+//! The URLs that `--serve` prints. They are derived from the list of network interfaces, without
+//! any network traffic.
 
 use std::fmt::Write;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -14,7 +15,8 @@ struct Interface {
 }
 
 impl Interface {
-    /// Lower for an address that other computers in the room are more likely to reach.
+    /// Returns a sort key. It is lower for an address that other computers in the classroom are
+    /// more likely to reach.
     fn rank(&self) -> u8 {
         let is_virtual = VIRTUAL.iter().any(|prefix| self.name.starts_with(prefix));
         match self.ip {
@@ -29,9 +31,10 @@ impl Interface {
     fn is_usable(&self, wildcard: IpAddr) -> bool {
         match self.ip {
             _ if self.ip.is_loopback() => false,
-            // `[::]` accepts IPv4 too, except on Windows.
+            // A server that listens on `[::]` also accepts IPv4 connections, except on Windows.
             IpAddr::V4(_) => wildcard.is_ipv4() || !cfg!(windows),
-            // A link-local address needs a zone, which browsers do not accept in a URL.
+            // A link-local IPv6 address needs a zone ID, such as `%eth0`, which browsers do not
+            // accept in a URL.
             IpAddr::V6(ip) => wildcard.is_ipv6() && !ip.is_unicast_link_local(),
         }
     }

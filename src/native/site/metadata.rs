@@ -57,8 +57,8 @@ impl SiteUrl {
     }
 }
 
-/// Returns the link preview tags of `file`, whose picture is the file `preview`. The empty name
-/// stands for the home page.
+/// Returns the Open Graph tags for the page `file`, which link previews use. `preview` is the file
+/// name of the preview's picture. An empty `file` stands for the home page.
 pub(super) fn open_graph(
     site: Option<&SiteUrl>,
     file: &str,

@@ -1,7 +1,7 @@
 //! Ids of the pseudocode lines, and the rules that can be switched off. `listing.rs` has the text.
 //!
-//! Each detector has its own listing. Both share one enum of lines, because links name the lines in
-//! a single parameter.
+//! The heartbeat monitor and SWIM each have their own listing. Both use the same enum of lines,
+//! because a link switches off the lines of either with the one parameter `off`.
 
 use super::guarantees::{
     ACCURATE, AWAKE, COMPLETE, FOUNDED, LATEST, LEARNT, NEWER, RISES, SERVED, TIMERS,
@@ -15,7 +15,8 @@ use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
 
 lines! {
-    /// The lines of the listing, from top to bottom.
+    /// The pseudocode lines that have an id: first those of the monitor and its services, then
+    /// SWIM's.
     pub enum Line {
         EveryPeriod = "every-period",
         SendHeartbeat = "send-heartbeat",
@@ -67,7 +68,8 @@ lines! {
     }
 }
 
-/// Returns the lines that are disabled, whether by `off`, by `mistake` or by another setting.
+/// Returns the lines that are switched off: by the parameter `off`, by the parameter `mistake`, or
+/// by a setting that has the same effect, such as `k=0`.
 pub(super) fn switched_off(detector: &FailureDetector) -> Lines {
     let mistake = match detector.mistake {
         Mistake::None => Lines::NONE,
@@ -99,7 +101,7 @@ pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 const MONITOR_RULES: Rules = Rules(text::RULES);
 const SWIM_RULES: Rules = Rules(swim::text::RULES);
 
-/// The lines that can be switched off, in listing order: first the monitor's, then SWIM's.
+/// The lines that can be switched off, in the order of `Line`: first the monitor's, then SWIM's.
 pub(super) static RULES: [Rule; 21] = [
     MONITOR_RULES.rule("first-heartbeat", COMPLETE, "services=1&workload=empty&do=100ms.stop.S1"),
     Rule {

@@ -13,7 +13,7 @@ use crate::sim::{NodeId, Span, Status, World};
 
 type Cluster = World<FailureDetector>;
 
-/// Number of recent gaps that a service's card lists.
+/// Number of recent gaps between heartbeats that a service's card lists.
 const GAPS_SHOWN: usize = 12;
 
 /// Returns a service's suspicion level as of the monitor's last step.
@@ -148,7 +148,8 @@ pub(super) fn glance(detector: &FailureDetector, world: &Cluster, id: NodeId) ->
     Card { line, tone, picture, ..Card::default() }
 }
 
-/// Returns a service's pulse picture as of the monitor's last step.
+/// Returns the picture on a service's card: its missed heartbeats and its suspicion level, as of
+/// the monitor's last step.
 fn pulse(detector: &FailureDetector, world: &Cluster, id: NodeId) -> Picture {
     let percent = |level: f64| (100.0 * level / detector.threshold()).min(f64::from(u16::MAX));
     let alert = detector.alert_threshold().map(|alert| percent(alert) as u8);

@@ -1,5 +1,6 @@
-//! The three chapters: a timeout restarts a healthy service, φ adapts, and no threshold can tell a
-//! pause from a crash.
+//! The story's three chapters. In the first, a fixed timeout restarts a healthy service. In the
+//! second, the suspicion level φ adapts to the network. In the third, no threshold can tell a pause
+//! from a crash.
 
 use super::scene::cue::{
     LEARNING, LONG_TIMEOUT, OUTAGE, PREVIEW, REMEDIES, ROLES, SCALE, SERVICE_2, TERMS, THRESHOLDS,

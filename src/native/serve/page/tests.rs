@@ -1,4 +1,5 @@
-//! The page cache, with a stand-in for the build. `tests/runs/serve` covers the call to Cargo.
+//! Tests of the page cache, with a fake in place of the real build. `tests/runs/serve` covers the
+//! call to Cargo.
 
 use super::*;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -23,7 +24,7 @@ impl Fixture {
         Fixture { root, installation, builds: AtomicUsize::new(0) }
     }
 
-    /// Starts with a build that copies `index.html` into the page.
+    /// Gets the page as a starting server does. The fake build copies `index.html` into the page.
     fn start(&self) -> Result<PathBuf, String> {
         self.start_with(|sources, target| {
             self.builds.fetch_add(1, Ordering::Relaxed);

@@ -31,14 +31,15 @@ pub fn catalog() -> Catalog {
     all::<false>()
 }
 
-/// Returns the catalog for lists of exercises. In a release build of the page, only this catalog
-/// has the exercises of patterns that are not loaded, so that other visits do not download them.
+/// Returns the catalog for screens that list the exercises of all patterns. In a release build of
+/// the page, `catalog` leaves out the exercises of patterns that are not loaded yet, so that
+/// visitors who never open such a list do not download them.
 pub fn catalog_with_exercises() -> Catalog {
     all::<true>()
 }
 
-/// Returns the file of each pattern's ready worksheet, in the order of the learning path. The files
-/// are not part of the catalog, so that a first visit does not download them.
+/// Returns the text of each pattern's built-in worksheet, in the order of the learning path. The
+/// worksheets are not part of the catalog, so that a first visit does not download them.
 pub fn ready_worksheets() -> impl Iterator<Item = &'static str> {
     let mut worksheets = WORKSHEETS.to_vec();
     sort_by_key(&mut worksheets, |(rank, _)| *rank);

@@ -1,4 +1,5 @@
-//! Message names, shared by the scene, the diagram and the event lines.
+//! Display names of the lease pattern's messages. The scene, the diagram and the descriptions of
+//! events all use them.
 
 use super::message::Message;
 use super::text::price;
@@ -27,7 +28,8 @@ pub(super) fn name(message: &Message) -> String {
     name.to_string()
 }
 
-/// Returns the fencing token that a message presents or grants.
+/// Returns the fencing token that a message presents or grants. Token 0 stands for "no token" and
+/// yields `None`.
 pub(super) fn token(message: &Message) -> Option<u32> {
     match message {
         Message::Renew { token, .. }
@@ -39,7 +41,8 @@ pub(super) fn token(message: &Message) -> Option<u32> {
     }
 }
 
-/// Returns the name of a message with its token.
+/// Returns the name of a message followed by details in parentheses, usually its token: "Renew
+/// (token 33)".
 pub(super) fn title(message: &Message) -> String {
     let detail = match (message, token(message)) {
         (Message::Reject { token, highest, .. }, _) => comparison(*token, *highest),
@@ -53,7 +56,7 @@ pub(super) fn title(message: &Message) -> String {
     format!("{} ({detail})", name(message))
 }
 
-/// Returns the reason for a rejected write: "33 < 34".
+/// Returns the reason for a rejected write: "33 < 34", or "no token" if `token` is 0.
 pub(super) fn comparison(token: u32, highest: u32) -> String {
     if token == 0 { "no token".to_string() } else { format!("{token} < {highest}") }
 }

@@ -1,4 +1,4 @@
-//! The client's handling of price updates and reads.
+//! How a client (a node that serves the stock price to traders) updates and reads the price.
 //!
 //! To update the price, a node checks its lease, works for a while, and then sends the write with
 //! its fencing token to the store. The node may be paused between the check and the write.
@@ -44,7 +44,8 @@ impl Lease {
         let token = match io.line(Line::CheckFirst) {
             true => {
                 let Some(holding) = self.valid(client, io.stopwatch()) else {
-                    // After a pause, the command can be queued ahead of the deadline timer.
+                    // The node may not have noticed the expiry yet: after a pause, this command can
+                    // be handled before the deadline timer. Step down now if that is so.
                     self.step_down(client, Loss::Expired, io);
                     io.note(Note::NotHolder { op, price });
                     return;
@@ -64,6 +65,8 @@ impl Lease {
     }
 
     /// Sends a write when its work is done, or resends it when the store has not replied in time.
+    /// If the node no longer holds the lease under which it sent the write, it stops resending and
+    /// reports the outcome as unknown.
     pub(super) fn update_timer(
         &self,
         client: &mut Client,
@@ -80,8 +83,9 @@ impl Lease {
             io.note(Note::Unknown { op, price });
             return;
         }
-        // The lease is not checked again, because a pause could follow any check. A node that
-        // noticed the expiry has already dropped this update.
+        // Do not check the lease again before sending. That would not help, because the node could
+        // be paused right after any check. If the node had noticed the expiry while it worked,
+        // `step_down` would already have dropped this update.
         writing.stage = Stage::Sent;
         io.line(Line::SendWrite);
         if stage == Stage::Working {
@@ -106,7 +110,8 @@ impl Lease {
             Message::Wrote { number } => {
                 let Some(writing) = client.writing.remove(&number) else { return };
                 io.disarm(Timer::Patience(number));
-                // The store will no longer apply any earlier write from this node.
+                // Forget earlier writes whose outcome is unknown. They can no longer take effect,
+                // because the store never applies a node's write after a later one from that node.
                 client.writing.retain(|one, old| *one > number || old.stage != Stage::Unknown);
                 if client.holds_with(writing.token) {
                     client.copy(Copied { price: writing.price, update: number });
@@ -143,8 +148,9 @@ impl Lease {
         }
     }
 
-    /// Whether a `Loaded` reply belongs to the current lease. A node that did not present its token
-    /// cannot tell.
+    /// Whether a `Loaded` reply with `token` belongs to the node's current lease. With the
+    /// `ShowNewToken` rule off, `Load` carries no token, so the node cannot tell and accepts any
+    /// reply while it holds a lease.
     fn is_for_current_lease(&self, client: &Client, token: u32) -> bool {
         match self.is_enabled(Line::ShowNewToken) {
             true => client.holds_with(token),
@@ -158,8 +164,9 @@ impl Lease {
         self.own_price(client).filter(|_| is_valid || self.coordination == Coordination::None)
     }
 
-    /// Returns the cached price if none of the node's writes is pending. Does not check whether the
-    /// lease has expired.
+    /// Returns the cached price if the node has a lease and no write under that lease is pending.
+    /// Does not check whether the lease has expired. With `coordination=none`, always returns the
+    /// cached price.
     fn own_price(&self, client: &Client) -> Option<i64> {
         let copied = client.copied?;
         let may = match (self.coordination, client.holding) {

@@ -1,5 +1,5 @@
-//! The nodes of the lease protocol, and the dispatch of inputs to them: clients, one or three
-//! coordinators, a store and two traders.
+//! The participants of the lease protocol: clients, one or three coordinators, a store and two
+//! traders. This file creates them and dispatches each input to the handler for its role.
 
 use super::algorithm::{Line, switched_off};
 use super::client::{Client, Copied};
@@ -19,14 +19,14 @@ use crate::sim::{
     World,
 };
 
-/// Node A. The clock settings apply to this node.
+/// Node A. The `skew` and `offset` settings apply to this node's clock.
 pub const A: NodeId = NodeId(0);
 /// Node B.
 pub const B: NodeId = NodeId(1);
 /// The initial price of the stock.
 pub const FIRST_PRICE: i64 = 100;
-/// The initial highest token, chosen so that the first two grants are 33 and 34, as in Kleppmann's
-/// diagram.
+/// The highest token that a coordinator knows at the start. It is chosen so that the first two
+/// grants have tokens 33 and 34, as in Kleppmann's diagram.
 pub const FIRST_TOKEN: u32 = 32;
 
 /// Whether a node is in its first boot or has restarted.
@@ -176,7 +176,8 @@ impl Protocol for Lease {
         guarantees::excuse(self, world, property)
     }
 
-    /// Acquiring and renewing the lease never stops, so it counts as background activity.
+    /// Nodes never stop requesting and renewing the lease. Those timers and messages therefore
+    /// count as background activity, which does not keep a run from ending.
     fn background(&self, routine: Routine<'_, Self>) -> bool {
         match routine {
             Routine::Timer(timer) => {
@@ -211,7 +212,7 @@ impl Lease {
         !switched_off(self).meets(line.into())
     }
 
-    /// Whether there are leases.
+    /// Whether nodes use leases, which is false for `coordination=none`.
     pub(super) fn is_leased(&self) -> bool {
         self.coordination == Coordination::Lease
     }
@@ -255,7 +256,8 @@ impl Lease {
         TRUE_RATE_PPM.saturating_add_signed(self.skew_ppm)
     }
 
-    /// Without leases, every node starts with a durable copy of the price, which it always trusts.
+    /// Returns the copy of the price with which a node starts. With leases it has none. With
+    /// `coordination=none` it has a durable copy, which it always trusts.
     fn first_copy(&self) -> Option<Copied> {
         match self.coordination {
             Coordination::None => Some(Copied { price: FIRST_PRICE, update: 0 }),

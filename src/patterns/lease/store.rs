@@ -19,7 +19,7 @@ pub struct Store {
     pub highest: u32,
     /// The token of the last write that it rejected.
     pub rejected: Option<u32>,
-    /// The number of the last applied update from each node.
+    /// For each node, the sequence number of its last update that the store applied.
     pub seen: SortedMap<NodeId, u32>,
 }
 
@@ -95,8 +95,9 @@ impl Lease {
 }
 
 impl Store {
-    /// Whether this update is newer than all earlier ones from this node. Also records it. No
-    /// update is applied twice, or after a later update from the same node.
+    /// Whether update `number` is newer than all that the store has applied from this node, and if
+    /// so, records it. This ensures that no update is applied twice, or after a later update from
+    /// the same node.
     fn is_new(&mut self, from: NodeId, number: u32) -> bool {
         let is_new = self.seen.get(&from).is_none_or(|seen| *seen < number);
         if is_new {

@@ -1,6 +1,8 @@
-//! The traders' story: its script, the trigger of each part, and its questions.
+//! The story of the lease pattern: its scripted interventions, the trigger of each story part, and
+//! the questions that it asks the learner.
 //!
-//! A part is triggered only by events, so it can narrate any run. The wording is in `text.rs`.
+//! A story part is triggered only by what happens in the run, not by the script, so it can narrate
+//! any run. The wording is in `text.rs`.
 
 use super::cards::harmful_write;
 use super::guarantees::holders;
@@ -16,9 +18,11 @@ use crate::sim::{Envelope, Fault, Intervention, Journey, NodeId, Outcome, Span, 
 
 type Now<'m> = Moment<'m, Lease>;
 
-/// Returns the default script, whose times scale with the lease. Node A sets the price and renews
-/// its lease, and the price is read at both nodes. Node B is asked to set the price. Then Node A
-/// crashes, and the next holder sets the price.
+/// Returns the scripted interventions, whose times scale with the lease duration. Node A sets the
+/// price and renews its lease, and traders read the price at Nodes A and B. Node B is asked to set
+/// the price. Then Node A crashes, and the next holder sets the price.
+///
+/// With `workload=crash`, the script only crashes Node A when it reports a fatal error.
 pub(super) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
     if lease.workload == Workload::Crash && lease.is_leased() {
         let fails = |now: &Now| now.notes().any(|note| *note.1 == Note::Fails);
@@ -104,7 +108,8 @@ fn begins(now: &Now) -> Option<(NodeId, u32)> {
     })
 }
 
-/// Whether this node's lease is valid by its own clock, or was valid if the node has just crashed.
+/// Whether this node's lease is valid by its own clock. This also works for a node that has just
+/// crashed, whose state is still the one from before the crash.
 fn held(now: &Now, who: NodeId) -> bool {
     let slot = now.world.slot(who);
     let holding = slot.node.client().and_then(|client| client.holding);
@@ -225,8 +230,9 @@ fn restart(now: &Now) -> Option<String> {
 
 fn takeover(now: &Now) -> Option<String> {
     let (who, token) = begins(now)?;
-    // This is a takeover if another node held the lease before. Every new holder sends `Load`, so
-    // look for one from another node. `taken_over` covers a holder that crashed before sending it.
+    // This is a takeover if another node held the lease before. Every new holder sends `Load` to
+    // the store, so a `Load` from another node proves that. A holder that crashed before it sent
+    // its `Load` leaves no such message, so also check the history's `taken_over`.
     let held =
         |it: &Envelope<Lease>| matches!(it.message, Message::Load { .. }) && it.name.from != who;
     let failed = now.world.history().holders.taken_over == Some(who);
@@ -309,7 +315,8 @@ fn stale_trade(now: &Now) -> Option<String> {
     Some(text::stale_trade(first, trades.off) + if is_unfenced { text::UNFENCED } else { "" })
 }
 
-// Premises and answers of the questions. An answer is an index into the options in `text.rs`.
+// Each question has a precondition for asking it, and a function that returns the correct answer
+// once the run shows it. An answer is an index into the question's options in `text.rs`.
 
 fn one_holds(now: &Now) -> bool {
     holders(now.protocol, now.world).len() == 1
@@ -320,8 +327,8 @@ fn another_asked(now: &Now) -> Option<usize> {
     const IT_GETS_THE_LEASE: usize = 1;
     now.notes().find_map(|(_, note)| match note {
         Note::Denied { why: Why::Held(_) } => Some(IT_IS_REJECTED),
-        // The question asks whether a second node gets the lease "too", so a node that gets it
-        // after the holder has lost it does not count.
+        // This answer reads "It gets the lease too", so it is correct only if there are now two
+        // holders. A node that gets the lease after the holder has lost it does not count.
         Note::Holds { tenure: Tenure::New, .. } if !one_holds(now) => Some(IT_GETS_THE_LEASE),
         _ => None,
     })

@@ -249,7 +249,8 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-/// Headings over the experiments, each with the id of its first one.
+/// Headings that group the experiments. A heading's id is that of the first experiment in its
+/// group.
 pub(super) const TOPICS: &[Phrase] = &[
     phrase("one-sets", "The basics", "One node at a time holds the lease and sets the price."),
     phrase(
@@ -435,11 +436,12 @@ pub(super) enum TokenPolicy {
     AcceptsAll,
     /// Ignores tokens.
     Nothing,
-    /// Compares tokens, but every holder has the same one (a broken rule).
+    /// Compares tokens, but that has no effect, because every holder gets the same one (a broken
+    /// rule).
     Equals,
 }
 
-/// Narrates the start of a price update. `token` is 0 if the write had none.
+/// Narrates a price update that the store has just accepted. `token` is 0 if the write had none.
 pub(super) fn update(who: NodeId, to: i64, token: u32, token_policy: TokenPolicy) -> String {
     let sets = format!("{} sets the price to {}.", node(who), price(to));
     match (token, token_policy) {
@@ -545,8 +547,8 @@ pub(super) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
     format!("{who} stops using token {token}, because {why}.{prepared}")
 }
 
-/// Narrates a lease's expiry at the coordinator. `notified` lists the nodes that were rejected
-/// earlier and are sent FREE now.
+/// Narrates a lease's expiry at the coordinator. `notified` lists the nodes whose requests were
+/// rejected earlier, and which the coordinator now tells that the lease is free.
 pub(super) fn expiry(of: NodeId, keeping: Keeping, notified: &[NodeId]) -> String {
     let of = node(of);
     let names: Vec<String> = notified.iter().copied().map(node).collect();
@@ -611,7 +613,7 @@ pub(super) fn two_holders((one, a): Holder, (other, b): Holder) -> String {
     )
 }
 
-/// A write: its sender, its token, and the price.
+/// A write: its sender, its token, and the price in dollars.
 pub(super) type Write = (NodeId, u32, i64);
 
 pub(super) fn sends_old_token((who, token, to): Write, (holder, later): Holder) -> String {
@@ -683,7 +685,8 @@ pub(super) fn stale_trade(Stale { paid, at, is }: Stale, off: i64) -> String {
     )
 }
 
-/// Follows [`stale_trade`] if a late write set the current price while fencing is off.
+/// Appended to the text of [`stale_trade`] if a late write set the current price while fencing is
+/// off.
 pub(super) const UNFENCED: &str = " Without fencing, the store accepted a late write.";
 
 // Questions. The order of the options matters: `story.rs` refers to them by index.
@@ -742,7 +745,7 @@ pub(super) fn fetched(trader: u16, is: i64, at: NodeId) -> String {
     )
 }
 
-// Flags on the diagram.
+// Flags: short labels beside events in the diagram.
 
 /// Returns a short flag (a token, a price or a few words) for the few notes that have one.
 pub(super) fn flag(note: &Note) -> Option<String> {
@@ -802,7 +805,8 @@ pub(super) mod role {
 // Events.
 
 impl fmt::Display for Message {
-    /// A number with `#` is a token. Times are truncated to milliseconds.
+    /// Formats the message for exports and for the model checker's paths. A number after `#` is a
+    /// token. Times are truncated to milliseconds.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Message::Acquire { .. } => f.write_str("ACQUIRE"),
@@ -1039,7 +1043,8 @@ pub(super) const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// The guarantees' stable names in exports.
+/// The names of the guarantees in exports, by id. Unlike the titles in `GUARANTEES`, they must not
+/// change.
 const EXPORTED: &[(&str, &str)] = &[
     ("one", "At most one valid holder at a time"),
     ("covered", "What a holder believes, the coordinator believes"),
@@ -1253,12 +1258,14 @@ pub(super) mod card {
     pub const THE_LEASE: &str = "the lease";
     pub const WAITING: &str = "waits, grants nothing";
 
-    /// "#33": the badge of a holder, and of a coordinator that keeps its lease.
+    /// Formats a token as "#33". This is the badge of a holder, of a coordinator that has granted
+    /// the lease, and of the store.
     pub fn token(token: u32) -> String {
         format!("#{token}")
     }
 
-    /// Returns the label for a node's remaining lease time.
+    /// Returns the caption that accompanies the price on a node's card: whether the node holds the
+    /// lease.
     pub fn time(holds: bool) -> &'static str {
         if holds { "lease" } else { "no lease" }
     }
@@ -1267,7 +1274,7 @@ pub(super) mod card {
         letter(holder.0).to_string()
     }
 
-    // Bars on the lanes.
+    // Labels of the bars that mark a lease on a node's lane in the diagram.
 
     pub fn holds(token: u32) -> String {
         format!("holds, token {token}")
@@ -1413,7 +1420,7 @@ pub(super) mod card {
 
 // Metrics.
 
-/// The metrics of a run: the name in exports, and the label.
+/// The metrics of a run, each as (name in exports, label on the page).
 pub(super) const FIGURES: &[(&str, &str)] = &[
     ("unavailable_ms", "No holder after a crash, ms"),
     ("renewals_per_min", "Renewals per minute"),

@@ -1,4 +1,6 @@
-//! Lease timing as pure functions: each side's window, and the clock drift that a lease tolerates.
+//! Lease timing as pure functions. They compute the window (time interval) in which the holder uses
+//! a lease, the window in which the coordinator reserves it, and how much clock drift the lease
+//! tolerates.
 //!
 //! In the diagram, time runs to the right, and each bar is one side's window. The safety margin is
 //! the time from the end of the holder's window to the end of the coordinator's.
@@ -32,16 +34,19 @@
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Clock, LocalTime, Span, Time};
 
-/// Whether the lease excludes two holders, given that no coordinator's clock runs faster than
-/// `fastest_ppm` and no holder's slower than `slowest_ppm` (parts per million of true time). The
-/// condition is lease / deadline ≥ fastest / slowest. Equality is safe, because windows are
-/// half-open and the coordinator's never starts before the holder's.
+/// Whether two nodes can never hold the lease at once, given that no coordinator's clock runs
+/// faster than `fastest_ppm` and no holder's slower than `slowest_ppm` (parts per million of true
+/// time). The condition is lease / deadline ≥ fastest / slowest.
+///
+/// Equality is safe: a window excludes its end, and the coordinator's window never starts before
+/// the holder's.
 pub fn drift_safe(lease: Span, deadline: Span, fastest_ppm: u32, slowest_ppm: u32) -> bool {
     let (lease, deadline) = (u128::from(lease.0), u128::from(deadline.0));
     lease * u128::from(slowest_ppm) >= deadline * u128::from(fastest_ppm)
 }
 
-/// Validates settings by client-go's rule: lease > deadline > 1.2 · retry > 0.
+/// Validates the settings by the rule of Kubernetes' client-go library: lease > deadline > 1.2 ·
+/// retry > 0.
 pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static str> {
     if retry.0 == 0 {
         return Err("the retry must be longer than nothing");
@@ -55,11 +60,13 @@ pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static
     Ok(())
 }
 
-/// Returns the effective term of Gray and Cheriton: the server's term, minus the grant's
-/// propagation delay (`way`), the processing time on both sides and the clock uncertainty.
+/// Returns how long a holder can really use a lease, which Gray and Cheriton call the effective
+/// term. It is the server's term (`lease`), minus the grant's propagation delay (`way`), the
+/// processing time on each of the two sides (`work`) and the clock uncertainty (`uncertain`).
 ///
-/// A holder that counts from before its request also loses the request's delay, because it cannot
-/// know when the server granted the lease. In return, it needs only its own clock.
+/// A holder that counts from before its request, as in this pattern, also loses the time that the
+/// request travels, because it cannot know when the server granted the lease. In return, it needs
+/// only its own clock.
 pub fn effective_term(lease: Span, way: Span, work: Span, uncertain: Span) -> Span {
     let lost = [way.0, work.0, work.0, uncertain.0].into_iter().fold(0, u64::saturating_add);
     Span(lease.0.saturating_sub(lost))
@@ -132,7 +139,7 @@ mod tests {
 
     #[test]
     fn a_lease_tolerates_drift_up_to_its_ratio() {
-        // 15 s / 10 s = 1.5, as in Kubernetes.
+        // The limit is 15 s / 10 s = 1.5. These are the defaults of Kubernetes.
         for (fastest, slowest, safe) in [
             (1_000_000, 1_000_000, true),
             (1_400_000, 1_000_000, true),
@@ -154,7 +161,8 @@ mod tests {
             assert_eq!(found, safe, "{fastest} : {slowest}");
             assert_eq!(margin_us(LEASE, DEADLINE, fastest, slowest) >= 0, safe);
         }
-        // client-go: 60 s and 30 s tolerate some clocks running twice as fast as others.
+        // The example from client-go: a 60 s lease with a 30 s deadline tolerates some clocks
+        // running twice as fast as others.
         for (fastest, safe) in [(2_000_000, true), (2_000_001, false)] {
             let (minute, half) = (Span::seconds(60), Span::seconds(30));
             assert_eq!(drift_safe(minute, half, fastest, 1_000_000), safe);
@@ -173,7 +181,7 @@ mod tests {
         assert!(settings(ms(10_000), ms(10_000), ms(2_000)).is_err());
         assert!(settings(ms(15_000), ms(2_400), ms(2_000)).is_err());
         assert_eq!(settings(ms(15_000), ms(2_401), ms(2_000)), fine);
-        // 1.2 · 2 s, to the microsecond.
+        // The deadline must exceed 1.2 times the 2 s retry, and one microsecond is enough.
         assert!(settings(ms(15_000), Span(2_400_000), ms(2_000)).is_err());
         assert_eq!(settings(ms(15_000), Span(2_400_001), ms(2_000)), fine);
         assert!(settings(ms(0), ms(0), ms(0)).is_err() && settings(ms(2), ms(1), ms(0)).is_err());
@@ -186,7 +194,8 @@ mod tests {
         // ms.
         assert_eq!(effective_term(ms(10_000), Span(2_500), ms(1), ms(100)), Span(9_895_500));
         assert_eq!(effective_term(ms(1), ms(1), ms(1), ms(0)), Span(0), "too short to be of use");
-        // A holder that counts from its request never stops later than that.
+        // A holder that counts from its request has less time left when the grant arrives: the
+        // effective term, minus the request's delay.
         let (lease, way) = (ms(5_000), ms(20));
         let window = Window { since: LocalTime(0), span: lease };
         let left = window.left(LocalTime(2 * way.0 as i64));

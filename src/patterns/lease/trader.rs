@@ -8,9 +8,9 @@ use crate::sim::{Context, Input, NodeId, OpId};
 /// The state of a trader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Trader {
-    /// The number of the last read. It survives a crash.
+    /// The sequence number of the last price request. It survives a crash.
     pub asked: u32,
-    /// Pending reads by number, each with the node that was asked.
+    /// The pending price requests by sequence number, each with the node that was asked.
     pub open: SortedMap<u32, NodeId>,
     /// The price of the last trade, and the node that quoted it.
     pub last: Option<(i64, NodeId)>,

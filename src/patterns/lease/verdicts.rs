@@ -1,4 +1,5 @@
-//! Plain statements of what happened, for verdicts and exercises.
+//! Plain-language statements of a run's outcome, one for each guarantee and for selected metrics.
+//! Verdicts and exercises use them to tell the learner what happened.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

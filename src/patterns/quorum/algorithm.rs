@@ -1,4 +1,5 @@
-//! The pseudocode shown beside the run, and the rules: lines that can be switched off.
+//! The pseudocode that is shown beside a run, and its rules. A rule is a line that the learner can
+//! switch off to see which guarantee breaks.
 
 use super::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use super::text;
@@ -130,7 +131,8 @@ pub(super) fn algorithm(quorum: &Quorum) -> Algorithm {
     code.finish(Lines::from(Line::CountOnce).with(Line::SendAck.into()))
 }
 
-/// Returns the handler that keeps and delivers hints. Its timeout is derived, not a parameter.
+/// Returns the pseudocode of the handler that keeps and delivers hints. Its waiting time is
+/// computed from `timeout` and is not a setting of its own, so it is inserted as plain text.
 fn hinted_handoff(quorum: &Quorum) -> String {
     let keep = if quorum.handoff == Handoff::Sloppy {
         "  send Hint(c) to a fallback node      # keep-hint\n  \
@@ -145,7 +147,8 @@ fn hinted_handoff(quorum: &Quorum) -> String {
     )
 }
 
-/// Returns the lines that are disabled, whether by `off`, by a mistake or by another setting.
+/// Returns the lines that are disabled, whether by the `off` setting, by the `mistake` setting, or
+/// because an optional feature such as read repair is turned off.
 pub(super) fn switched_off(quorum: &Quorum) -> Lines {
     let mistake = match quorum.mistake {
         Mistake::None => Lines::NONE,
@@ -178,7 +181,8 @@ const TWO_WRITES: &[&str] = &["write.A.latex", "write.A.iodine"];
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off. The order gives the bits of `off`, so it never changes.
+/// Every line that can be switched off. A rule's index is its bit in the value of the `off`
+/// setting, so the order must never change.
 pub(super) static RULES: [Rule; 14] = [
     Rule {
         on: Some(("write_back", "on")),

@@ -1,4 +1,5 @@
-//! A clinic's state as shown on the stage and in the inspector.
+//! A clinic's state as shown in the ring of cards and in the inspector: its badge, its card, and
+//! the outlines around the clinics of a quorum.
 
 use super::coordinator::{Op, Phase};
 use super::guarantees::required_versions;
@@ -15,7 +16,8 @@ fn is_stale(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> bool {
     required_versions(quorum, world).any(|version| !mine.covers(version, quorum.conflict))
 }
 
-/// Returns a clinic's version, marked as stale if it lacks a confirmed write.
+/// Returns a clinic's badge: its version, in the warning tone if it lacks a confirmed write. A
+/// fallback node's badge shows how many hints it keeps.
 pub(super) fn badge(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> (String, Tone) {
     let clinic = world.node(node);
     if !quorum.is_replica(node) {

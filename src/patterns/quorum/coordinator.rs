@@ -9,7 +9,8 @@ use super::{Conflict, Contact, Handoff, Latency, Quorum};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, OpId};
 
-/// Number of completed operations that a coordinator keeps in order to handle late replies.
+/// Number of completed operations that a coordinator remembers, so that it can still handle their
+/// late replies.
 const MAX_COMPLETED_OPS: usize = 8;
 
 /// The phase of an operation.
@@ -19,7 +20,8 @@ pub enum Phase {
     Query,
     /// Waiting for write acknowledgments.
     Update,
-    /// Finished. Late replies may still be useful.
+    /// Completed or timed out. A late reply can still trigger read repair, and a late
+    /// acknowledgment can make a hint unnecessary.
     Over,
 }
 
@@ -40,14 +42,16 @@ pub struct Op {
     pub newest: Option<Copy>,
     /// The copy being written.
     pub copy: Option<Copy>,
-    /// The replicas whose copy has been acknowledged.
+    /// The replicas that have acknowledged the write, directly or through a fallback node.
     pub acks: SortedSet<NodeId>,
-    /// The reply count for this phase. Equals the number of distinct senders unless a mistake
-    /// counts duplicates.
+    /// The number of replies counted in this phase. It equals the number of distinct senders,
+    /// unless the `CountOnce` rule is off and duplicates count too.
     pub counted: u16,
-    /// The first replica to reply. Only the `FirstReply` mistake uses it.
+    /// The first replica to reply. If the `NewestCopy` rule is off, its copy is used instead of the
+    /// newest one.
     pub first: Option<NodeId>,
-    /// The nearby replica, under the WAN latency model.
+    /// With `latency=wan`, the one replica that has short message delays for this operation. It is
+    /// chosen at random.
     pub near: Option<NodeId>,
 }
 
@@ -77,9 +81,9 @@ impl Quorum {
 
     /// Creates a version of the record that holds `value` and supersedes `base`.
     ///
-    /// With accurate clocks, the version is newer than every write confirmed earlier, even without
-    /// querying other replicas. With any clocks, it is newer than every version that this
-    /// coordinator holds or has issued.
+    /// With any clocks, the version is newer than every version that this coordinator holds or has
+    /// issued. If versions have timestamps and the clocks are accurate, it is also newer than every
+    /// write confirmed earlier, even though no other replica was queried.
     fn new_version(
         &self,
         clinic: &mut Clinic,
@@ -135,7 +139,7 @@ impl Quorum {
         self.await_answers(clinic, id, op, io);
     }
 
-    /// Stores an operation until it reaches a quorum or times out.
+    /// Stores the operation and, unless it is already complete, starts its timeout.
     fn await_answers(&self, clinic: &mut Clinic, id: OpId, op: Op, io: &mut Context<'_, Self>) {
         let waits = op.phase != Phase::Over;
         clinic.ops.insert(id.number, op);
@@ -307,8 +311,9 @@ impl Quorum {
 
     /// Read repair: sends the newest copy to every replica that replied with an older one.
     ///
-    /// `late` is the sender of a reply that arrived after the quorum. Then only that sender is
-    /// repaired, unless its reply was the newest, in which case the other replicas are.
+    /// `late` is set if this call handles a reply that arrived after the quorum was reached, and
+    /// names its sender. The other replicas have been repaired already, so only that sender is. But
+    /// if the late reply has something newer than all others, those are repaired again.
     fn repair(&self, op: &Op, late: Option<NodeId>, io: &mut Context<'_, Self>) {
         let newest = self.newest(op);
         let late_is_newest = late.is_some_and(|late| {
@@ -328,8 +333,8 @@ impl Quorum {
         }
     }
 
-    /// Handles an acknowledgment for `owner`'s copy. The sender, `last`, is the owner or, in a
-    /// sloppy quorum, a fallback node.
+    /// Handles an acknowledgment on behalf of the replica `owner`. Its sender, `last`, is that
+    /// replica itself or, in a sloppy quorum, a fallback node that holds a hint for it.
     pub(super) fn on_ack(
         &self,
         clinic: &mut Clinic,

@@ -1,6 +1,8 @@
-//! The fields of node state that link digests hash.
+//! The fields of a clinic's state that go into a run's digest (the hash of its events and node
+//! states).
 //!
-//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+//! Shared links contain a digest, which would no longer match if these lists changed. Do not add a
+//! new field here, and list a new enum variant last.
 
 use super::coordinator::{Op, Phase};
 use super::message::Ask;

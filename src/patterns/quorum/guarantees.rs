@@ -67,8 +67,9 @@ fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
     quorum.anti_entropy.map(|_| ()).ok_or_else(|| unless::NOT_COMPARED.to_string())
 }
 
-/// Returns the reason that freshness is not guaranteed if a write used a skewed clock. Without a
-/// query before each write, only timestamps order two writes.
+/// Returns why freshness is not guaranteed in this run, if some write got a timestamp from a skewed
+/// clock. Unless a write first queries a read quorum, only timestamps order two writes, so a skewed
+/// clock can make a later write lose.
 pub(super) fn excuse(world: &World<Quorum>, guarantee: &str) -> Option<String> {
     let who = world.history().skewed().filter(|_| guarantee == FRESH)?;
     Some(unless::clocks_are_right(who))
@@ -94,8 +95,8 @@ fn newest(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     Err(broken::newest((op.at, entry.began_at), copy, newest))
 }
 
-/// Returns the confirmed versions that a copy must cover. Under last-writer-wins only the highest
-/// is needed, since a copy that covers it covers all others.
+/// Returns the confirmed versions that an up-to-date copy must cover (hold or supersede). Under
+/// last-writer-wins this is only the highest one, since a copy that covers it covers all others.
 pub(super) fn required_versions(
     quorum: &Quorum,
     world: &World<Quorum>,
@@ -154,8 +155,8 @@ fn progress(_: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     }
 }
 
-/// Exhaustive checks of the guarantees, and the shortest counterexamples for properties that are
-/// not guaranteed.
+/// The model checks. Each either shows that a guarantee holds in every order of events within its
+/// bounds, or finds the shortest run that violates it.
 pub(super) const CHECKS: &[Check] = &[
     holds(
         check("fresh-in-every-order"),

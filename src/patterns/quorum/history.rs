@@ -43,10 +43,11 @@ pub struct Entry {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     entries: SortedMap<OpId, Rc<Entry>>,
-    /// Version and logical time of each confirmed write, in order of confirmation.
+    /// The confirmed writes, in order of confirmation. Each has its version and the logical time at
+    /// which it was confirmed.
     saved: Vec<(Version, u32)>,
-    /// The entries of the writes in `saved`, in the same order. Cached because every read scans
-    /// them all.
+    /// The `Entry` of each write in `saved`, in the same order. They are cached here because every
+    /// read scans them all.
     writers: Vec<Rc<Entry>>,
     /// The coordinator of the first write whose timestamp differed from true time.
     skewed: Option<NodeId>,
@@ -62,7 +63,7 @@ pub struct History {
 /// An operation in the form that the linearizability checker takes, with versions mapped to
 /// integers.
 type RegisterOp = Operation<RegisterCall<u32>, Option<u32>>;
-/// The integer that represents the initial record.
+/// The integer that stands for the initial record in the linearizability checker's input.
 const INITIAL_VALUE_ID: u32 = 0;
 
 impl History {
@@ -92,8 +93,8 @@ impl History {
         }
     }
 
-    /// Records an invocation. Keeps an existing entry, because a write with `write_back` is
-    /// announced twice: for its query and for its version.
+    /// Records an invocation. If the operation is already recorded, its start is kept: with
+    /// `write_back`, a write is announced twice, first for its query and then with its version.
     fn begin(&mut self, op: OpId, now: Time, ask: Ask, value: &str) {
         self.clock += 1;
         self.ended = None;
@@ -156,7 +157,8 @@ impl History {
         reads
     }
 
-    /// Returns the version and logical time of each confirmed write, in order of confirmation.
+    /// Returns the version of each confirmed write and the logical time of its confirmation,
+    /// earliest first.
     pub fn saved(&self) -> &[(Version, u32)] {
         &self.saved
     }
@@ -203,9 +205,12 @@ impl History {
         self.writers.iter().map(|entry| &**entry)
     }
 
-    /// Returns the versions missed by a read that began at logical time `place` and returned
-    /// `copy`: writes that were confirmed before the read began and are later than the returned
-    /// write. Writes are ordered by real time, and by version only if they are concurrent.
+    /// Returns the versions that a read missed. The read began at logical time `place` and returned
+    /// `copy`. It missed a write if that write was confirmed before the read began and is later
+    /// than the returned write.
+    ///
+    /// Of two writes, the later one is the one that began after the other was confirmed. Only
+    /// concurrent writes are compared by version.
     pub fn missed(&self, copy: &Copy, place: u32, conflict: Conflict) -> Vec<Version> {
         let returned = match conflict {
             Conflict::LastWriterWins => self.write_of(copy.newest()),
@@ -222,8 +227,8 @@ impl History {
     }
 
     /// Checks that the history is linearizable. The error describes the smallest set of operations
-    /// that has no valid order. A history that cannot be checked passes here, and
-    /// [`judged`](History::judged) reports that case.
+    /// that has no valid order. If the history is too large to check, this returns `Ok`, and
+    /// [`judged`](History::judged) reports the limit.
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the check unless an operation just completed, because an invocation cannot break
         // linearizability. Also skip a history that is too long: its prefix was checked earlier.
@@ -245,7 +250,8 @@ impl History {
         }
     }
 
-    /// Returns the checker's input: the operations that constrain the order, sorted by invocation.
+    /// Returns the operations that constrain the order, sorted by invocation: as history entries,
+    /// and in the same order as input for the linearizability checker.
     fn operations(&self) -> (Vec<&Entry>, Vec<RegisterOp>) {
         let mut entries: Vec<&Entry> = self.entries.values().map(|entry| &**entry).collect();
         sort_by_key(&mut entries, |entry| entry.began);
@@ -271,8 +277,8 @@ impl History {
 }
 
 impl Entry {
-    /// Whether this write was confirmed before `other` began. Events in the same microsecond are
-    /// concurrent, because no clock can order them.
+    /// Whether this write was confirmed before `other` began. A confirmation and a start in the
+    /// same microsecond count as concurrent, because no clock can order them.
     pub fn precedes(&self, other: &Entry) -> bool {
         match &self.ended {
             Some((place, at, Ended::Saved)) => *place < other.began && *at != other.began_at,
@@ -283,7 +289,8 @@ impl Entry {
     fn operation(&self, name: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
         let call = match (self.ask, self.version) {
             (Ask::Write, Some(version)) => RegisterCall::Write(name(vec![version.name()])),
-            // A write that has not been sent has no version, so no read can have seen it.
+            // A write that has not been sent has no version, so no read can have seen it. Give it a
+            // value that no read returns.
             (Ask::Write, None) => RegisterCall::Write(u32::MAX),
             (Ask::Read, _) => RegisterCall::Read,
         };

@@ -17,9 +17,12 @@ choice! {
     }
 }
 
-/// Returns the delay distributions of the four WARS legs (write, acknowledgment, read, response)
-/// for a distant clinic, then for a nearby one. The fits are from PBS (2012), table 3, with rates
-/// per millisecond converted to means.
+/// Returns the delay distribution of each leg (kind of message). The order is write,
+/// acknowledgment, read and response, first for a distant clinic and then for a nearby one. If all
+/// legs have the same distribution, the result has only one element.
+///
+/// The fits to measurements are from table 3 of Probabilistically Bounded Staleness (PBS, Bailis
+/// and others 2012), with its rates per millisecond converted to means in microseconds.
 pub(super) fn legs(latency: Latency, delay: Span) -> Vec<Delay> {
     let mix = |share, least, alpha, mean| {
         let pareto = Delay::Pareto { least: Span(least), alpha };

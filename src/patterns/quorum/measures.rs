@@ -4,9 +4,10 @@
 //! The predictions apply to the probe workload: one write, then a read at a fixed delay after its
 //! confirmation.
 //!
-//! There are two models, and neither runs the protocol. A closed form covers quorums chosen at
-//! random. The WARS model of PBS (Probabilistically Bounded Staleness, Bailis and others 2012)
-//! covers requests sent to all replicas.
+//! There are two models, and neither runs the protocol. A closed formula covers `contact=quorum`,
+//! where a request goes to a randomly chosen quorum. The WARS model of PBS (Probabilistically
+//! Bounded Staleness, Bailis and others 2012) covers requests sent to all replicas. It is named
+//! after its four message delays: write, acknowledgment, read and response.
 //!
 //! In WARS, a read is fresh if one of its first R replies left a replica after the write arrived
 //! there: w_t + t + R_i ≥ W_i. Here w_t is the write's latency, t is the delay before the read, and
@@ -56,8 +57,8 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// Returns the probability that R random clinics are disjoint from W random clinics: C(N−W,R) /
-/// C(N,R).
+/// Returns the probability that R random clinics out of N include none of W other randomly chosen
+/// ones. It is C(N−W, R) / C(N, R), where C is the binomial coefficient.
 pub fn miss(n: u16, r: u16, w: u16) -> f64 {
     (0..r)
         .map(|k| (f64::from(n) - f64::from(w) - f64::from(k)).max(0.0) / f64::from(n - k))
@@ -98,7 +99,8 @@ fn is_among_first(trips: &[RoundTrip], at: usize, count: u16) -> bool {
     trips.iter().enumerate().map(earlier).map(u16::from).sum::<u16>() < count
 }
 
-/// Samples `runs` write-read pairs from the pattern's delay distributions, using the WARS model.
+/// Samples `runs` pairs of a write and a read from the pattern's delay distributions, using the
+/// WARS model. Each read starts `after` the confirmation of its write.
 pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
     let (mut reads, mut writes) = (Vec::new(), Vec::new());
     let fresh = draw(quorum, after, runs, |read, write| {

@@ -3,14 +3,16 @@
 use super::record::{Copy, Version};
 use crate::sim::{NodeId, OpId};
 
-/// A message.
+/// A message between clinics. `near` marks a message to or from the one replica that has short
+/// delays under `latency=wan`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// Asks a replica to store this copy and acknowledge it.
     Write { op: OpId, copy: Copy, near: bool },
     /// Asks a fallback node to hold this copy for the unresponsive `owner` and acknowledge it.
     Hint { op: OpId, copy: Copy, owner: NodeId },
-    /// Acknowledges a write. For a hint, `owner` is the replica for which it is held.
+    /// Acknowledges a write. `owner` is the replica that the acknowledgment counts for: the sender
+    /// itself or, for a hint, the replica for which the sender holds it.
     Ack { op: OpId, version: Version, owner: NodeId, near: bool },
     /// Requests a replica's copy.
     Read { op: OpId, near: bool },
@@ -20,19 +22,21 @@ pub enum Message {
     Repair { copy: Copy },
     /// Delivers a hint: a write that the replica missed while it was unresponsive.
     Replay { copy: Copy },
-    /// Acknowledges a delivered hint. The holder drops the hint if it still has exactly this
-    /// version.
+    /// Acknowledges a delivered hint. The node that keeps the hint drops it, unless the hint has
+    /// been replaced by another version in the meantime.
     Replayed { version: Version },
-    /// Anti-entropy: the sender's copy.
+    /// Anti-entropy: carries the sender's copy. `answer` is true in the reply, which is not
+    /// answered again.
     Sync { copy: Copy, answer: bool },
 }
 
 /// A timer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The operation's timeout.
+    /// The timeout of the operation with this number.
     Deadline(u32),
-    /// Creates hints for the replicas that have not acknowledged yet.
+    /// Creates hints for the replicas that have not yet acknowledged the operation with this
+    /// number.
     Handoff(u32),
     /// Retries the delivery of hints.
     Replay,
@@ -58,20 +62,21 @@ pub enum Ask {
     Write,
 }
 
-/// An event that a clinic reports.
+/// An event that a clinic reports. `needs` is the number of replies that the operation requires.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// A read begins.
     Reading { op: OpId, needs: u16 },
     /// A write begins by asking for the newest version (`write_back` only).
     Asking { op: OpId, value: String, needs: u16 },
-    /// A write is sent with this version.
+    /// A write with this version is sent. `to` is the number of replicas that it goes to.
     Writing { op: OpId, version: Version, value: String, to: u16, needs: u16 },
     /// A read has reached its quorum and writes back before it returns.
     WritingBack { op: OpId, copy: Copy, needs: u16 },
     /// A write is confirmed; the acknowledgment from `last` completed the quorum.
     Saved { op: OpId, version: Version, last: NodeId, needs: u16 },
-    /// A read returns.
+    /// A read returns `copy`. `newest` is the newest copy among its replies, and the reply from
+    /// `last` completed the quorum.
     Answered {
         op: OpId,
         copy: Copy,
@@ -81,12 +86,14 @@ pub enum Note {
         /// The replies received so far, with their senders.
         heard: Vec<(NodeId, Copy)>,
     },
-    /// An operation timed out.
+    /// An operation timed out with only `had` replies. `sent` is true if it had already sent a copy
+    /// to the replicas, which may therefore have stored it.
     Refused { op: OpId, ask: Ask, had: u16, needs: u16, sent: bool },
-    /// A stale copy was found.
+    /// Read repair found that the replica `owner` replied with the stale copy `had`, and sends it
+    /// `newest`.
     Stale { owner: NodeId, had: Copy, newest: Copy },
     /// This node stores a hint for `owner`.
     Hinted { owner: NodeId, version: Version },
-    /// A hint has reached its owner.
+    /// The replica `owner` has acknowledged the delivery of its hint.
     HandedOver { owner: NodeId, version: Version },
 }

@@ -18,9 +18,10 @@
 //! Versions are ordered by their writers' timestamps, as in Cassandra. With write-back they are
 //! ordered by counter, because a write then queries a read quorum first (Lynch, Shvartsman 1997).
 //!
-//! Not modeled: membership changes, a ring of many keys, and the disk. A copy is durable as soon as
-//! its message arrives. Disk time is part of the write leg, as in the PBS measurements (Bailis and
-//! others 2012), and no fsync is counted.
+//! Not modeled: membership changes, a consistent-hashing ring with many keys, and the disk. A copy
+//! is durable as soon as its message arrives, and no fsync is counted. The disk time is instead
+//! part of the write message's delay, as in the measurements of Probabilistically Bounded Staleness
+//! (PBS, Bailis and others 2012).
 
 pub mod algorithm;
 mod cards;
@@ -75,20 +76,22 @@ settings! {
         w: u16, range(up_to_n), default(majority);
         /// Whether a read repairs the stale copies it finds.
         read_repair: bool, default(|_| Value::Choice(Switch::On.word()));
-        /// ABD: reads write back before they answer, writes ask for the newest version first.
+        /// Whether to use the ABD algorithm (Attiya, Bar-Noy, Dolev): a read writes its result back
+        /// before it answers, and a write first asks for the newest version.
         write_back: bool;
         /// The handling of writes to unresponsive clinics.
         handoff: Handoff;
         /// The conflict resolution policy.
         conflict: Conflict;
-        /// The interval between a clinic's anti-entropy exchanges.
+        /// The mean interval between a clinic's anti-entropy exchanges, or `None` for no
+        /// anti-entropy.
         anti_entropy: Option<Span>, range(|_| (5_000, 60_000_000));
         /// Number of doctors.
         clients: u16, group(Group::More), range(|_| (1, 4)), default(|_| Value::Number(2));
         /// The distribution of message delays.
         latency: Latency, group(Group::Network),
             default(|_| Value::Choice(Latency::Uniform.word()));
-        /// The mean one-way delay of the synthetic distributions.
+        /// The mean one-way delay of the constant, uniform and exponential distributions.
         delay: Span, group(Group::Network), range(|_| (100, 1_000_000)),
             default(|_| Value::Span(Span::ms(5)));
         /// The request timeout.
@@ -182,7 +185,8 @@ choice! {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments: a link for each claim, in claim order, and for each broken rule.
+/// The experiments: one or more links for each claim, in claim order, and then one for each value
+/// of the `mistake` setting.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "two-down", "skip=all&do=1ms.crash.D~2ms.crash.E~6ms.write.A.penicillin"),
     WORDS.claim(
@@ -427,8 +431,8 @@ impl Lesson for Quorum {
         }
     }
 
-    /// Returns the size of a message: a 24-byte header (from, to, kind, operation) plus the
-    /// payload.
+    /// Returns the size of a message in bytes: a 24-byte header (sender, receiver, kind, operation)
+    /// plus the payload.
     fn bytes(message: &Message) -> u64 {
         24 + match message {
             Message::Write { copy, .. }

@@ -13,10 +13,10 @@ use std::rc::Rc;
 /// clinic.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// The writer's local time, or a later time if the writer knew of a later version. `None` for
-    /// the initial record, and when versions do not use timestamps.
+    /// The timestamp: the writer's local time, or the latest timestamp that the writer knew of if
+    /// that is later. `None` for the initial record, and when versions do not use timestamps.
     pub time: Option<LocalTime>,
-    /// Larger than every counter its writer knew of.
+    /// The version number. It is larger than every counter that the writer knew of.
     pub counter: u32,
     /// The clinic that coordinated the write, numbered from 1; 0 for the initial record.
     pub clinic: u16,
@@ -61,13 +61,15 @@ pub struct Item {
     pub version: Version,
     /// The content of the record.
     pub value: String,
-    /// With siblings: every version that the writing clinic knew of and therefore superseded. This
-    /// is the exact causal history, which production stores compress to a version vector.
+    /// With `conflict=siblings`: every version that the writing clinic knew of, and that this value
+    /// therefore supersedes. This is the exact causal history, which production stores compress to
+    /// a version vector. Empty under last-writer-wins.
     pub past: SortedSet<Version>,
 }
 
-/// One copy of the record: a single value or, with siblings, one or more, sorted by version. The
-/// contents are reference-counted and shared among messages, node states and histories.
+/// One copy of the record. It holds a single value or, with `conflict=siblings`, one or more
+/// concurrent values (siblings), sorted by version. The contents are reference-counted and shared
+/// among messages, node states and histories.
 #[derive(Clone, Debug, Eq, PartialOrd, Ord)]
 pub struct Copy {
     pub(super) items: Rc<[Item]>,
@@ -171,8 +173,8 @@ impl Copy {
         values.join(" | ")
     }
 
-    /// Returns the size in bytes: 6 per version (4 for its position in the order, 2 for its clinic)
-    /// and 1 per character.
+    /// Returns the size in bytes: the length of each value, plus 6 for each version that is held or
+    /// listed in `past` (4 for its position in the version order, 2 for its clinic).
     pub fn bytes(&self) -> u64 {
         let size = |item: &Item| 6 + item.value.len() + 6 * item.past.len();
         self.items.iter().map(size).sum::<usize>() as u64

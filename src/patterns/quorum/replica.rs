@@ -1,8 +1,9 @@
 //! The replica role: a clinic's state and its message handlers.
 //!
-//! Every clinic can also coordinate (`coordinator.rs`). The coordinator's own copy is one of the N
-//! and is contacted by message like the others, because a local copy incurs disk time too (PBS
-//! samples all N legs from the same distribution).
+//! Every clinic can also coordinate requests (`coordinator.rs`). The coordinator's own copy is one
+//! of the N, and the coordinator sends itself a message to access it, because a local copy incurs
+//! disk time too. This matches the model of Probabilistically Bounded Staleness (Bailis and others
+//! 2012), which samples the delays of all N replicas from the same distribution.
 
 use super::algorithm::{Line, switched_off};
 use super::coordinator::Op;
@@ -32,7 +33,8 @@ pub struct Clinic {
     pub numbered: u32,
     /// The operations that this clinic coordinates. Lost in a crash.
     pub ops: SortedMap<u32, Op>,
-    /// The hints held for other replicas, by owner. Lost in a crash.
+    /// The hints (writes held for unresponsive replicas), keyed by the replica that they are meant
+    /// for. Lost in a crash.
     pub hints: SortedMap<NodeId, Copy>,
 }
 
@@ -135,8 +137,8 @@ impl Quorum {
         !switched_off(self).meets(line.into())
     }
 
-    /// Whether all rules are enabled that a read quorum needs in order to see the latest confirmed
-    /// write.
+    /// Whether none of the rules is switched off that a read quorum relies on to see the latest
+    /// confirmed write.
     pub(super) fn overlap_rules_enabled(&self) -> bool {
         use Line::{
             BreakTies, CountOnce, KeepNewest, NewestCopy, NumberOnce, SaveFirst, WaitForR, WaitForW,
@@ -151,7 +153,7 @@ impl Quorum {
         !self.keeps_siblings() && !self.is_enabled(Line::AskFirst)
     }
 
-    /// Whether concurrent values are both kept.
+    /// Whether concurrent values are all kept as siblings, instead of the last writer winning.
     pub(super) fn keeps_siblings(&self) -> bool {
         self.conflict == Conflict::Siblings
     }
@@ -247,8 +249,8 @@ impl Quorum {
             changed
         };
         if changed {
-            // Only highlight the line here. Switching it off has an effect only when the clinic
-            // crashes.
+            // This call only highlights the pseudocode line. If the rule is off, `boot` discards
+            // the copy when the clinic restarts after a crash.
             io.line(Line::SaveFirst);
         }
     }

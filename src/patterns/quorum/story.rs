@@ -1,7 +1,7 @@
 //! The story: the scripted interventions, the trigger of each story part, and the questions.
 //!
-//! A part depends only on the events of the run, so it can narrate any run. Its wording is in
-//! `text.rs`.
+//! A story part depends only on the events of the run, not on the script, so it can narrate any
+//! run. Its wording is in `text.rs`.
 
 use super::history::Entry;
 use super::message::{Ask, Command, Message, Note};
@@ -83,7 +83,8 @@ fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     cues
 }
 
-/// The PBS experiment: sequential writes, then a read that starts `after` the last confirmation.
+/// The probe workload, which is the experiment of Probabilistically Bounded Staleness (Bailis and
+/// others 2012): sequential writes, then a read that starts `after` the end of the last write.
 fn probe(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     let Quorum { writes, after, .. } = *quorum;
     let reader = NodeId(1 % quorum.n);
@@ -97,8 +98,9 @@ fn probe(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     cues
 }
 
-/// Doctor k works at clinic k and issues a request every four message delays, slightly after doctor
-/// k − 1.
+/// The busy workload. Each doctor alternates between writes and reads, with one request every four
+/// message delays. Doctor k works at clinic k (modulo N) and acts one message delay after doctor k
+/// − 1.
 fn busy(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     const TURNS: u64 = 6;
     let mut cues = Vec::new();
@@ -135,8 +137,9 @@ fn ended(ask: Ask, count: usize) -> impl Fn(&Now) -> bool {
 
 /// Returns the story parts that can occur under these settings.
 pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
-    // Parts that assume that the newest version wins need all of these rules. If one is off, the
-    // violated guarantee explains the outcome instead.
+    // The "at-once" and "clocks" parts assume that the newest version wins, which takes all of
+    // these rules. If one is off, those parts are left out, and the report of the violated
+    // guarantee explains the outcome instead.
     let sound =
         [Line::NewestCopy, Line::KeepNewest, Line::SaveFirst, Line::BreakTies, Line::NumberOnce];
     let newest_wins = quorum.conflict == Conflict::LastWriterWins
@@ -217,8 +220,8 @@ fn answer(now: &Now) -> Option<String> {
     Some(text::answer(now.protocol, copy, miss, by_wrong_clocks))
 }
 
-/// Returns how the last read missed `version`. The read returned `copy`, and its newest reply was
-/// `newest`.
+/// Returns why the last read missed `version`. The read returned `copy`, and the newest copy among
+/// its replies was `newest`.
 fn miss(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> Miss {
     let covers = |copy: &Copy| copy.covers(version, now.protocol.conflict);
     let lacking = now.world.history().answers().iter().filter(|(_, had)| !covers(had)).count();
@@ -312,23 +315,23 @@ fn at_once(now: &Now) -> Option<String> {
     if have + usize::from(quorum.r) <= usize::from(quorum.n) {
         return None;
     }
-    // Use counters to rule out a deliberate overwrite: a winner that knew of the other write would
-    // have a higher counter.
+    // A write is not lost if the winner overwrote it knowingly. A winner that knew of the write
+    // would have a higher counter, so require that its counter is not higher.
     let number = |write: &Entry| write.version.map(|version| version.counter);
     let beaten = |write: &&Entry| {
         let together = !write.precedes(winner) && !winner.precedes(write);
         together && write.version < winner.version && number(winner) <= number(write)
     };
-    // Stop at the first write that precedes the winner: all writes confirmed earlier precede it
-    // too.
+    // Search from the most recently confirmed write backward. Stop at the first one that was
+    // confirmed before the winner began, because the same is true of all earlier ones.
     let recent = history.confirmed().rev().take_while(|write| !write.precedes(winner));
     let lost = recent.filter(beaten).last()?;
     let read = read_before(now, lost, winner).or_else(|| read_before(now, winner, lost));
     Some(text::at_once(versioned_value(lost)?, versioned_value(winner)?, (have, quorum.n), read))
 }
 
-/// Returns the clinic of `later` and the value of `write`, if a read at that clinic had returned
-/// `write` before `later` began.
+/// Checks whether the clinic that coordinated the write `later` had already read `write` before
+/// `later` began. If so, returns that clinic and the value of `write`.
 fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId, &'e str)> {
     let clinic = NodeId(later.version?.clinic - 1);
     let has_read = now.world.history().reads().into_iter().any(|(op, read, copy, _)| {
@@ -338,7 +341,8 @@ fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId
     has_read.then_some((clinic, write.value.as_str()))
 }
 
-/// Narrates a confirmed write that, through clock skew, lost to a write confirmed before it began.
+/// Narrates a write that is lost through clock skew: it began after another write was confirmed,
+/// but got a lower timestamp.
 fn by_wrong_clocks(now: &Now) -> Option<String> {
     now.arrived()?;
     let history = now.world.history();
@@ -395,7 +399,8 @@ fn write_ended(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns how the last stale clinic gets the write, unless a read begins first.
+/// Answers the question of how the stale clinics catch up: not before a read begins, unprompted (by
+/// a hint or anti-entropy), or by the late arrival of the write itself.
 fn caught_up(now: &Now) -> Option<usize> {
     const NOT_BEFORE_A_READ: usize = 0;
     const UNPROMPTED: usize = 1;
@@ -416,7 +421,8 @@ fn read_ended(now: &Now) -> Option<usize> {
     const AN_OLD_VERSION: usize = 1;
     const AN_ERROR: usize = 2;
     now.notes().find_map(|(_, note)| match note {
-        // A read cannot be stale if no write had been confirmed.
+        // `fresh` is `None` if no write had been confirmed. Such a read cannot be stale, so it
+        // counts as showing the latest version.
         Note::Answered { .. } if fresh(now) == Some(false) => Some(AN_OLD_VERSION),
         Note::Answered { .. } => Some(THE_LATEST),
         Note::Refused { ask: Ask::Read, .. } => Some(AN_ERROR),
@@ -424,9 +430,9 @@ fn read_ended(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns the caption for a step that the generic caption does not fit: a doctor's request, or a
-/// clinic's message to itself. Such a message represents an access to the clinic's own disk, which
-/// may hold a newer version by then.
+/// Returns a custom caption for two kinds of step: a doctor's request, and a clinic's message to
+/// itself. Such a message stands for an access to the clinic's own disk. By the time it arrives,
+/// the clinic may already hold a newer version than the one in the message.
 pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some((who, command)) = now.command() {
         return (now.step.applied.outcome == Outcome::Done).then(|| text::asked(who, command));

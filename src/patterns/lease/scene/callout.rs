@@ -9,7 +9,7 @@ struct Callout {
     title: &'static str,
     rows: Vec<(Sign, Color, String)>,
     conclusion: Option<&'static str>,
-    /// The one-line wording for a narrow stage.
+    /// The text that replaces the whole panel on a narrow stage.
     line: String,
 }
 

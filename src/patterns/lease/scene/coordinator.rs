@@ -12,7 +12,7 @@ use crate::sim::{NodeId, Span, Status};
 
 /// A coordinator's record of the lease, prepared for display.
 pub(super) struct Record {
-    /// Its wordings, longest first.
+    /// Alternative texts for the record, longest first. The first one that fits is drawn.
     pub(super) wordings: Vec<String>,
     color: Color,
     left: Option<Span>,
@@ -117,7 +117,8 @@ fn small(item: Item, (name, status): (&str, Status), record: &Record, share: f64
         Some((word, color, _)) => (word.to_string(), color),
         None => (record.left.map(seconds).unwrap_or_default(), record.color),
     };
-    // Put the countdown or outage beside the name if it fits, otherwise beside the record.
+    // Put the remaining time (or "crashed" or "paused") on the upper line beside the name if it
+    // fits there, and otherwise on the lower line beside the record.
     let (room, needed) = (frame.width - 16.0, width(&note, MIN_SIZE) + 4.0);
     let (upper, lower) = (frame.height * 0.38, frame.height * 0.74);
     let (y, rest) =

@@ -1,14 +1,16 @@
-//! Cues: flags that a story part sets to add a remark to the scene or to hide a distraction.
+//! Cues: flags that a story part sets to add an explanation to the scene, or to hide something that
+//! would distract from its point.
 
-/// Hides the countdowns and the store's gate until the story has introduced them.
+/// Hides the timeline of countdowns until the store has seen a token, and the store's gate until it
+/// has accepted a write. The story introduces them at those points.
 pub(crate) const GRADUAL: &str = "gradual";
-/// Explains the key and its token.
+/// Explains that the key stands for the lease, and that its number is the fencing token.
 pub(crate) const TOKEN: &str = "token";
-/// Explains the gate.
+/// Explains the store's gate, which stands for the fencing token check.
 pub(crate) const FENCING: &str = "fencing";
 /// Defines a lease.
 pub(crate) const DEFINITION: &str = "definition";
-/// Compares the two countdowns.
+/// Compares the holder's countdown with the coordinator's. The difference is the safety margin.
 pub(crate) const MARGIN: &str = "margin";
 /// Marks the last trade of both traders.
 pub(crate) const BOTH_TRADES: &str = "both-trades";
@@ -18,9 +20,10 @@ pub(crate) const RENEWED: &str = "renewed";
 pub(crate) const PLAIN_LOCK: &str = "plain-lock";
 /// Says that a grant is on its way to the node without a lease.
 pub(crate) const GRANT_SENT: &str = "grant-sent";
-/// Lists the check, the pause and the write in their order.
+/// Lists the steps that lead to a late write: the node checks its lease, pauses, and then sends the
+/// write.
 pub(crate) const STALE_CHECK: &str = "stale-check";
-/// Hides the messages that have nothing to do with the late write.
+/// Hides the messages between nodes and coordinators while a late write is in flight.
 pub(crate) const ONLY_WRITE: &str = "only-write";
 /// Says that the token check stopped the late write.
 pub(crate) const TOKEN_CHECK: &str = "token-check";

@@ -6,13 +6,13 @@ use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 const LONG: &str = "M19-6H66V16H57V6H50V13H42V6H19A20 20 0 1 1 19-6z";
 const SHORT: &str = "M19-6H50V15H42V6H19A20 20 0 1 1 19-6z";
 
-/// The state of a node's lease.
+/// The state of the lease, as a key shows it.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub(super) enum Key {
     Missing,
-    /// With the coordinator, ready to be granted.
+    /// Held by no node. The key is drawn at the coordinator, ready to be granted.
     Free,
-    /// In use, with this fraction of its time left.
+    /// Held by a node. `share` is the fraction of the lease's time that is left, from 0 to 1.
     Held {
         token: u32,
         share: f64,
@@ -23,7 +23,7 @@ pub(super) enum Key {
 }
 
 impl Key {
-    /// Draws the key with its bow on `center`. A small key has a shorter shaft.
+    /// Draws the key with its bow (its head) on `center`. A small key has a shorter shaft.
     pub(super) fn item(self, center: Point, scale: f64, color: Color) -> Item {
         let outline = Shape::path(center, if scale < 0.7 { SHORT } else { LONG }).scaled(scale);
         let bounds = Rect::around(center, 60.0 * scale, 60.0 * scale);
@@ -52,7 +52,8 @@ impl Key {
                 ])
             }
         };
-        // Make it a backdrop, so that the status text can use the free corner below the shaft.
+        // A backdrop may be overlapped by other items. That lets the node's status text use the
+        // empty corner of the key's bounds, below the shaft.
         item.backdrop()
     }
 }

@@ -6,7 +6,8 @@ use crate::patterns::lease::text::price;
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Clock, Span};
 
-/// Returns a duration to a tenth of a second, or in milliseconds if it is very short.
+/// Formats a duration, usually to a tenth of a second. Uses milliseconds below 50 ms, whole seconds
+/// from 100 s, and minutes from 1,000 s.
 pub(super) fn seconds(span: Span) -> String {
     match span.0.saturating_add(50_000) / 100_000 {
         0 => format!("{} ms", span.0.div_ceil(1_000)),
@@ -16,7 +17,8 @@ pub(super) fn seconds(span: Span) -> String {
     }
 }
 
-/// Returns a sum of dollars, rounded to thousands or millions if it is wider than `room`.
+/// Formats an amount of dollars. Rounds it to thousands or millions if the exact text is wider than
+/// `room`.
 pub(super) fn amount(dollars: i64, room: f64) -> String {
     let rounded = match dollars {
         ..1_000 => price(dollars),
@@ -26,7 +28,7 @@ pub(super) fn amount(dollars: i64, room: f64) -> String {
     first_fitting(&[price(dollars), rounded], MIN_SIZE, room).to_string()
 }
 
-/// Returns bold text of the smallest size on the baseline through `at`.
+/// Returns bold text in the smallest allowed font size, with its baseline at `at`.
 pub(super) fn bold(at: Point, words: &str, color: Color, anchor: Anchor) -> Shape {
     Shape::text(at, words, MIN_SIZE).bold().fill(color).anchor(anchor)
 }
@@ -36,9 +38,9 @@ pub(super) fn fitting<S: AsRef<str>>(wordings: &[S], room: f64) -> &str {
     wordings.iter().map(AsRef::as_ref).find(|it| width(it, MIN_SIZE) <= room).unwrap_or_default()
 }
 
-/// A short statement, shown as a chip.
+/// A short statement, shown as a chip (a small rounded label).
 pub(super) struct Remark {
-    /// Its wordings, longest first.
+    /// Alternative texts, longest first. The first one that fits is drawn.
     pub(super) wordings: Vec<String>,
     pub(super) color: Color,
     pub(super) sign: Option<Sign>,
@@ -70,8 +72,8 @@ impl Remark {
         Some(Remark::new(&[&long, &format!("Clock {short}"), &short], Color::Warn, Sign::Wait))
     }
 
-    /// Returns the chip with the longest wording that fits into `room`. Drops the sign before it
-    /// shortens the wording.
+    /// Returns the chip with the longest wording that fits into the width `room`, or `None` if none
+    /// fits. Tries each wording first with the icon (`sign`), then without it.
     pub(super) fn chip(&self, key: &str, center: Point, room: f64) -> Option<Item> {
         let mut forms = self.wordings.iter().flat_map(|it| [(it, self.sign), (it, None)]);
         let (words, sign) = forms.find(|(words, sign)| things::chip_width(words, *sign) <= room)?;

@@ -7,14 +7,16 @@ use crate::sim::NodeId;
 
 pub(super) struct Layout {
     pub(super) room: Room,
-    /// Whether two nodes face each other, with the tracks between them. Otherwise they form a row.
+    /// Whether the layout has two nodes that face each other, with the tracks between them.
+    /// Otherwise the nodes form a row.
     pub(super) is_pair: bool,
     pub(super) nodes: Vec<Rect>,
     pub(super) coordinators: Vec<Rect>,
     pub(super) store: Rect,
     /// The barrier in front of the store, from post to post.
     pub(super) gate: Rect,
-    /// The center of the store's decision about a write, if there is room for it.
+    /// The center of the chip that says whether the store accepted or rejected a write, if there is
+    /// room for it.
     pub(super) decision: Option<Point>,
     pub(super) desks: [Desk; 2],
     pub(super) timeline: Option<Rect>,
@@ -32,7 +34,8 @@ enum Arrangement {
 pub(super) struct Desk {
     pub(super) feet: Point,
     pub(super) bubble: Rect,
-    /// The slot for the cost of an outdated price, if there is room for it.
+    /// The area for the chip that says by how much an outdated price was off, if there is room for
+    /// it.
     pub(super) harm: Option<Rect>,
 }
 
@@ -85,7 +88,8 @@ impl Layout {
         }
     }
 
-    /// Returns the track from one participant to another. One of them is always a node.
+    /// Returns the track from one participant to another. One of the two is always a client node,
+    /// and the other is a coordinator, the store or a trader.
     pub(super) fn track(&self, from: NodeId, to: NodeId) -> Track {
         if from > to {
             return self.track(to, from).reversed();
@@ -98,7 +102,7 @@ impl Layout {
         }
     }
 
-    /// Returns −1 for a point in the left half, and 1 for one in the right half.
+    /// Returns −1 for a point in the left half of the stage, and 1 for one in the right half.
     pub(super) fn side(&self, point: Point) -> f64 {
         if point.x < self.room.area().width / 2.0 { -1.0 } else { 1.0 }
     }
@@ -109,7 +113,8 @@ impl Layout {
         if self.is_pair && self.coordinators.len() == 1 {
             self.elbow(node, 0.3, port.offset(self.side(node.center()) * self.lane() * 1.4, 0.0))
         } else if self.timeline.is_some_and(|inset| inset.y < top.y && node.x > inset.x - 40.0) {
-            // Passes between the inset and the nodes, where a cut stays visible.
+            // This node is below the timeline inset. Route the track through the gap between the
+            // inset and the nodes, so that the mark of a cut connection stays visible.
             let start = node.at(node.width * 0.2, 0.0);
             let lane = Point::new(port.x.max(self.room.area().width * 0.6), top.y - 7.0);
             Track::from(start).line_to(start.offset(-7.0, -7.0)).line_to(lane).curve_to(
@@ -142,7 +147,8 @@ impl Layout {
             let edge = Point::new(below.x + side * node.width / 2.0, hand.y);
             return Track::from(edge).line_to(hand);
         }
-        // The far node is reached by passing below the near one.
+        // The node is on the far side of the stage from this trader, so the track passes below the
+        // nearer node.
         let low = below.y + 14.0;
         let turn = Point::new(hand.x - side * 70.0, low);
         let start = below.offset(side * node.width * 0.3, 0.0);
@@ -153,7 +159,8 @@ impl Layout {
             .curve_to(turn.offset(side * 40.0, 0.0), hand.offset(-side * 30.0, 0.0), hand)
     }
 
-    /// Returns the distance from the middle at which the tracks of a pair of nodes end.
+    /// Returns how far to the left or right of the stage's center line the tracks from a pair of
+    /// nodes end.
     fn lane(&self) -> f64 {
         match self.room {
             Room::Wide => 30.0,
@@ -162,7 +169,8 @@ impl Layout {
         }
     }
 
-    /// Returns a track that leaves the inner side of `node` at the fraction `share` of its height.
+    /// Returns a track with one rounded corner that leads from `node` to `end`. It starts on the
+    /// side that faces the other node, at the fraction `share` of the node's height from the top.
     fn elbow(&self, node: Rect, share: f64, end: Point) -> Track {
         let x = if self.side(node.center()) < 0.0 { node.width } else { 0.0 };
         let start = node.at(x, node.height * share);
@@ -172,7 +180,8 @@ impl Layout {
         Track::from(start).curve_to(start.toward(corner, pull), end.toward(corner, pull), end)
     }
 
-    /// Returns a vertical S-curve. Its start moves sideways if the track would be too short.
+    /// Returns a vertical S-curve from `start` to `end`. If the two points are closer than the
+    /// minimum track length, `start` is moved sideways.
     fn bend(&self, mut start: Point, end: Point) -> Track {
         let shortest = if self.room == Room::Narrow { 61.0 } else { 91.0 };
         let height = end.y - start.y;

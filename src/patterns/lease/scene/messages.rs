@@ -62,13 +62,16 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Adds the usual tracks, those that are cut, and those in `busy`.
+/// Adds the tracks from each node to the coordinators, the store and the traders. A track to a
+/// trader is drawn only if it is the trader's usual one, is cut, or is listed in `busy` (the pairs
+/// with a message in flight).
 fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId)]) {
     let (lease, store) = (ctx.lease, ctx.lease.store());
     for node in lease.clients() {
         for other in (lease.nodes..=lease.trader_id(2).0).map(NodeId) {
             let is_usual = match other.0.checked_sub(store.0 + 1) {
-                // A trader is tied to the node of its last trade, or else to the nearest one.
+                // A trader's usual track leads to the node of its last trade or, before its first
+                // trade, to the nearest node.
                 Some(trader) => {
                     let nearest = NodeId(trader * (lease.nodes - 1));
                     node == ctx.trades[usize::from(trader)].map_or(nearest, |trade| trade.at)
@@ -88,8 +91,8 @@ fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId
     }
 }
 
-/// Highlights the trade of the current event or, with the `BOTH_TRADES` cue, each trader's last
-/// trade.
+/// Highlights where a trade's price came from: for the trade of the current event or, with the
+/// `BOTH_TRADES` cue, for each trader's last trade.
 fn add_sources(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let is_cued = ctx.shot.has_cue(cue::BOTH_TRADES);
     for trader in [1, 2].map(|number| ctx.lease.trader_id(number)) {

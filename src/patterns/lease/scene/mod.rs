@@ -44,7 +44,8 @@ struct SceneContext<'s> {
     holders: Vec<NodeId>,
     /// The last trade of each trader.
     trades: [Option<Trade>; 2],
-    /// The late write that set the current price without the holder's knowledge.
+    /// The write that set the current price, if it came from a former holder and did harm (see
+    /// `harmful_write`).
     late_write: Option<LateWrite>,
 }
 
@@ -95,12 +96,12 @@ impl<'s> SceneContext<'s> {
         }
     }
 
-    /// Returns the price that was set last.
+    /// Returns the current price, which is the one that was set most recently.
     fn price(&self) -> i64 {
         self.shot.world.history().price()
     }
 
-    /// Returns whether a trader's last price came from this node and was outdated.
+    /// Returns whether some trader's last trade used an outdated price that came from this node.
     fn has_misled(&self, id: NodeId) -> bool {
         self.trades.iter().flatten().any(|trade| trade.at == id && trade.is_stale())
     }

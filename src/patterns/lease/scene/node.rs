@@ -15,7 +15,8 @@ struct Face {
     key: Key,
     /// The state of the lease: a long wording, a short wording, and their color.
     state: (String, String, Color),
-    /// A caption, and the price that the node has or is writing, with its color.
+    /// The price that the node has cached or is writing: its caption, the amount in dollars, and
+    /// its color.
     price: Option<(&'static str, i64, Color)>,
 }
 
@@ -28,8 +29,9 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     } else {
         small(ctx, id, Item::new(key, frame), &face)
     };
-    // Always add the outline, so that the other shapes keep their animation when it appears or
-    // disappears.
+    // This red outline marks the sender of a harmful late write. Add the shape even when it is
+    // invisible, so that the item's list of shapes stays the same and the others keep their
+    // animation when the outline appears or disappears.
     let mut blame = Shape::rect(frame, 12.0).hollow().stroke(Color::Bad, 3.0);
     blame.stroke = blame.stroke.filter(|_| ctx.late_write.is_some_and(|it| it.by == id));
     item.shapes.push(blame);
@@ -48,7 +50,7 @@ fn face(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
             let share = left.0 as f64 / held.window.span.0.max(1) as f64;
             let state = match left.0 {
                 0 => word("overdue", Color::Bad),
-                // A paused node has not seen its countdown end.
+                // The lease has expired, but the node is paused and has not noticed.
                 _ if !ctx.holders.contains(&id) => {
                     (format!("thinks {} left", seconds(left)), seconds(left), Color::Warn)
                 }
@@ -68,8 +70,9 @@ fn face(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
         (None, None, None) => (Key::Missing, word("no lease", Color::Soft)),
     };
     let writing = client.writing.values().rfind(|it| client.holds_with(it.token));
-    // A superseded holder that still serves its copy is at fault. A holder whose price was
-    // overwritten is not.
+    // A former holder that still serves its outdated copy is at fault, so its price is red. The
+    // current holder is not at fault if a late write overwrote its price, so it gets only the
+    // warning color.
     let holders = &ctx.shot.world.history().holders;
     let is_superseded = client.holding.is_some_and(|held| holders.after(held.token).is_some());
     let copy = ctx.lease.shown(client, now).map(|own| match own == ctx.price() {

@@ -22,7 +22,8 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
         }
         let (left, right) = (layout.nodes[0], layout.nodes[1]);
         let gap = right.x - left.right();
-        // Both copies can briefly be outdated at once. Each then needs its own chip.
+        // If only one node's copy is outdated, its chip goes between the two nodes. Both copies can
+        // briefly be outdated at once, and then each chip goes below its own node.
         let is_alone = ctx.lease.clients().filter(|it| never_told(ctx, *it).is_some()).count() == 1;
         let between = left.at(left.width + gap / 2.0, left.height * 0.25);
         if !is_alone {

@@ -80,7 +80,8 @@ fn cylinder(ctx: &SceneContext<'_>) -> Item {
         .children(word)
 }
 
-/// Returns the barrier and its sign. Both lift for a write that is accepted.
+/// Returns the gate's barrier and the sign on it, which shows the highest token seen. Except on a
+/// narrow stage, both rise when a write is accepted.
 fn gate(ctx: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
     let frame = ctx.layout.gate;
     let (color, lift) = match decision {

@@ -1,7 +1,9 @@
-//! The recent lease terms in true time, as measured by each holder and each coordinator.
+//! The recent lease terms, for the timeline inset. A term is the period for which a holder uses a
+//! lease, or for which a coordinator reserves it. Each side counts on its own clock, and this
+//! module converts the result to true (simulated) time.
 //!
-//! The terms are rebuilt from the notes up to the current event, because a trace's bars already
-//! include later renewals.
+//! The terms are rebuilt from the notes up to the current event. The trace's bars cannot be used,
+//! because they cover the whole run and so already include renewals that have not happened yet.
 
 use crate::lesson::Shot;
 use crate::patterns::lease::Lease;
@@ -9,18 +11,19 @@ use crate::patterns::lease::message::{Loss, Note};
 use crate::run::trace::StretchKind;
 use crate::sim::{LocalTime, NodeId, Span, Status, Time};
 
-/// How many lease lengths to look back.
+/// How far back to look for terms, in multiples of the lease duration.
 const HORIZON: u64 = 5;
 
-/// One lease with its renewals, as measured by one node.
+/// One lease with its renewals, as measured by its holder or by one coordinator.
 #[derive(Copy, Clone, Debug)]
 pub(super) struct Term {
     /// The holder or coordinator that measured the term.
     pub(super) by: NodeId,
-    /// `None` while a coordinator waits out the leases that it has forgotten.
+    /// The holder of the lease. `None` for the period in which a restarted coordinator waits for
+    /// the leases that it has forgotten to expire.
     pub(super) holder: Option<NodeId>,
     pub(super) from: Time,
-    /// Its end, unless it is renewed again.
+    /// The time at which the term ends, unless it is renewed again.
     pub(super) to: Time,
     /// The time of a crash that ended the countdown early.
     pub(super) crash: Option<Time>,
@@ -28,7 +31,7 @@ pub(super) struct Term {
     pub(super) token: u32,
     /// The event that started the term.
     pub(super) began: u32,
-    /// The event of its last renewal.
+    /// The event of the term's last renewal, or of its start if it has not been renewed.
     event: u32,
 }
 
@@ -81,7 +84,8 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
         }
         terms.push(Term { by, holder, from, to, crash: None, token, began: event, event });
     }
-    // A holder that does not stop in time may have acquired its lease before the horizon.
+    // A holder that does not stop in time may still use a lease that it acquired before `horizon`.
+    // The loop above saw no note for that lease, so add its term here.
     for by in lease.clients().filter(|id| shot.status(*id) != Status::Down) {
         let slot = shot.world.slot(by);
         let now = slot.clock.stopwatch(shot.now());
@@ -121,7 +125,8 @@ fn elapses(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> 
     clock.when(end)
 }
 
-/// Returns the time until which a majority of the coordinators reserves the lease for `held`.
+/// Returns the time until which a majority of the coordinators reserves the lease that the holder's
+/// term `held` belongs to.
 pub(super) fn reserved_until(lease: &Lease, terms: &[Term], held: &Term) -> Option<Time> {
     let end = |coordinator: NodeId| {
         let is_it = |it: &&Term| {
@@ -135,7 +140,8 @@ pub(super) fn reserved_until(lease: &Lease, terms: &[Term], held: &Term) -> Opti
     ends.iter().copied().filter(has_majority).max()
 }
 
-/// Returns the periods in which two of these holders both used the lease.
+/// Returns the periods (start, end) in which two different nodes both used the lease. `held` lists
+/// the holders' terms in the order in which they began.
 pub(super) fn overlaps(held: &[&Term]) -> Vec<(Time, Time)> {
     let mut found = Vec::new();
     for (index, later) in held.iter().enumerate() {

@@ -1,4 +1,5 @@
-//! Checks the pictures against the chapters' texts and against the engine.
+//! Tests that the lease scenes show what the chapters' texts say, and that they agree with the
+//! simulation.
 
 use crate::draw::{Color, Item, Progress, Room, Scene};
 use crate::lesson::{Direction, Tone};
@@ -31,7 +32,8 @@ fn words<'i>(items: impl IntoIterator<Item = &'i Item>) -> String {
     texts.collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the text of the item with this key, or of all messages.
+/// Returns the text of the item with this key. The special key "messages" returns the text of all
+/// visible messages.
 fn shown(scene: &Scene, key: &str) -> String {
     if key == "messages" {
         return words(&scene.visible_capsules().map(|it| it.item()).collect::<Vec<_>>());

@@ -1,5 +1,6 @@
-//! The timeline inset, which shows the holder's and the coordinator's view of the lease on one time
-//! axis.
+//! The timeline inset. It has two rows of bars on one time axis: the periods in which holders use
+//! the lease, and those in which the coordinators reserve it. A vertical line, the needle, marks
+//! the current time.
 
 use super::labels::{bold, fitting, seconds};
 use super::terms::{self, Term};
@@ -10,17 +11,17 @@ use crate::patterns::kit::names::letter;
 use crate::patterns::lease::text::node;
 use crate::sim::{NodeId, Time};
 
-/// Only this many terms are drawn, newest first.
+/// Maximum number of terms that are drawn. The oldest ones are left out.
 const TERMS_MAX: usize = 16;
-/// Distance from the holder's row to the coordinator's.
+/// Vertical distance from the holders' row to the coordinators' row.
 const PITCH: f64 = 24.0;
 
 struct Timeline<'t> {
     ctx: &'t SceneContext<'t>,
     terms: &'t [Term],
-    /// The terms of holders.
+    /// The terms that holders measured, without those of the coordinators.
     held: Vec<&'t Term>,
-    /// The holder's row.
+    /// The area of the upper row, which shows the holders' terms.
     row: Rect,
     from: Time,
     to: Time,
@@ -37,7 +38,9 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let to = Time(latest.clamp(now.0 + length / 25, now.0 + 2 * length));
     let from = Time(to.0.saturating_sub(length * 5 / 2));
     terms.retain(|term| term.to > from);
-    // The start of a long term moves with the horizon, but its item key must stay stable.
+    // `began` is part of a bar's item key, which must stay stable between scenes. For a long term
+    // it keeps changing, because `terms::recent` looks back only a limited time. So set it to 0 for
+    // every term that began before the visible range.
     terms.iter_mut().filter(|term| term.from < from).for_each(|term| term.began = 0);
     let terms = &terms[terms.len().saturating_sub(TERMS_MAX)..];
 
@@ -69,7 +72,8 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     Some(inset.child(layer("needle", needle).shape(Shape::rect(needle, 1.0).solid(Color::Ink))))
 }
 
-/// Labels the margin beside the title, for when the bars are too short to contain the label.
+/// Returns a legend for the safety margin, placed beside the title. It is used when a margin bar is
+/// too short to contain its own label.
 fn legend(frame: Rect) -> Item {
     let word = bold(frame.at(frame.width - 12.0, 22.0), "margin", Color::Warn, Anchor::End);
     let swatch = Shape::rect(frame.part(frame.width - 82.0, 11.0, 18.0, 12.0), 3.0);
@@ -157,7 +161,8 @@ impl Timeline<'_> {
     }
 
     fn ticks(&self) -> Vec<Item> {
-        // Labels get longer as the run goes on.
+        // Use fewer ticks when their labels are long: late in a run, or with a short lease, whose
+        // labels have decimals.
         let is_brief = self.to.0 < 100_000_000 && self.ctx.lease.lease.0 >= 3_000_000;
         let most = if is_brief && self.row.width > 200.0 {
             7
@@ -188,8 +193,8 @@ impl Timeline<'_> {
         ticks
     }
 
-    /// Returns the latest pause of a holder in view: the node, the pause's start, its end so far,
-    /// and the interrupted term.
+    /// Finds the most recent term during which its holder was paused. Returns the node, the start
+    /// of the pause, its end (or the current time if it is not over), and the term.
     fn pause(&self) -> Option<(NodeId, Time, Time, &Term)> {
         self.held.iter().rev().find_map(|held| {
             let (from, to) = self.ctx.pause(held.by)?;
@@ -215,7 +220,8 @@ impl Timeline<'_> {
         items
     }
 
-    /// Returns the row above the bars, which marks a holder's pause or else its crash.
+    /// Returns the labels above the bars, which mark a holder's pause or, if there is none, its
+    /// crash.
     fn heading(&self) -> Vec<Item> {
         let Some((who, from, to, _)) = self.pause().filter(|it| it.2 > self.from) else {
             let crashed = self.held.iter().rfind(|it| it.crash.is_some() && it.end() > self.from);
@@ -231,7 +237,7 @@ impl Timeline<'_> {
         vec![layer("pause", band).shape(Shape::rect(band, 1.5).solid(Color::Warn)), words]
     }
 
-    /// Returns the conclusion to draw from the bars.
+    /// Returns the one-line conclusion that is shown below the bars, with its color.
     fn result(&self) -> (String, Color) {
         let (lease, now) = (self.ctx.lease, self.ctx.shot.now());
         let said = |words: &str, color| (words.to_string(), color);

@@ -75,8 +75,8 @@ fn bubble(key: &str, desk: Desk, (caption, words, color): (&str, String, Color))
     ])
 }
 
-/// Returns the inset that compares what the traders paid. With leases it appears only while a
-/// trader's last price was outdated.
+/// Returns the inset that compares what the traders paid. With leases, it appears only if some
+/// trader's last trade used an outdated price.
 pub(super) fn bill(ctx: &SceneContext<'_>) -> Option<Item> {
     let stale = ctx.trades.iter().flatten().find(|trade| trade.is_stale());
     let frame = ctx.layout.bill.filter(|_| stale.is_some() || !ctx.lease.is_leased())?;

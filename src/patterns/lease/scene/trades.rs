@@ -11,13 +11,13 @@ pub(super) struct Trade {
     /// The node that showed the price.
     pub(super) at: NodeId,
     pub(super) paid: i64,
-    /// The price that should have been paid. It differs only if `paid` was outdated.
+    /// The price that should have been paid. It differs from `paid` only if `paid` was outdated.
     pub(super) due: i64,
 }
 
 impl Trade {
-    /// Returns the last trade of `trader`. As in the guarantee, its price is outdated if it was not
-    /// the current one at any moment since the trader asked.
+    /// Returns the last trade of `trader`. As in the `FRESH` guarantee, the price counts as
+    /// outdated only if it was never the current price between the trader's request and the trade.
     pub(super) fn last(shot: &Shot<'_, Lease>, trader: NodeId) -> Option<Trade> {
         let Node::Trader(state) = shot.world.node(trader) else { return None };
         let (paid, at) = state.last?;
@@ -49,7 +49,8 @@ impl Trade {
         self.paid != self.due
     }
 
-    /// Returns how far the total was off, in dollars, and in which direction.
+    /// Returns by how many dollars the total for all shares was off, and "too much" or "too
+    /// little".
     pub(super) fn error(self) -> (i64, &'static str) {
         let way = if self.paid > self.due { "too much" } else { "too little" };
         ((self.paid - self.due).abs() * SHARES, way)

@@ -30,7 +30,7 @@ fn the_shortest_run_without_a_rule_is_found() {
     rules::shortest_runs_are_found::<Lease>(&RULES);
 }
 
-/// Legacy links that name a mistake must give the same run as switching off its line.
+/// Older links break a rule with `mistake=` instead of `off=`. Both forms must give the same run.
 #[test]
 fn a_mistake_is_a_line_that_is_off() {
     rules::check_legacy_links::<Lease>(

@@ -1,4 +1,5 @@
-//! Tests of claims 1 to 5, 10 and 11: normal operation and basic failures.
+//! Tests of normal operation and basic failures. They cover claims 1 to 5, 10 and 11, as numbered
+//! in the pattern's list of experiments (`PRESETS`).
 
 use super::{bars, observe, observe_experiment, run};
 use crate::lesson::Picture;
@@ -93,8 +94,8 @@ fn claim_3_waiting_is_enough() {
     assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 9_080_000);
     assert_metrics(&seen, &[("unavailable_ms", 4_080.0), ("margin_ms", 1_700.0)]);
     assert_no_violations(&seen);
-    // For any crash time, the gap is at most the lease, plus one delay for the renewal and three
-    // for the takeover.
+    // Whenever the holder crashes, the time without a holder is at most 5,080 ms: the 5 s lease,
+    // plus one 20 ms message delay for a renewal in flight and three for the takeover.
     for (crash, least) in [(1_000, 4_000), (2_010, 5_000), (3_990, 3_000), (4_030, 4_900)] {
         let trace = run(&format!("latency=constant&skip=all&do={crash}ms.crash.A"));
         let gap = metric(&trace, "unavailable_ms").expect("a crash of the holder");
@@ -127,8 +128,9 @@ fn claim_4_two_prices_without_leases() {
     assert_eq!(pictures(&leased, leased.last()), known);
 }
 
-/// The question about Node B's price is asked right after the update. The cards must not give the
-/// answer away, and the answering event must say where Node B got the price.
+/// Right after the update, the story asks which price Node B will show. The cards must not give the
+/// answer away at that point. The text of the event that answers the question must say that Node B
+/// asked the store.
 #[test]
 fn a_node_without_the_lease_has_to_ask_for_the_price() {
     let seen = observe("");
@@ -143,7 +145,7 @@ fn a_node_without_the_lease_has_to_ask_for_the_price() {
     assert!(has_asked(from_b) && !has_asked(from_a), "a holder shows its own copy");
 }
 
-/// Node A acquires the lease while Node B is paused.
+/// Node B holds the lease and is paused. Its lease expires, and Node A acquires the next one.
 #[test]
 fn a_node_that_resumes_too_late_does_not_seem_to_hold_the_lease() {
     let trace = run("do=10.5s.pause.B~11s.restart.A~18s.resume.B");
@@ -205,8 +207,8 @@ fn claim_11_the_holder_stops_first() {
     assert_no_violations(&seen);
 }
 
-/// The countdown bar exists exactly while the lease runs on its holder's clock, and refills at each
-/// renewal.
+/// The countdown that is displayed for a node must exist exactly while it holds a lease, and must
+/// end when that lease ends on the node's own clock, including after each renewal.
 #[test]
 fn the_countdown_matches_the_remaining_lease() {
     for query in ["", "skew=-30%&do=1s.cut.A-L~2s.clock.A.1s,80%", "do=1s.pause.A~8s.resume.A"] {
@@ -219,7 +221,8 @@ fn the_countdown_matches_the_remaining_lease() {
                 let held = slot.node.client().and_then(|client| client.holding);
                 let held = held.filter(|_| slot.status != Status::Down);
                 let end = held.map(|held| held.window.until(&slot.clock));
-                // Skip expired leases: their timer is queued at a paused node.
+                // Skip a lease that has already expired. A node still has one only if it is paused,
+                // with the expiry timer waiting in its queue.
                 let due = trace.wait(id, at).map(|wait| wait.due);
                 if end.is_none_or(|end| end > time) {
                     assert_eq!(due, end, "{query}: event {at}");

@@ -1,5 +1,5 @@
-//! Tests of claim 6: clock rates matter and offsets do not. The drift bound is exact to one part
-//! per million.
+//! Tests of claim 6: the safety of a lease depends on the rates of the clocks, but not on their
+//! offsets. The tests check the limit on clock drift to one part per million.
 
 use super::{bars, observe, observe_experiment, run};
 use crate::patterns::lease::guarantees::{COVERED, FRESH, ONE};
@@ -21,14 +21,14 @@ fn claim_6_a_slow_holder_or_a_fast_coordinator() {
     };
     assert_eq!(promised(&slow, ONE), drift(1_000_000, 600_000), "beyond the bound");
     assert_eq!(metric(&slow, "margin_ms"), Some(-500.0));
-    // Both bars in true time: they overlap from 5.08 s to 5.5 s.
+    // In true time, Node A uses its lease until 5.5 s, and Node B's lease starts at 5.08 s.
     assert_eq!(bars(&slow, "A")[0].2, 5_500_000);
     assert_eq!(bars(&slow, "B")[0].1, 5_080_000);
     let fast = observe_experiment("fast-coordinator");
     breaks(&fast, ONE);
     assert_eq!(promised(&fast, ONE), drift(1_700_000, 1_000_000), "set beyond the bound");
-    // The coordinator's 5 s start at 20 ms and run at 170%, because timers follow the clock's new
-    // rate.
+    // The coordinator's timer starts at 20 ms. Timers follow the clock's rate, which is now 170%,
+    // so the 5 s lease takes only 2.94 s of true time.
     assert_eq!(first!(fast, "L", Note::RanOut { .. }), 20_000 + 2_941_177);
     let within = observe_experiment("within-ratio");
     assert_eq!(first!(within, "A", Note::Lost { .. }), 4_714_286);
@@ -53,16 +53,18 @@ fn claim_6_offsets_never_matter() {
     }
 }
 
-/// Returns the query for a test in which Node A is cut off while it holds the lease. The delay is
-/// minimal, so the margin depends almost only on the clocks.
+/// Adds the settings for a test in which Node A is cut off while it holds the lease. The cut itself
+/// must be in `query`. The message delay is minimal, so the safety margin depends almost only on
+/// the clocks.
 fn cut_off(query: &str) -> String {
     format!("latency=constant&delay=100us&skip=all&{query}")
 }
 
 #[test]
 fn the_ratio_is_exact() {
-    // A 15 s lease with a 10 s deadline is safe up to a ratio of 1.5. Four decimals of a percentage
-    // give parts per million.
+    // A 15 s lease with a 10 s deadline is safe if the coordinator's clock runs at most 1.5 times
+    // as fast as the holder's. The last digit of each `skew` with four decimals is one part per
+    // million.
     let setting = "lease=15s&deadline=10s&renew=4s";
     for (skew, safe) in
         [("-28.5714%", true), ("-33.3333%", true), ("-33.3334%", false), ("-33.34%", false)]
@@ -77,10 +79,11 @@ fn the_ratio_is_exact() {
     // after the coordinator's 15 s.
     let trace = run(&cut_off(&format!("{setting}&skew=-34%&do=1s.cut.A-L")));
     breaks(&trace, ONE);
-    // A ratio of 1.4 is safe even if both clocks are wrong: 120% and 85.8%.
+    // Both clocks may be wrong: the coordinator's at 120% and the holder's at 85.8% have a ratio of
+    // 1.4, which is safe.
     let both = "skew=-14.2%&do=0.clock.L.0,120%~1s.cut.A-L";
     assert_no_violations(&run(&cut_off(&format!("{setting}&{both}"))));
-    // A fast holder stops early. That costs time, not safety.
+    // A holder with a fast clock stops early. It loses part of its lease, but that is safe.
     let fast = observe(&cut_off(&format!("{setting}&skew=50%&do=1s.cut.A-L")));
     assert_eq!(first!(fast, "A", Note::Lost { .. }), 6_666_667);
     assert_no_violations(&fast);
@@ -98,7 +101,8 @@ fn with_equal_windows_clocks_must_be_true() {
 
 #[test]
 fn only_the_ratio_of_clock_rates_matters() {
-    // A 5 s lease with a 4 s deadline is safe up to 1.25, which is exact in parts per million.
+    // A 5 s lease with a 4 s deadline is safe up to a clock rate ratio of 1.25. Rates in parts per
+    // million can express that ratio exactly, so the cases can lie right on the limit.
     let setting = "lease=5s&deadline=4s&renew=2s";
     for (clocks, safe) in [
         ("skew=-20%&do=1s.cut.A-L", true),
@@ -109,15 +113,16 @@ fn only_the_ratio_of_clock_rates_matters() {
         ("do=0.clock.L.0,50%~0.clock.A.0,40%~0.clock.B.0,40%~1s.cut.A-L", true),
         ("do=0.clock.L.0,50%~0.clock.A.0,39.9999%~1s.cut.A-L", false),
         ("do=0.clock.L.0,200%~0.clock.A.0,160%~0.clock.B.0,160%~1s.cut.A-L", true),
-        // Node B can also become the holder, and its clock runs at 100%.
+        // Unsafe, because Node B can also become the holder: its clock still runs at 100%, against
+        // the coordinator's 200%.
         ("do=0.clock.L.0,200%~0.clock.A.0,160%~1s.cut.A-L", false),
         ("skew=-40%&do=0.clock.L.0,60%~1s.cut.A-L", true),
-        // A rate that is replaced at time 0 does not count.
+        // A rate that is replaced at time 0 was never in effect, so it does not count.
         ("skew=-40%&do=0.clock.A.0,80%~1s.cut.A-L", true),
         ("do=0.clock.A.0,10%~0.clock.A.0,80%~1s.cut.A-L", true),
         // A rate counts even if it lasted only a microsecond.
         ("do=1us.clock.A.0,79%~2us.clock.A.0,100%~1s.cut.A-L", false),
-        // Offsets do not matter, even with the rates at the bound.
+        // Offsets do not matter, even when the ratio of the rates is exactly at the limit.
         ("skew=-20%&offset=-10s&do=0.clock.L.9s,100%~1s.cut.A-L", true),
     ] {
         let trace = run(&cut_off(&format!("{setting}&{clocks}")));
@@ -131,7 +136,8 @@ fn only_the_ratio_of_clock_rates_matters() {
 
 #[test]
 fn a_clock_that_was_set_back_within_the_bound_keeps_its_promise() {
-    // 130% is within the ratio of 1.515, so the guarantee still applies.
+    // The coordinator's clock runs 1.3 times as fast as the holder's. The default lease tolerates 5
+    // s / 3.3 s = 1.515, so the guarantee still applies.
     let trace = run("latency=constant&skip=all&do=0.clock.L.0,130%~1s.cut.A-L");
     assert_eq!(promised(&trace, ONE), Ok(()));
     assert_eq!(*standing(&trace, ONE), Standing::Held);

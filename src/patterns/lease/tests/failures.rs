@@ -1,4 +1,5 @@
-//! Tests of claim 8 and of other failures: a crashed store, unanswered reads and released leases.
+//! Tests of claim 8 (a single coordinator is a single point of failure) and of other cases:
+//! released leases, restarted holders, lost or late messages, and timeouts.
 
 use super::{observe, observe_experiment};
 use crate::patterns::lease::message::{Note, Tenure};
@@ -52,8 +53,8 @@ fn a_resent_write_is_applied_once() {
 
 #[test]
 fn a_holder_with_an_open_write_does_not_show_its_copy() {
-    // The store has set $95, but its reply takes almost a second. Meanwhile Node B reads $95, so
-    // Node A must also ask the store.
+    // The store has set $95, but its reply to Node A takes almost a second. Meanwhile a trader gets
+    // $95 from Node B. Node A's copy still says $100, so Node A must ask the store too.
     let seen = observe(
         "latency=constant&skip=all&do=1s.update.A.95~0.delay.S-A.2.900ms~\
                     1.2s.read.T1.B~1.5s.read.T2.A",

@@ -41,8 +41,8 @@ fn measurements_match_the_theory() {
         assert_eq!(theory.len(), 2, "{query}");
         for expected in theory {
             let seen = mean::<Lease>(query, expected.metric, 4 * SEEDS);
-            // Standard error of the mean, for a crash time that is uniform over one renewal
-            // interval.
+            // The standard error of the mean time without a holder, in ms. The crash time is
+            // uniform over one renewal interval, so its standard deviation is that interval / √12.
             let spread = lesson.renew.as_ms() / 12.0_f64.sqrt() / (4.0 * SEEDS as f64).sqrt();
             let room = match expected.metric {
                 "unavailable_ms" => 4.0 * spread,

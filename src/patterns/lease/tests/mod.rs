@@ -1,7 +1,8 @@
 //! Tests of the lease pattern. Each claim has a test that runs its experiment and asserts the
 //! outcome. Statistical claims are checked over many seeds.
 
-/// Returns the times, in microseconds, at which node `$code` announced a note that matches `$note`.
+/// Returns the times, in microseconds, at which the node with the short name `$code` (such as "A"
+/// or "L") announced a note that matches the pattern `$note`.
 macro_rules! times {
     ($seen:expr, $code:expr, $note:pat) => {
         $seen.times($code, |note| matches!(note, $note))
@@ -77,8 +78,9 @@ fn observe_experiment(id: &str) -> Observed {
     observe(experiment::<Lease>(id))
 }
 
-/// Returns the bars of node `code` as (label, start, end), in microseconds. An open bar ends with
-/// the run.
+/// Returns the bars (intervals of state, such as holding the lease) of the node with the short name
+/// `code` as (label, start, end). Times are in microseconds. A bar that is still open ends with the
+/// run.
 fn bars(trace: &Trace, code: &str) -> Vec<(String, u64, u64)> {
     let node = trace.node(code).expect("a node");
     let mine = trace.bars.iter().filter(|bar| bar.node == node);

@@ -1,4 +1,5 @@
-//! Test cases taken from other lease implementations: client-go and etcd.
+//! Test cases taken from other lease implementations: the leader election of Kubernetes' client-go
+//! library, and etcd.
 
 use super::observe;
 use crate::patterns::lease::coordinator::{Kept, Table};
@@ -10,7 +11,7 @@ use crate::sim::{LocalTime, NodeId, Span};
 
 const LEASE: Span = Span::seconds(10);
 
-/// Returns a table that reserves the lease for `holder` from time 0.
+/// Returns a coordinator's lease table that reserves the lease for `holder` from time 0.
 fn kept(holder: NodeId, token: Option<u32>) -> Table {
     Table::Kept(Kept { holder, request: 1, token, window: Window::kept(LocalTime(0), LEASE) })
 }
@@ -34,8 +35,8 @@ fn acquisition_matches_client_go() {
     assert_eq!(waiting.grants(B, end), Ok(()));
 }
 
-/// The cases of etcd's lessor: a renewal restarts the full term, and an expired or revoked lease
-/// cannot be renewed.
+/// The cases of etcd's lease manager (`lessor`): a renewal restarts the full term, and an expired
+/// or revoked lease cannot be renewed.
 #[test]
 fn renewal_matches_etcd() {
     let (soon, end) = (LocalTime(9_999_999), LocalTime(10_000_000));
@@ -50,19 +51,22 @@ fn renewal_matches_etcd() {
     ] {
         assert_eq!(table.renews(A, token, now), expected, "{table:?} at {now}");
     }
-    // Like a promoted lessor in etcd, a restarted coordinator extends all leases by a full term.
+    // A coordinator that restarts from its disk reserves the lease for another full term: here for
+    // 5 s from the restart at 3 s. etcd's `lessor` does the same when its node becomes the leader.
     let interventions = "do=1s.cut.A-L~2s.crash.L~3s.restart.L";
     let back = observe(&format!("coordinator=durable&latency=constant&skip=all&{interventions}"));
     assert_eq!(first!(back, "L", Note::RanOut { of: A }), 8_000_000);
     assert_no_violations(&back);
 }
 
-/// The holder's lease ends one deadline after its request, and the coordinator's one lease after
-/// its reply, each on its own clock. Delays are constant, and Node A is cut off after its request.
+/// The holder's lease ends `deadline` after its request, and the coordinator's ends `lease` after
+/// its reply, each measured on its own clock. Each case gives the query and the true times, in
+/// microseconds, at which the lease ends for the holder and for the coordinator. Message delays are
+/// constant, and Node A is cut off so that it cannot renew any further.
 #[test]
 fn each_side_expires_by_its_own_clock() {
     for (query, holder, coordinator) in [
-        // Asked at 0, granted at 20 ms.
+        // Node A asks at 0, and the coordinator grants one message delay later (20 ms by default).
         ("do=1s.cut.A-L", 10_000_000, 15_020_000),
         ("delay=500ms&do=1s.cut.A-L", 10_000_000, 15_500_000),
         ("offset=7s&do=1s.cut.A-L", 10_000_000, 15_020_000),
@@ -70,10 +74,11 @@ fn each_side_expires_by_its_own_clock() {
         ("skew=25%&do=1s.cut.A-L", 8_000_000, 15_020_000),
         ("do=0.clock.L.0,150%~1s.cut.A-L", 10_000_000, 10_020_000),
         ("do=0.clock.L.0,50%~1s.cut.A-L~31s.read.T1.B", 10_000_000, 30_020_000),
-        // Renewed at 6 s on the holder's clock.
+        // Node A renews once before it is cut off, at 6 s on its own clock.
         ("do=7s.cut.A-L", 16_000_000, 21_020_000),
         ("skew=-20%&do=8s.cut.A-L", 20_000_000, 22_520_000),
-        // The rate changes halfway: 5 s at 100%, then 5 s at 50%.
+        // A clock's rate changes after it has counted 5 s. The holder counts its remaining 5 s at
+        // 50%, or the coordinator counts its remaining 10 s at 200%.
         ("do=1s.cut.A-L~5s.clock.A.0,50%", 15_000_000, 15_020_000),
         ("do=1s.cut.A-L~5.02s.clock.L.0,200%", 10_000_000, 10_020_000),
     ] {

@@ -49,8 +49,8 @@ fn a_prepared_write_finishes_before_the_release() {
     assert!(part.is_some_and(|part| part.at.is_some()));
 }
 
-/// Covers one or two writes that are prepared, in flight, delayed or resent, with every kind of
-/// coordinator.
+/// Asks the holder to release its lease while one or two of its writes are being prepared, in
+/// flight, delayed or resent. Covers every kind of coordinator.
 #[test]
 fn no_write_of_the_old_holder_follows_a_release() {
     let mut finished = 0;

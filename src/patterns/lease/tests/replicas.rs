@@ -33,7 +33,8 @@ fn the_lease_survives_rolling_coordinator_restarts() {
 
 #[test]
 fn a_token_confirmed_by_one_coordinator_is_not_reissued() {
-    // Node A has two promises, but its confirmation reaches only one coordinator before it crashes.
+    // Two coordinators have promised Node A the lease, but its `Confirm` reaches only one of them.
+    // Then Node A crashes.
     let interventions = "do=0.drop.A-L2.2~0.drop.A-L3.2~70ms.crash.A";
     let seen =
         observe(&format!("coordinator=replicated&latency=constant&skip=all&{interventions}"));
@@ -59,8 +60,8 @@ fn five_competing_nodes_converge_on_a_holder() {
 #[test]
 fn a_late_grant_for_an_abandoned_request_is_ignored() {
     // Replies take almost as long as the deadline, so nodes keep retrying and abandon requests
-    // whose grants are in flight. Regression: at 18 s of this run, such a grant made a node the
-    // holder.
+    // whose grants are still in flight. This is a regression test: such a grant once made a node
+    // the holder, at 18 s of this run.
     let seen = observe(
         "coordinator=replicated&nodes=3&deadline=0.5s&retry=0.1s&latency=exponential&\
                     delay=80ms&loss=10%&seed=33&skip=all&do=20s.read.T1.A",

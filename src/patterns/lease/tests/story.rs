@@ -1,5 +1,5 @@
-//! Tests of the story: text lengths, coverage of every part, and runs for each question's other
-//! answers.
+//! Tests of the story: that no text is too long, that every story part occurs in some run, and that
+//! each question's other answers are correct in the runs offered for them.
 
 use super::{observe, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
@@ -22,7 +22,7 @@ fn the_default_story_is_the_scenario() {
     );
 }
 
-/// Extra runs that trigger the parts that no experiment covers.
+/// Extra runs that trigger the story parts that occur in no experiment.
 const MORE: &[&str] = &[
     "coordinator=replicated",
     "coordination=none",
@@ -113,7 +113,8 @@ fn tokens_are_badges() {
     assert_eq!(badges, ["#33", "", "#33", "#33", "", ""]);
 }
 
-/// Until the store has seen a token, it has no lower ones to reject.
+/// The store's card says how it treats lower tokens, but only once it has seen a token. Before that
+/// it says "none yet".
 #[test]
 fn the_store_card_reflects_the_token_policy() {
     let highest = |query: &str, at: u32| {

@@ -1,5 +1,5 @@
-//! Tests that every broken rule violates a guarantee, which holds in the same run with the rule
-//! restored.
+//! Tests of the experiments that break a rule on purpose. Each must violate a guarantee, and the
+//! same run with the rule restored must violate none.
 
 use super::{observe_experiment, run};
 use crate::lesson::{Choice, Lesson};

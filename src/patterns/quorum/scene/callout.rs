@@ -1,5 +1,5 @@
-//! A panel that compares quorum sizes, or ways to handle concurrent writes. It is drawn in place of
-//! the messages.
+//! The callout panel, which compares either three choices of quorum sizes or two ways to handle
+//! concurrent writes. It is drawn in place of the messages.
 
 use super::chart::fitting;
 use super::{CHOICES, SceneContext, TWO_WRITERS};
@@ -60,7 +60,7 @@ const CONCURRENT_WRITES: [Line; 3] = [
     ),
 ];
 
-/// Returns the panel that a cue asks for.
+/// Returns the panel for the `CHOICES` or `TWO_WRITERS` cue, or `None` if neither is set.
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let panels = [(CHOICES, &QUORUM_SIZES), (TWO_WRITERS, &CONCURRENT_WRITES)];
     let (_, lines) = panels.into_iter().find(|(cue, _)| ctx.shot.has_cue(cue))?;

@@ -1,4 +1,4 @@
-//! Labels for a patient's chart.
+//! Text labels for a copy of the patient's medical chart: its allergies and its version.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::patterns::kit::words::listed;
@@ -42,8 +42,8 @@ pub(super) fn contents(copy: &Copy) -> String {
     format!("{}, {}", capitalized(&allergies(copy)), version(copy))
 }
 
-/// Returns the first wording that fits in `room`, or an empty string. Values are typed by users, so
-/// even the shortest may be too long.
+/// Returns the first wording that fits in the width `room`, or an empty string. Users can enter any
+/// text as an allergy, so even the shortest wording may be too long.
 pub(super) fn fitting(wordings: &[String], room: f64) -> String {
     wordings.iter().find(|words| text::width(words, MIN_SIZE) <= room).cloned().unwrap_or_default()
 }

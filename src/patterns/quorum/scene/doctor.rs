@@ -1,4 +1,4 @@
-//! A doctor, her speech bubble, and the coordinator that counts the replies to her request.
+//! Draws a doctor, her speech bubble, and the coordinator that counts the replies to her request.
 
 use super::chart::{allergies, capitalized, is_blank, version};
 use super::requests::{Request, State};
@@ -11,8 +11,8 @@ use crate::patterns::quorum::message::Ask;
 use crate::patterns::quorum::record::{Copy, clinic, letter};
 use crate::sim::Status;
 
-/// A doctor's speech bubble, with wordings from long to short. The last wording contains no text
-/// that the user typed.
+/// A doctor's speech bubble, with alternative wordings from long to short. The last one is the
+/// fallback, so it contains no user-entered text, which could be too long.
 pub(super) struct Speech {
     pub(super) wordings: Vec<String>,
     mood: Mood,
@@ -169,7 +169,8 @@ fn coordinator(ctx: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
     }
 }
 
-/// Returns "Has 2 ACKs, needs 3" above a circle for each reply that the request needs.
+/// Returns the coordinator's reply counter: a line such as "Has 2 ACKs, needs 3", and below it one
+/// circle for each reply that the request needs.
 fn counter(ctx: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
     let request = ctx.requests.latest(ask);
     let ([one, several], needs) = match ask {

@@ -1,4 +1,6 @@
-//! The inset below the clinics: a row for each quorum, and a frame around clinics that are in both.
+//! Draws the inset below the clinics. It has one row for the write quorum and one for each read
+//! quorum, with a cell below each clinic. A frame marks the clinics that are in both kinds of
+//! quorum.
 
 use super::chart::{self, fitting};
 use super::clinic::is_current;
@@ -101,7 +103,8 @@ fn reply(copy: Option<&Copy>) -> Vec<String> {
     vec![format!("replied {version}"), format!("read {version}"), version, "R".into()]
 }
 
-/// Frames the clinics that acknowledged the write and replied to the read in the row below.
+/// Returns a frame around each clinic that both acknowledged the write and replied to the read
+/// whose row is directly below the write's.
 fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     let (is_hidden, first) = (ctx.shot.has_cue(NO_OVERLAP), usize::from(ctx.write_back.is_some()));
     let (Some(write), Some(read), false) =
@@ -120,8 +123,9 @@ fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     ctx.nodes().filter(in_both).map(frame).collect()
 }
 
-/// Returns the column to the right of the rows: the R + W inequality once a read is answered, or
-/// each request's result if the inequality does not explain the outcome.
+/// Returns the text to the right of the rows. Normally it compares R + W with N, once the read is
+/// answered. After a failed write or with two reads, that comparison does not explain the outcome,
+/// so each request's result is shown instead.
 fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     const ROOM: f64 = 112.0;
     let last = ctx.nodes().last().unwrap_or(NodeId(0));
@@ -172,8 +176,8 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     shortfall.into_iter().chain(answers).collect()
 }
 
-/// Returns the label below a clinic that shows whether the write reached it, once the write is
-/// confirmed to the doctor.
+/// Returns the label below a clinic that shows whether the write reached it. The label appears only
+/// after the write has been confirmed or has failed.
 fn write_status(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     ctx.requests.write.as_ref().filter(|write| !write.is_open())?;
     let is_on_its_way = ctx.shot.flights().iter().any(|(flight, sent)| {
@@ -192,7 +196,8 @@ fn write_status(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     })
 }
 
-/// Returns a legend of the versions' values, if charts only have room for a version.
+/// Returns a legend such as "v2: penicillin", for layouts in which the clinics' charts have room
+/// only for the version number.
 fn legend(ctx: &SceneContext<'_>) -> Option<Item> {
     let copies = || ctx.lesson.replicas().map(|id| ctx.copy(id));
     let newest = copies().max_by_key(|copy| copy.newest())?;

@@ -5,7 +5,7 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::quorum::message::Ask;
 use crate::sim::NodeId;
 
-/// Maximum number of clinics in the smaller layouts.
+/// Maximum number of clinics in the presenting and narrow layouts.
 const SMALL_ROOM_MAX: u16 = 9;
 
 pub(super) struct Layout {
@@ -19,12 +19,13 @@ impl Layout {
         (room == Room::Wide || count <= SMALL_ROOM_MAX).then_some(Layout { room, count })
     }
 
-    /// Returns whether both coordinators and the titles of the rows are drawn.
+    /// Returns whether the layout is wide or presenting. Only those draw both coordinators and the
+    /// titles of the inset's rows.
     pub(super) fn is_wide(&self) -> bool {
         self.room != Room::Narrow
     }
 
-    /// Returns the box of a coordinator. A phone has one box for both.
+    /// Returns the box of the write or read coordinator. In the narrow layout, both share one box.
     pub(super) fn seat(&self, ask: Ask) -> Rect {
         match (self.room, ask) {
             (Room::Wide, Ask::Write) => Rect::new(266.0, 12.0, 244.0, 90.0),
@@ -69,15 +70,17 @@ impl Layout {
             end.x,
             start.y + (end.y - start.y) * if self.room == Room::Wide { 0.52 } else { 0.42 },
         );
-        // Far tracks turn early, so they stay above the near ones.
+        // The farther sideways a track goes, the earlier it turns, so that it stays above the
+        // tracks to nearer clinics.
         let bend = (knee.y - start.y) * (0.85 - (end.x - start.x).abs() / 1_400.0);
         let curve =
             Track::from(start).curve_to(start.offset(0.0, bend), knee.offset(0.0, -bend), knee);
         curve.line_to(end).resting_before_end(if self.room == Room::Wide { 34.0 } else { 28.0 })
     }
 
-    /// Returns the track of a write in the narrow layout, while the only coordinator box shows a
-    /// read. The track starts at the writing doctor and runs above the other messages.
+    /// Returns the track of a write in the narrow layout, for when the shared coordinator box is
+    /// showing a read. The track starts at the writing doctor instead, and runs above the other
+    /// messages.
     pub(super) fn bypass(&self, node: NodeId) -> Track {
         const LANE: f64 = 107.5;
         let (start, end) = (Point::new(4.0, LANE), self.roof(node));
@@ -101,7 +104,8 @@ impl Layout {
         clinic.at(clinic.width / 2.0, -3.0)
     }
 
-    /// Returns how many columns right of the middle a clinic is.
+    /// Returns a clinic's distance from the middle of the row, in columns. It is negative on the
+    /// left.
     fn place(&self, node: NodeId) -> f64 {
         f64::from(node.0) - f64::from(self.count - 1) / 2.0
     }

@@ -1,4 +1,5 @@
-//! The tracks of the active coordinator, and the messages on them.
+//! Draws the messages in flight, and the tracks from the coordinator of the most recent request to
+//! the clinics.
 
 use super::chart::{allergies, capitalized, contents, short_version, version};
 use super::clinic::is_current;
@@ -46,8 +47,9 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns the label of an obsolete message. The label is empty unless the message explains a stale
-/// chart: the latest write, or a reply that would have changed the answer.
+/// Returns the label of a message for which `is_obsolete` is true. The label is empty unless the
+/// message explains a stale chart: it is the latest write, still on its way, or a late reply that
+/// would have changed the read's answer.
 fn obsolete_label(ctx: &SceneContext<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
     let latest = |ask: Ask, op: &OpId| ctx.requests.latest(ask).filter(|it| it.op == *op);
     match sent.message {
@@ -66,8 +68,8 @@ fn obsolete_label(ctx: &SceneContext<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
     }
 }
 
-/// Returns whether a message is obsolete: a reply that comes too late to count, or part of a
-/// request that a newer request has replaced.
+/// Returns whether a message in flight no longer matters to its request: it is a reply that comes
+/// too late to count, or it was sent for a finished request and a newer request has begun.
 fn is_obsolete(ctx: &SceneContext<'_>, flight: Flight, message: &Message) -> bool {
     let active = ctx.requests.latest(ctx.requests.active());
     let is_open = |op: &OpId| {

@@ -29,11 +29,11 @@ pub(super) use poster::poster;
 use remedy::WriteBack;
 use requests::Requests;
 
-/// Cue: show no quorums, because they have not been introduced.
+/// Cue: show no quorums, because the story has not introduced them yet.
 pub(super) const NO_QUORUMS: &str = "no-quorums";
-/// Cue: do not mark the overlap yet.
+/// Cue: do not mark the overlap of the read and write quorums yet.
 pub(super) const NO_OVERLAP: &str = "no-overlap";
-/// Cue: state the rules of the chapter.
+/// Cue: show the panel that states the chapter's rules, such as how many ACKs a write needs.
 pub(super) const SETUP: &str = "setup";
 /// Cue: do not show read repair yet.
 pub(super) const NO_REPAIR: &str = "no-repair";
@@ -65,7 +65,8 @@ struct SceneContext<'s> {
     write_back: Option<WriteBack>,
 }
 
-/// Draws a moment, or returns `None` if the room is too small for this many clinics.
+/// Draws the scene for one moment, or returns `None` if the stage size `room` is too small for this
+/// many clinics.
 pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Option<Scene> {
     let layout = Layout::new(shot.world.slots().len() as u16, room)?;
     let mut requests = Requests::of(lesson, shot);
@@ -116,7 +117,8 @@ impl SceneContext<'_> {
         (0..self.shot.world.slots().len() as u16).map(NodeId)
     }
 
-    /// Returns the copy that a write-back would bring to a clinic.
+    /// Returns the copy that this clinic would receive from the hypothetical write-back of the
+    /// `WRITE_BACK` cue.
     fn written_back(&self, id: NodeId) -> Option<&Copy> {
         self.write_back.as_ref().filter(|it| it.clinics.contains(&id)).map(|it| &it.copy)
     }

@@ -1,4 +1,4 @@
-//! The card on the home page: a doctor who trusts a stale chart.
+//! Draws the picture for the pattern's card on the home page: a doctor who trusts a stale chart.
 
 use super::READ;
 use super::chart::{allergies, capitalized};

@@ -1,5 +1,5 @@
-//! Shows the effect of write-back: redraws the last two reads as if the first had written its
-//! result back.
+//! Shows what write-back would have changed in a run that does not use it. The last two reads are
+//! redrawn as if the first had written its result back to the clinics before answering.
 
 use super::chart::short_version;
 use super::requests::{Requests, State};
@@ -17,7 +17,8 @@ pub(super) struct WriteBack {
 }
 
 impl WriteBack {
-    /// Computes the write-back, and changes the latest read to match.
+    /// Computes the write-back of the earlier read. Also changes the latest read's replies and
+    /// answer in `requests` to what they would have been after that write-back.
     pub(super) fn apply(requests: &mut Requests, conflict: Conflict) -> Option<WriteBack> {
         let (earlier, read) = (requests.earlier_read.as_ref()?, requests.read.as_mut()?);
         let copy = earlier.answer()?.clone();

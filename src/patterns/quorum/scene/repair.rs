@@ -19,7 +19,8 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns the copy that a clinic sent to `read`, while the story is about read repair.
+/// Returns the copy with which clinic `id` replied to `read`, even if the reply came too late to
+/// count. Returns `None` unless the `REPAIR` cue is set.
 pub(super) fn reply<'s>(ctx: &SceneContext<'s>, read: &Request, id: NodeId) -> Option<&'s Copy> {
     if !ctx.shot.has_cue(REPAIR) {
         return None;

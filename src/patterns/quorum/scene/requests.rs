@@ -1,6 +1,8 @@
-//! The latest write and reads, with the replies that their coordinators counted.
+//! The requests that the scene shows: the latest write and the last two reads, with the replies
+//! that their coordinators counted.
 //!
-//! A coordinator forgets a finished request, so these are rebuilt from the notes and deliveries.
+//! A coordinator forgets a request once it is finished, so the requests are rebuilt from the run's
+//! notes and delivered messages instead of being read from node state.
 
 use crate::lesson::Shot;
 use crate::patterns::quorum::Quorum;
@@ -35,7 +37,8 @@ pub(super) struct Request {
     pub(super) version: Option<Version>,
     /// The number of replies that the request waits for.
     pub(super) needs: u16,
-    /// The clinics whose replies were counted, in order, each with the copy that it sent to a read.
+    /// The clinics whose replies were counted, in order of arrival. For a read, each comes with the
+    /// copy that it sent.
     pub(super) counted: Vec<(NodeId, Option<Copy>)>,
     began: u32,
     /// The last event at which a reply could count.
@@ -82,7 +85,8 @@ impl Requests {
         }
     }
 
-    /// Returns whether the most recently started request is the read or the write.
+    /// Returns the kind (read or write) of the request that began most recently. Before any
+    /// request, that is a write.
     pub(super) fn active(&self) -> Ask {
         let began = |ask| self.latest(ask).map(|request| request.began);
         if began(Ask::Read) > began(Ask::Write) { Ask::Read } else { Ask::Write }

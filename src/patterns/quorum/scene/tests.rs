@@ -1,4 +1,5 @@
-//! Tests of the scenes that show a setup or a remedy, and of the smaller layouts.
+//! Tests of individual scenes in the quorum chapters (the rules panel, the write-back replay, and
+//! the slow write's label at every stage size), and of the runs that the chapters link to.
 
 use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::Direction;

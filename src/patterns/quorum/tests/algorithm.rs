@@ -25,7 +25,8 @@ fn the_shortest_run_without_a_rule_is_found() {
     rules::shortest_runs_are_found::<Quorum>(&RULES);
 }
 
-/// Existing links that name a mistake keep their meaning: the matching line is switched off.
+/// Older links break a rule with `mistake=` instead of `off=`. They must behave as if the matching
+/// line were switched off.
 #[test]
 fn a_mistake_is_equivalent_to_a_disabled_line() {
     rules::check_legacy_links::<Quorum>(

@@ -1,5 +1,5 @@
-//! Regression tests for captions: the writer's earlier reads, the cause of a stale read, and
-//! plurals.
+//! Regression tests for the story's captions. They check that a caption correctly states what a
+//! writer had read before, names the real cause of a stale read, and uses the right plural.
 
 use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
@@ -20,7 +20,8 @@ fn the_story_says_whether_a_writer_had_read_the_write_that_is_lost() {
     }
 }
 
-/// The model has no client context, so no text may claim that siblings depend on a doctor's reads.
+/// A write replaces the siblings that its clinic holds. Unlike in Dynamo, the doctor does not send
+/// along the versions that she has read, so no text may claim that her reads matter.
 #[test]
 fn a_write_replaces_the_siblings_of_its_clinic_and_the_texts_say_so() {
     let query = format!(

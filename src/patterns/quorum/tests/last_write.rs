@@ -1,6 +1,8 @@
-//! Tests that with overlapping quorums a read returns the latest confirmed write. The oracle uses
-//! only the values of writes and the events at which they were invoked and confirmed. It is
-//! independent of how versions are ordered.
+//! Tests that, with overlapping quorums, a read returns the latest confirmed write.
+//!
+//! The tests use their own checker, `Oracle`. It looks only at the values of writes and at the
+//! events at which they were invoked and confirmed, so it does not depend on how the protocol
+//! orders versions.
 
 use crate::lesson::{AnyLesson, Entry, Moment};
 use crate::link::Link;
@@ -15,8 +17,8 @@ use std::collections::BTreeMap;
 /// For each written value, the events at which its write was invoked and confirmed.
 type Writes = BTreeMap<String, (u32, Option<u32>)>;
 
-/// Returns a random link with R + W > N, accurate clocks, faults and up to 24 requests. Every write
-/// has a distinct value.
+/// Returns a random link with R + W > N, accurate clocks and faults, to which 4 to 23 reads and
+/// writes are added. Every write has a distinct value.
 fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let mut rng = chance(0x1a57, number);
     let n = 1 + below(&mut rng, 6);
@@ -43,10 +45,12 @@ fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
 
 #[derive(Default)]
 struct Oracle {
-    /// The event at which each operation was invoked, and the value that it writes.
+    /// For each operation, the event at which it was invoked and the value that it writes (empty
+    /// for a read).
     asked: BTreeMap<OpId, (u32, String)>,
     writes: Writes,
-    /// Number of reads that could have missed a write. `missed` describes the first that did.
+    /// Number of reads that began after some write was confirmed, and so could have missed one.
+    /// `missed` describes the first read that did.
     reads: u32,
     missed: Option<String>,
 }
@@ -75,8 +79,9 @@ impl Oracle {
 
     fn read(&mut self, op: OpId, value: &str) {
         let began = self.asked[&op].0;
-        // The event at which the returned write completed. The initial record is complete from the
-        // start, and an unconfirmed write may take effect at any time.
+        // The event at which the write of the returned value was confirmed. For the initial record,
+        // that is event 0. For an unconfirmed write it is `None`: such a write may take effect at
+        // any time, so returning it is never wrong.
         let over = match value {
             "none" => Some(0),
             _ => self.writes.get(value).and_then(|(_, confirmed)| *confirmed),

@@ -1,5 +1,5 @@
-//! One test per claim: each runs the claim's experiment and asserts the expected result.
-//! Statistical claims are asserted over many seeds.
+//! Tests of the quorum pattern. Each numbered claim has a test that runs its experiment and asserts
+//! the expected result. Statistical claims are checked over many seeds.
 
 mod algorithm;
 mod captions;
@@ -95,7 +95,8 @@ fn claim_3_no_stale_read_when_quorums_overlap() {
 fn claim_4_stale_reads_happen_as_often_as_theory_says() {
     breaks(&run_experiment("stale"), FRESH);
     breaks(&run_experiment("one-asked"), FRESH);
-    // C(N−W, R) / C(N, R), for quorums contacted at random.
+    // With quorums chosen at random, a read misses the write with probability C(N−W, R) / C(N, R),
+    // where C is the binomial coefficient.
     for (n, r, w, expected) in
         [(3, 1, 1, 0.6667), (3, 1, 2, 0.3333), (5, 2, 2, 0.3), (5, 2, 3, 0.1), (3, 2, 2, 0.0)]
     {
@@ -133,7 +134,8 @@ fn claim_4_a_fresh_read_without_overlap_is_called_not_guaranteed() {
 
 #[test]
 fn claim_4_within_k_versions() {
-    // 1 − p^k, the probability of reading one of the last k versions, for N = 3 and R = W = 1.
+    // A read returns one of the last k versions with probability 1 − p^k, where p is the
+    // probability that it misses one write. For N = 3 and R = W = 1, p is 2/3.
     let query = "n=3&r=1&w=1&workload=probe&contact=quorum&read_repair=off&writes=5";
     let behind: Vec<f64> = (0..6_000)
         .filter_map(|seed| metric(&run(&format!("{query}&seed={seed}")), "versions_behind"))
@@ -246,8 +248,9 @@ fn every_broken_rule_breaks_a_guarantee() {
     }
 }
 
-/// Reproduces PBS (VLDB 2012) for N = 3 and R = W = 1: the probability that a read at commit time
-/// is fresh, and the 99.9th-percentile latencies in ms.
+/// Reproduces the results of Probabilistically Bounded Staleness (PBS, VLDB 2012) for N = 3 and R =
+/// W = 1: the probability that a read is fresh if it starts right after the write is confirmed, and
+/// the 99.9th-percentile latencies in ms.
 #[test]
 fn measured_latencies_are_those_of_pbs() {
     const RUNS: u64 = 120_000;
@@ -314,8 +317,8 @@ fn a_run_ends_with_anti_entropy_in_flight() {
     assert!(trace.in_flight(trace.last()).count() > 0, "some are still on their way");
 }
 
-/// A write takes one round trip, or two with write-back. Waiting for the slow clinic adds time, but
-/// no message delays.
+/// An operation takes one round trip (two message delays), or two round trips with write-back.
+/// Waiting for the slow clinic takes longer, but does not add to the count of message delays.
 #[test]
 fn message_delays_are_counted_from_the_request() {
     for (query, operations, delays) in [

@@ -34,7 +34,8 @@ pub(crate) fn experiment<L: Lesson>(id: &str) -> &'static str {
     Entry::<L>::new().experiment(id).unwrap_or_else(|| panic!("no experiment is called {id}")).link
 }
 
-/// Calls `visit` with every moment of a run, typed for `L`.
+/// Calls `visit` with every moment of a run. Unlike a `Trace`, a moment has the pattern's own
+/// types.
 pub(crate) fn moments<L: Lesson>(query: &str, visit: impl FnMut(&Moment<'_, L>)) {
     watch::<L>(&Link::parse(&format!("{}?{query}", L::about().name)), visit);
 }
@@ -87,7 +88,8 @@ pub(crate) fn breaks(trace: &Trace, property: &str) -> String {
     }
 }
 
-/// Asserts that no promised property was violated.
+/// Asserts that no property was violated, except those that are not guaranteed under the run's
+/// settings.
 #[track_caller]
 pub(crate) fn assert_no_violations(trace: &Trace) {
     for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
@@ -114,8 +116,9 @@ pub(crate) fn badges(trace: &Trace) -> Vec<String> {
     trace.stage().cards(trace.last()).into_iter().map(|card| card.badge).collect()
 }
 
-/// Checks that each run that a pattern lists for an alternative answer produces that answer, and
-/// opens at the event where the question is asked.
+/// Checks the runs in which a story question has a different right answer (`Phrases::elsewhere`).
+/// Each must produce the answer that it declares, and its link must open at the event where the
+/// question is asked.
 #[track_caller]
 pub(crate) fn check_alternative_answers<L: Lesson>() {
     let mut wrong = Vec::new();

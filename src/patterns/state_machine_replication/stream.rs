@@ -1,9 +1,10 @@
-//! The event stream and its subscribers, the database and the operators.
+//! The event stream, and its two subscribers: the database and the operators.
 //!
-//! Leaders publish transitions with sequence numbers, so the stream stores each once and in order,
-//! even across leader changes. The stream sends a subscriber one event at a time and waits for its
-//! acknowledgment, and a subscriber accepts only the next number. Each subscriber therefore
-//! consumes every event exactly once, despite crashes, losses and duplicates.
+//! Leaders publish the machine's status changes (transitions) with sequence numbers, so the stream
+//! stores each once and in order, even across leader changes. The stream sends a subscriber one
+//! event at a time and waits for its acknowledgment, and a subscriber accepts only the next number.
+//! Each subscriber therefore consumes every event exactly once, despite crashes, losses and
+//! duplicates.
 
 use super::Raft;
 use super::machine::Transition;
@@ -57,7 +58,8 @@ impl Raft {
         }
     }
 
-    /// Stores the transitions that are new, unless there is a gap before them.
+    /// Stores the `transitions` that are new. `first` is the sequence number of the first one.
+    /// Stores nothing if an earlier transition is still missing.
     fn store_transitions(
         &self,
         stream: &mut Stream,
@@ -77,7 +79,8 @@ impl Raft {
         stream.items.push(item);
         let number = stream.items.len() as u32;
         io.note(Note::Published { number, item });
-        // A subscriber that is behind gets this event after it acknowledges the previous one.
+        // Send the event only to subscribers that have acknowledged all earlier ones. A subscriber
+        // that is behind gets it after it acknowledges the previous event.
         let ready: Vec<NodeId> = stream
             .subscribers
             .iter()

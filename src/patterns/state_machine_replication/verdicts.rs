@@ -1,11 +1,12 @@
-//! Plain statements of what happened, for verdicts and exercises.
+//! Plain-language sentences that state whether a guarantee was violated and what value a metric
+//! had. They are shown in a run's verdict and in feedback on exercises.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Statements for violated guarantees, ordered by how directly a user would notice the violation.
+/// The statements for each guarantee, ordered by how directly a user would notice a violation.
 const GUARANTEES: &[Statement] = &[
     statement(
         "linearizable",

@@ -64,8 +64,8 @@ impl Voters {
 
 /// Wraps state that few runs use. Its default value adds nothing to a hash.
 ///
-/// It remains because released fields have this type. New fields do not need it: digests cover only
-/// the fields that `fingerprint.rs` lists.
+/// This type exists only because fields of the released API use it. New fields do not need it to
+/// keep digests stable, since digests cover only the fields that `fingerprint.rs` lists.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rare<T>(pub T);
 
@@ -82,7 +82,7 @@ impl<T: Default + PartialEq + Hash> Hash for Rare<T> {
 pub struct Changes {
     /// The changes, in request order.
     pub queue: Vec<Change>,
-    /// The catch-up progress of the node that the first change adds.
+    /// The catch-up progress of the new node, if the first queued change adds one.
     pub learner: Option<Learner>,
 }
 
@@ -92,9 +92,9 @@ pub struct Changes {
 pub struct Learner {
     /// The learner's id.
     pub node: NodeId,
-    /// The number of the current round.
+    /// The number of the current round, starting at 1.
     pub round: u8,
-    /// The last log index of the current round.
+    /// The log index that the learner must reach to complete the current round.
     pub until: u32,
     /// Start of the round, on the leader's monotonic clock.
     pub began: LocalTime,

@@ -31,17 +31,18 @@ impl Listing {
         line.rule.map(|_| !self.algorithm.is_off(line))
     }
 
-    /// Whether the line `id`, or a line that belongs to it, displays `value`.
+    /// Whether the text of the line `id`, or of a line tagged with that id, contains `value`. Code
+    /// that replaces a switched-off rule is ignored.
     pub(crate) fn shows(&self, id: &str, value: &str) -> bool {
         self.lines(id).any(|line| !line.is_replacement() && self.words(line).contains(value))
     }
 
-    /// Returns the code that is listed in place of the rule `id`.
+    /// Returns the code that is listed in place of the rule `id` while that rule is switched off.
     pub(crate) fn replacement(&self, id: &str) -> Option<String> {
         self.lines(id).find(|line| line.is_replacement()).map(|line| self.words(line))
     }
 
-    /// Returns the row of the line `id`, counted from the top.
+    /// Returns the 0-based position of the line `id` among all lines of the listing.
     #[track_caller]
     pub(crate) fn position(&self, id: &str) -> usize {
         self.algorithm.all_lines().position(|line| line.id == id).expect("the line is listed")

@@ -25,8 +25,8 @@ pub(crate) fn every_line_runs<L: Lesson>(query: &str, more: &[&str]) {
     assert_eq!(missing, [""; 0], "no run lights them");
 }
 
-/// Checks that each rule's guarantee holds in the rule's run, and is violated there once the rule
-/// is switched off.
+/// Checks that each rule's guarantee holds in the rule's example run, and is violated in that run
+/// once the rule is switched off.
 #[track_caller]
 pub(crate) fn every_rule_is_needed<L: Lesson>(rules: &[Rule]) {
     let mut wrong = Vec::new();
@@ -94,8 +94,8 @@ pub(crate) fn listing<L: Lesson>(query: &str) -> String {
     L::new(&values).algorithm().text(&L::params(), &values)
 }
 
-/// Checks that the pseudocode under `query` lists exactly the lines `ids`, in the order of exports,
-/// and that it fits the column beside the scene.
+/// Checks that the pseudocode under `query` lists exactly the lines `ids` (separated by whitespace,
+/// in the order that exports use), and that every line fits the column beside the scene.
 #[track_caller]
 pub(crate) fn lists<L: Lesson>(query: &str, ids: &str) {
     const COLUMNS: usize = 42;

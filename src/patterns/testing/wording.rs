@@ -1,7 +1,9 @@
-//! Extracts the passage that two variants of a displayed text share or differ in. Tests use it to
-//! check which variant is shown, without hard-coding the wording or the values in it.
+//! Extracts the passage that two variants of a displayed text share, or the passage in which they
+//! differ. Tests use it to check which variant is shown, without hard-coding the wording or the
+//! values in it.
 
-/// Shorter passages could occur in an unrelated text by accident.
+/// Minimum length of a passage, in bytes. A shorter one could occur in an unrelated text by
+/// accident.
 const LENGTH_MIN: usize = 8;
 
 /// Returns the common prefix of two variants.
@@ -16,8 +18,8 @@ pub(crate) fn common_suffix<'t>(one: &'t str, other: &str) -> &'t str {
     distinctive(&one[one.len() - matching_bytes(one.chars().rev(), other.chars().rev())..])
 }
 
-/// Returns the passage of `with` that remains without the prefix and suffix it shares with
-/// `without`.
+/// Returns the passage in which `with` differs from `without`: the rest of `with` after their
+/// common prefix and suffix are removed.
 #[track_caller]
 pub(crate) fn difference<'t>(with: &'t str, without: &str) -> &'t str {
     let start = matching_bytes(with.chars(), without.chars());

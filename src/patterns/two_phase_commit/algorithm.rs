@@ -75,7 +75,8 @@ lines! {
     }
 }
 
-/// Returns the lines that are disabled, whether by `off` or by a mistake.
+/// Returns the lines that are disabled, whether by the `off` parameter or by the `mistake`
+/// parameter.
 pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
     let mistake = match lesson.mistake {
         Mistake::None => Lines::NONE,
@@ -88,7 +89,8 @@ pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
     lesson.off.with(mistake)
 }
 
-/// Returns a disabled line that the step reached, and that would therefore have had an effect.
+/// Returns the first disabled line among `came`, the lines that a step reached. That line would
+/// have had an effect if it were enabled.
 pub(super) fn missed(lesson: &TwoPhaseCommit, came: Lines) -> Option<Line> {
     let off = switched_off(lesson);
     let is_it = |line: &Line| off.meets((*line).into()) && came.meets((*line).into());
@@ -125,7 +127,8 @@ pub(super) const SAGA_SPENDS_PENDING: &str = "protocol=saga&participants=3&laten
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off. The order gives the bits of `off`, so it never changes.
+/// Every line that can be switched off. A rule's index here is its bit in the value of the `off`
+/// parameter, so the order must never change.
 pub(super) static RULES: [Rule; 23] = [
     Rule {
         check: shortest("off=all-votes", OVERDRAWING_TRANSFER, Bounds::CALM, AGREEMENT, 7),

@@ -1,5 +1,5 @@
-//! A node's state as shown on the stage and in the inspector: balances, locks, state intervals and
-//! log records.
+//! A node's state as shown on the stage and in the inspector: balances, locks, log records, and
+//! ongoing states such as being in doubt.
 
 use super::TwoPhaseCommit;
 use super::coordinator::{Deal, Desk, Phase};
@@ -17,7 +17,8 @@ use crate::sim::{NodeId, Status, World};
 /// Number of log records shown on the stage. The inspector shows all of them.
 const STAGE_RECORDS: usize = 3;
 
-/// Returns a participant's balance, or a coordinator's last decision.
+/// Returns a node's badge: a participant's balance, or the state of a coordinator's latest
+/// transaction.
 pub(super) fn badge(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
@@ -25,7 +26,7 @@ pub(super) fn badge(
 ) -> (String, Tone) {
     let names = Names::Words(lesson, world.history());
     match world.node(id) {
-        // A crash erases the coordinator's in-memory transactions.
+        // A crash erases the coordinator's in-memory transactions, so there is nothing to show.
         Node::Desk(_) if world.slot(id).status == Status::Down => (String::new(), Tone::Plain),
         Node::Desk(desk) => desk_badge(desk, names),
         Node::Backup(backup) => {
@@ -62,8 +63,8 @@ fn desk_badge(desk: &Desk, names: Names<'_>) -> (String, Tone) {
     }
 }
 
-/// Returns a participant's ongoing states: in doubt, locked, waiting for a lock, or holding pending
-/// money.
+/// Returns a participant's ongoing states: in doubt, precommitted, waiting for a lock, or holding a
+/// saga's credit that it cannot spend yet.
 pub(super) fn lasting(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
@@ -112,8 +113,9 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
     Card { tone: if is_down { Tone::Bad } else { card.tone }, ..card }
 }
 
-/// Returns the picture of an account: its balance and the promised or latest change. With locking
-/// disabled, a node may have promised several changes, and their sum is shown.
+/// Returns the picture of an account: its balance, and the change that the node has promised in a
+/// prepared transaction, or else its latest outcome. With locking disabled, a node may have
+/// promised several changes, and their sum is shown.
 fn account(bank: &Bank) -> Picture {
     let changes = bank.held.values().map(|hold| hold.change);
     let last = bank.log.records().filter(|record| record.decision().is_some()).last();
@@ -179,7 +181,8 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
     for (tx, hold) in &bank.held {
         let (what, tone) = match (hold.stage, hold.in_doubt()) {
             (Stage::Preparing, _) => (words::PREPARING, Tone::Active),
-            // The log does not show whether the vote was sent before the crash.
+            // After a restart, say "prepared" instead of "voted", because the log does not show
+            // whether the vote was sent before the crash.
             (Stage::Prepared, _) if hold.since == Since::Recovery => (words::PREPARED, Tone::Warn),
             (Stage::Prepared, _) => (words::VOTED, Tone::Warn),
             (Stage::Precommitted, false) => (words::READY, Tone::Active),

@@ -1,4 +1,5 @@
-//! The three chapters: money is lost, two-phase commit keeps it, and the protocol blocks.
+//! The three chapters: a transfer without a commit protocol loses money, two-phase commit prevents
+//! that, and two-phase commit blocks when the coordinator crashes.
 
 use super::scene::notice::{
     ALL_VOTES, CHECK, COMMIT_POINT, LOCK_TIME, PHASE_ONE, PHASE_TWO, PROMISE,

@@ -1,5 +1,5 @@
-//! The coordinator: collects votes, forces its decision to disk, and resends it until every
-//! participant has acknowledged it.
+//! The coordinator: collects votes, makes its decision durable, and resends the decision until
+//! every participant has acknowledged it. To "force" a log record is to write and fsync it.
 
 use super::algorithm::Line;
 use super::message::{Command, Message, Note, Timer, Why};
@@ -17,13 +17,14 @@ pub struct Desk {
     pub boot: Boot,
     /// The write-ahead log.
     pub log: Log,
-    /// The last transaction id issued. Ids are reserved in blocks before use, so none is reused
-    /// after a crash. That disk write is not counted.
+    /// The last transaction id issued. It survives a crash, so no id is reused. This models a
+    /// coordinator that reserves ids on disk in blocks, and that disk write is not counted in the
+    /// metrics.
     pub numbered: u32,
     /// The last transaction id issued before the current boot. A transaction with an id up to this
     /// one began before the last crash.
     pub before: u32,
-    /// The open transactions. Volatile.
+    /// The open transactions. They are kept in memory, so a crash loses them.
     pub deals: SortedMap<Tx, Deal>,
 }
 
@@ -36,9 +37,10 @@ pub struct Deal {
     pub changes: Changes,
     /// The current phase.
     pub phase: Phase,
-    /// The participants that voted yes, with their balances.
+    /// The participants that voted yes, with their balances. In a saga or with `protocol=none`, the
+    /// participants that have applied their change.
     pub yes: SortedMap<NodeId, i64>,
-    /// The participants that voted no.
+    /// The participants that voted no, or that rejected their step of a saga.
     pub no: SortedSet<NodeId>,
     /// The nodes that have replied in the current phase.
     pub answered: SortedSet<NodeId>,
@@ -59,9 +61,9 @@ pub enum Phase {
     Telling(Decision),
     /// Three-phase: asking the participants for their decision after a restart.
     Asking,
-    /// Without a protocol: sending the debits.
+    /// With `protocol=none`, and for audits under a saga: sending the debits.
     Debiting,
-    /// Without a protocol: sending the credits.
+    /// With `protocol=none`: sending the credits.
     Crediting,
     /// Saga: forcing the list of steps to disk.
     Planning,
@@ -71,7 +73,7 @@ pub enum Phase {
     Releasing,
     /// Saga: compensating the steps. Holds the number of compensations sent so far.
     Undoing(u16),
-    /// Replicated: waiting for a majority to accept COMMIT.
+    /// With several coordinators: waiting for a majority of them to accept COMMIT.
     Proposing,
 }
 
@@ -96,7 +98,7 @@ impl Deal {
         }
     }
 
-    /// Whether every node has voted yes.
+    /// Whether every participant has voted yes.
     pub fn all_yes(&self) -> bool {
         self.changes.keys().all(|who| self.yes.contains_key(who))
     }
@@ -235,8 +237,9 @@ impl TwoPhaseCommit {
     }
 
     /// Handles a yes vote. If the transaction began before the last crash and is no longer open,
-    /// the vote is treated as a decision request. Later transactions need no such answer, because
-    /// their participants have already been sent the decision.
+    /// the vote is treated as a request for the decision. A late vote on a closed transaction that
+    /// began after the crash is ignored, because its participants have already been sent the
+    /// decision.
     fn on_yes_vote(
         &self,
         desk: &mut Desk,
@@ -421,8 +424,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Handles an acknowledgment. One for the opposite decision, which a disabled rule or
-    /// three-phase commit can cause, does not count.
+    /// Handles an acknowledgment of the decision `done`. It counts only if that is the decision
+    /// that the coordinator is sending. The two can differ if a rule is disabled, or under
+    /// three-phase commit.
     fn on_ack(
         &self,
         desk: &mut Desk,

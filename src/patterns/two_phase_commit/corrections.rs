@@ -1,5 +1,6 @@
-//! Identifies the simulation steps that version 158ba08 handled differently because of a bug that
-//! has since been fixed.
+//! Identifies the simulation steps that an earlier release (commit 158ba08) handled differently
+//! because of a bug that has since been fixed. If a shared link's run differs from its digest from
+//! such a step on, the page reports an earlier version instead of a mismatch.
 
 use super::algorithm::Line;
 use super::message::Message;
@@ -19,7 +20,9 @@ fn sends_early_in_three_phases(now: &Now) -> bool {
         && now.step.applied.lines.meets(line)
 }
 
-/// A promise used to omit the earlier proposal if the node had accepted a higher ballot since.
+/// A Paxos promise must report the last proposal that the node accepted under a lower ballot. It
+/// used to omit that proposal if the node had accepted a higher ballot while the promise was being
+/// written.
 fn promises_after_higher_ballot(now: &Now) -> bool {
     let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
     sent.any(|flight| {

@@ -1,6 +1,9 @@
-//! Transfers without a commit protocol: debit, wait, credit. The coordinator logs nothing, so a
-//! crash between the two steps loses the money in transit. Audits under the saga protocol use this
-//! code too, since an audit lost in a crash has changed nothing.
+//! Transfers without a commit protocol (`protocol=none`): the coordinator sends the debits, waits
+//! for the replies, and then sends the credits. It logs nothing, so a crash between the two steps
+//! loses the money in transit.
+//!
+//! Audits under the saga protocol use this code too. They only read balances, so losing one in a
+//! crash does no harm.
 
 use super::algorithm::Line;
 use super::coordinator::{Desk, Phase};
@@ -13,7 +16,8 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::{Context, NodeId};
 
 impl Phase {
-    /// Without a protocol: whether `change` is applied in this phase.
+    /// Whether the balance change `change` is sent in this phase. An audit's changes are zero, and
+    /// are sent with the debits.
     pub(super) fn makes(self, change: i64) -> bool {
         match self {
             Phase::Debiting => change <= 0,
@@ -143,8 +147,9 @@ impl TwoPhaseCommit {
         io.send(COORDINATOR, answer);
     }
 
-    /// Returns the balance that `tx` read, reconstructed from the log because other transactions
-    /// may have changed it since. Returns `None` if `tx` itself changed the balance.
+    /// Returns the balance that the audit `tx` read, reconstructed from the log because other
+    /// transactions may have changed it since. Returns `None` if `tx` changed the balance instead
+    /// of only reading it.
     fn balance_read(&self, bank: &Bank, tx: Tx) -> Option<i64> {
         let mut balance = self.balance;
         for record in bank.log.records() {

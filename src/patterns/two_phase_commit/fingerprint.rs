@@ -1,6 +1,7 @@
 //! Lists the fields of node state that are hashed into a link's digest.
 //!
-//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+//! The digests in shared links depend on these lists. To keep them valid, do not add a new field
+//! here, and add a new enum variant only at the end of its list.
 
 use super::coordinator::{Deal, Desk, Phase};
 use super::message::Why;

@@ -5,7 +5,9 @@
 //! - a vote that is missing at the timeout
 //! - a crash of the coordinator before it decided
 //! - a message from a node that has aborted
-//! - three-phase: a silent coordinator, unless the node has precommitted
+//! - three-phase: a coordinator that does not respond, unless the aborting node has precommitted
+//! - with several coordinators: the decision of a backup that took over
+//! - saga: a step that was rejected or not answered
 //!
 //! A late or lost decision is not a valid reason to abort: a prepared participant must wait.
 
@@ -33,8 +35,8 @@ pub enum Lack {
     NoRefusal(NodeId),
     /// The reason is a vote timeout, but all votes had arrived.
     AllInTime,
-    /// The reason is recovery without a decision, but the coordinator did not crash before
-    /// deciding.
+    /// The reason is that recovery found no decision in the log, but the coordinator did not crash
+    /// before deciding.
     NoCrash,
     /// The reason is a logged abort, but the coordinator had not decided to abort.
     NotLogged,
@@ -42,13 +44,14 @@ pub enum Lack {
     HasCommitted(NodeId),
     /// The reason is a message from this node, but it has not aborted.
     HasNotAborted(NodeId),
-    /// The node aborted on its own, which is allowed only before its vote, and it did not vote no.
+    /// The node aborted on its own. That is allowed only together with a no vote, but it did not
+    /// vote no.
     NotRefused,
-    /// Three-phase: the node had precommitted.
+    /// Three-phase: the node aborted without the coordinator, although it had precommitted.
     WasReady,
-    /// Three-phase: the node had not taken over.
+    /// The node aborted in place of the coordinator, although it had not taken over.
     NotTakenOver,
-    /// Every node voted yes.
+    /// The stated reason is one for committing, such as that every node voted yes.
     AllYes,
     /// The node had voted yes and was required to wait.
     Impatience,

@@ -1,8 +1,8 @@
 //! The guarantees of atomic commitment, the settings under which they hold, and their model checks.
 //!
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
-//! Bernstein, Hadzilacos and Goodman (1987, chapter 7). `tests/runs/checker` runs larger checks
-//! than the page has time for.
+//! Bernstein, Hadzilacos and Goodman (1987, chapter 7). The tests in `tests/runs/checker` run
+//! larger model checks, which would take too long in the browser.
 
 use super::history::Deed;
 use super::message::Vote;
@@ -28,7 +28,7 @@ pub const UNANIMITY: &str = "unanimity";
 pub const GROUNDED: &str = "grounded";
 /// A decision is final.
 pub const STABILITY: &str = "stability";
-/// No node is blocked forever.
+/// No participant is blocked forever: each one that has been up since its vote reaches a decision.
 pub const TERMINATION: &str = "termination";
 /// The total amount of money is conserved.
 pub const MONEY: &str = "money";
@@ -185,7 +185,7 @@ pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
         for (id, bank) in banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx)) {
             sum += match bank.held.get(&tx) {
                 Some(hold) => hold.change,
-                // Without a protocol, only the coordinator's memory records the outstanding
+                // With `protocol=none`, only the coordinator's memory records the outstanding
                 // changes.
                 None if lesson.variant == Variant::None => {
                     desk.and_then(|desk| desk.deals.get(&tx)?.changes.get(id).copied()).unwrap_or(0)
@@ -200,8 +200,8 @@ pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
 }
 
 /// Saga: returns the money in transit (debited but not yet credited) for each transfer that is open
-/// in the coordinator's log. An amount is negative if a debit was compensated before its credit.
-/// Until the credit is compensated too, the balances exceed the initial total.
+/// in the coordinator's log. An amount is negative if the debit has been compensated but the credit
+/// not yet. During that time, the balances exceed the initial total.
 pub(super) fn on_its_way(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Vec<(Tx, i64)> {
     match lesson.variant {
         Variant::Saga => saga_amounts_in_transit(world, &views(lesson, world)),
@@ -209,7 +209,8 @@ pub(super) fn on_its_way(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>)
     }
 }
 
-/// Returns the sagas that the coordinator's log has begun and not ended, with their steps.
+/// Returns the sagas that have a BEGIN record but no END record in the coordinator's log, with
+/// their steps. While the coordinator is down, only durable records count.
 pub(super) fn open_sagas(world: &World<TwoPhaseCommit>) -> Vec<(Tx, &Changes)> {
     let slot = world.slot(COORDINATOR);
     let records = || {
@@ -272,7 +273,8 @@ fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Che
     Ok(())
 }
 
-/// Fails if a transfer is half done when the run ends, so that its atomicity is still undetermined.
+/// Returns an error if a transfer is half done when the run ends. Atomicity is then reported as
+/// undetermined, not as violated.
 fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     match transfers(world).find(|transfer| half_done_nodes(lesson, world, *transfer).is_some()) {
         Some((tx, _)) => Err(open::half_done(&named(lesson, world, tx))),
@@ -280,12 +282,14 @@ fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> 
     }
 }
 
-/// Fails while money is in transit: it is not lost, but it is in no account either.
+/// Returns an error if money is in transit when the run ends. It is not lost, but it is in no
+/// account either, so conservation is reported as undetermined.
 fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     match on_its_way(lesson, world).first() {
         Some((tx, amount)) => Err(open::on_its_way(&named(lesson, world, *tx), *amount)),
-        // No saga has money in transit. If the sum is still wrong, a message in flight carries the
-        // difference, or the violation would already have been reported.
+        // No saga has money in transit. If the total is still wrong, an undelivered message must
+        // carry the difference, because money that is really lost would already have been reported
+        // as a violation.
         None => conserved(lesson, world).map_err(|_| open::IN_A_MESSAGE.to_string()),
     }
 }
@@ -365,9 +369,9 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckRe
     Ok(())
 }
 
-/// Whether a transaction is committed; the metrics use the same definition. The record on the
-/// coordinator's disk decides, even if a crash prevented its announcement. With several
-/// coordinators, the records on a majority of their disks decide.
+/// Whether a transaction is committed. The metrics use the same definition. A COMMIT record on the
+/// coordinator's disk suffices, even if a crash kept the coordinator from announcing it. With
+/// several coordinators, it suffices that a majority has accepted COMMIT on disk.
 pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, deed: &Deed) -> bool {
     let desk = world.node(COORDINATOR).desk();
     let logged = || desk.and_then(|desk| desk.decision(tx)) == Some(Decision::Commit);
@@ -381,7 +385,7 @@ fn some_commit(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult
     }
 }
 
-/// Arbitrary message delivery, and timers that may fire at any moment.
+/// Messages may be lost, duplicated or delayed without limit, and timers may fire at any moment.
 const ANYTHING: Bounds = Bounds { mail: Mail::Kept, timers: Timers::Any, ..Bounds::CALM };
 /// Like `ANYTHING`, and one node crashes and restarts.
 const ANYTHING_AND_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..ANYTHING };
@@ -392,8 +396,9 @@ const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
 /// A transfer, and an audit at any moment after the transfer was requested.
 const AND_AUDIT: &[&str] = &["transfer.C.N1.N2.1000", "audit.C"];
 
-/// A fixed prefix of steps: both nodes vote yes, the coordinator crashes after proposing COMMIT,
-/// and Node 1 asks it without success. Node 1 then asks the backups, and one of them takes over.
+/// The moves that are played before the search begins: both nodes vote yes, the coordinator crashes
+/// after proposing COMMIT, and Node 1 asks it for the decision in vain. From there, Node 1 can ask
+/// the backups, and one of them takes over.
 const PROPOSED: &[&str] = &[
     "command.C",
     "deliver.C-N1.PREPARE",

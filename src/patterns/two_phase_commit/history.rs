@@ -47,16 +47,18 @@ pub struct Deed {
     pub decisions: SortedMap<NodeId, Decision>,
     /// The time and outcome of the coordinator's decision.
     pub verdict: Option<(Time, Decision)>,
-    /// The time at which the last participant applied the decision.
+    /// The latest time at which a participant applied the decision, or applied or released its
+    /// change.
     pub applied: Option<Time>,
-    /// The time at which every participant had acknowledged.
+    /// The time at which the coordinator had every participant's acknowledgment.
     pub ended: Option<Time>,
-    /// The nodes that crashed since the transaction began. Includes the coordinator only if it
-    /// crashed before deciding.
+    /// The nodes that have crashed and restarted since the transaction began. Includes the
+    /// coordinator only if it crashed before deciding.
     pub failed: SortedSet<NodeId>,
     /// Three-phase: the participants that have precommitted.
     pub precommitted: SortedSet<NodeId>,
-    /// Three-phase: the nodes that took over from the coordinator.
+    /// The nodes that took over from the coordinator: participants in three-phase commit, or backup
+    /// coordinators.
     pub took_over: SortedSet<NodeId>,
     /// The time that each participant spent in doubt.
     pub doubt: SortedMap<NodeId, Stay>,
@@ -221,9 +223,8 @@ impl Deed {
         }
     }
 
-    /// Whether the coordinator, or a node that took over, has decided to commit. Without a protocol
-    /// there is no decision, and a transaction counts as committed once all its changes are
-    /// applied.
+    /// Whether any node has decided to commit. With `protocol=none` there is no decision, and a
+    /// transaction counts as committed once all its changes are applied.
     pub fn is_committed(&self) -> bool {
         let commits = self.decisions.values().any(|decision| *decision == Decision::Commit);
         commits || (self.ended.is_some() && self.verdict.is_none())

@@ -1,8 +1,8 @@
 //! The metrics of a run, their theoretical predictions, and sweeps that compare both over many
 //! seeds.
 //!
-//! A commit takes the slowest of the n participants' round trips, each with a forced write, plus
-//! the coordinator's forced write:
+//! The time to commit is the slowest of the n participants' round trips, each with one forced write
+//! (fsync), plus the coordinator's forced write:
 //!
 //! ```text
 //! begin ── PREPARE ──▶ forced ── vote ──▶ all votes ── forced: the commit point
@@ -84,10 +84,12 @@ fn durations(deeds: &[&Deed], end: Time, of: fn(&Deed) -> &SortedMap<NodeId, Sta
 
 /// Returns the expected maximum of `n` round-trip times, in units of the mean one-way delay.
 ///
-/// Delays are uniform between 0.5 and 1.5 times the mean, so an RTT has a triangular distribution
-/// on 1..3 with CDF F, and the expected maximum is 3 − ∫ Fⁿ.
+/// Delays are uniform between 0.5 and 1.5 times the mean, so a round-trip time has a triangular
+/// distribution between 1 and 3. If F is its CDF, the expected maximum is 3 − ∫ Fⁿ over that range.
 pub(super) fn slowest_uniform(n: u32) -> f64 {
-    // Over the rising half F = u²/2, over the falling one 1 − u²/2.
+    // Integrate each half separately, with u running from 0 to 1. For a time t up to 2, u = t − 1
+    // and F = u²/2 (`rising`). Above 2, u = 3 − t and F = 1 − u²/2 (`falling`), whose n-th power is
+    // expanded with the binomial theorem.
     let mut power = 1.0;
     let mut falling = 0.0;
     let mut choose = 1.0;
@@ -107,7 +109,8 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let trip = match lesson.latency {
         Latency::Constant => 2.0,
         Latency::Uniform => slowest_uniform(n),
-        // The tail is unbounded, so some reply is always late enough to cause a retry.
+        // Exponential delays are unbounded, so a reply can always be late enough to cause a retry,
+        // which the prediction does not model.
         Latency::Exponential => return Vec::new(),
     };
     let (delay, force) = (lesson.delay.as_ms(), lesson.force.as_ms());
@@ -123,8 +126,9 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let n = f64::from(n);
     let (messages, forced, commit) = match lesson.variant {
         Variant::None => (2.0 * n, n, None),
-        // Each credited node gets two requests (credit and release) and forces two records. Steps
-        // run sequentially, so the latency uses the mean delay, not the maximum.
+        // Each of the `given` nodes that receive money gets two requests (credit and release) and
+        // forces two records. Steps run sequentially, so the latency uses the mean delay, not the
+        // maximum.
         Variant::Saga => {
             let given = (n - 1.0).min(lesson.amount as f64);
             let commit = n * (2.0 * delay + force) + 2.0 * force;

@@ -1,4 +1,5 @@
-//! Event captions that depend on the state of the cluster, and replace the generic sentence.
+//! Captions for events that need more than the generic caption, because their wording depends on
+//! the state of the cluster.
 
 use super::{Now, applied_by, name};
 use crate::lesson::text::{fsync_completed, message_delivered, timer_fired};
@@ -7,7 +8,7 @@ use crate::patterns::state_machine_replication::message::{Command, Note};
 use crate::patterns::state_machine_replication::text::{self, Forgotten};
 use crate::sim::{Event, NodeId, Outcome};
 
-/// Returns the caption of this step, or `None` if the generic one is right.
+/// Returns the caption of this step, or `None` to use the generic caption.
 pub(in super::super) fn caption(now: &Now<'_>) -> Option<String> {
     let caption = command(now).or_else(|| alert_answered(now));
     let Some((who, forgotten)) = crashed(now).and_then(|who| Some((who, forgotten(now, who)?)))
@@ -36,8 +37,8 @@ fn command(now: &Now<'_>) -> Option<String> {
     Some(text::asked(&name(now, who), command))
 }
 
-/// Names the nodes that have applied an alert when it is answered, because a story question asks
-/// for them.
+/// Returns the caption of the reply to an alert. It names the nodes that have applied the alert by
+/// then, because the story asks the learner to predict how many have.
 fn alert_answered(now: &Now<'_>) -> Option<String> {
     let (from, to, message) = now.arrived().filter(|_| now.protocol.nodes > 1)?;
     let (have, running) = applied_by(now)?;

@@ -1,4 +1,7 @@
 //! Story parts about crashes, restarts, lost logs, duplicate requests and disabled rules.
+//!
+//! Each part has a function that returns the part's narration if the current step matches, and
+//! `None` otherwise.
 
 use super::{Now, cluster, name};
 use crate::lesson::Beat;
@@ -20,7 +23,7 @@ use crate::patterns::state_machine_replication::text::{PHRASES, without};
 use crate::patterns::state_machine_replication::{Line, Mistake, Raft, Replication};
 use crate::sim::{Envelope, Journey, Loss, NodeId, Scope, Status, When};
 
-/// Number of recent messages to search.
+/// Maximum number of messages that `recent_messages_to` examines, starting with the run's newest.
 const RECENT_MESSAGES: usize = 5_000;
 
 pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
@@ -63,7 +66,7 @@ fn node_crashed(now: &Now<'_>) -> Option<NodeId> {
     crashed(now).filter(|id| id.0 < now.protocol.nodes)
 }
 
-/// Returns the number of voters that are running and not halted.
+/// Returns the number of working voters: those that are running and not waiting for repair.
 fn working_voters(now: &Now<'_>) -> usize {
     let voters = now.protocol.latest_voters(now.world);
     voters.iter().filter(|id| working(now.world, *id).is_some()).count()
@@ -72,7 +75,8 @@ fn working_voters(now: &Now<'_>) -> usize {
 /// Returns how much of a server's state is on its disk when it crashes.
 fn on_disk(server: &Server) -> OnDisk {
     let disk = &server.disk;
-    // The disk may still hold entries that the node has replaced in memory.
+    // Find the last index at which the disk matches the log in memory. The length of the log on
+    // disk is not enough, because the disk may still hold entries that were replaced in memory.
     let (log, last) = (&server.log, server.log.last().index);
     let is_saved =
         |index: &u32| log.term(*index).is_none_or(|it| disk.log.term(*index) == Some(it));
@@ -103,8 +107,9 @@ fn others(now: &Now<'_>) -> Others {
     }
 }
 
-/// Narrates a crash. `leader` selects between a leader crash that leaves a majority running and any
-/// other crash, which are separate parts.
+/// Narrates a crash, for one of two story parts. If `leader` is true, matches only the crash of a
+/// leader that leaves a majority of the voters working. If it is false, matches every other crash
+/// of a server.
 fn crash_of(now: &Now<'_>, leader: bool) -> Option<String> {
     let who = node_crashed(now)?;
     let server = now.world.node(who).server()?;
@@ -171,7 +176,8 @@ fn takes_over(now: &Now<'_>) -> Option<String> {
     (*before != who).then(|| text::takes_over(who, term, committed, inherits))
 }
 
-/// Matches when a leader other than the first commits a request of its own term.
+/// Matches when the leader of a term after the first leader's commits a client request that it
+/// appended in its own term.
 fn goes_on(now: &Now<'_>) -> Option<String> {
     let (who, term, last, entries) = now.notes().find_map(|(who, note)| match note {
         Note::Committed { index, term, entries } => Some((who, *term, *index, entries)),
@@ -209,8 +215,8 @@ fn unresponsive_node(now: &Now<'_>, request: &Request) -> Option<NodeId> {
     (!is_answered).then_some(first)
 }
 
-/// Matches a second or later crash that leaves no majority. If the first crash does, `crash`
-/// narrates it.
+/// Matches a crash that leaves no working majority and at least two servers down. If only one
+/// server is down, the `crash` part already says that too few are left.
 fn too_few(now: &Now<'_>) -> Option<String> {
     let who = node_crashed(now)?;
     let (voters, up) = (now.protocol.latest_voters(now.world), working_voters(now));
@@ -257,8 +263,8 @@ fn catch_up_method(now: &Now<'_>) -> Option<usize> {
     })
 }
 
-/// Returns a follower's lastApplied if it equals the leader's and the follower missed messages
-/// while it was down.
+/// Returns the index of the last entry that the follower `who` has applied, if it has caught up: it
+/// missed messages while it was down, and has now applied as many entries as the leader.
 fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
     let latest = now.world.history().leading.iter().max_by_key(|(_, term)| **term);
     let (leader, _) = latest.filter(|(leader, _)| **leader != who)?;
@@ -278,7 +284,7 @@ fn recent_messages_to<'n>(
 }
 
 fn caught_up(now: &Now<'_>) -> Option<String> {
-    // The node that made progress in this step, based on a leader's message.
+    // Find the node that committed or applied entries, or installed a snapshot, in this step.
     let who = now.notes().find_map(|(who, note)| match note {
         Note::Applied { .. } | Note::Committed { .. } | Note::Installed { .. } => Some(who),
         _ => None,
@@ -327,7 +333,8 @@ fn repeated(now: &Now<'_>) -> Option<String> {
 
 /// Matches when a guarantee is violated because a rule is off.
 fn broken_rule(now: &Now<'_>) -> Option<String> {
-    // As elsewhere, guarantees that depend only on the history are checked only when it grew.
+    // Guarantees that depend only on the history can change only when the history grows. It grows
+    // through notes, so those guarantees are checked only in steps that emit a note.
     let grew = now.notes().next().is_some();
     let broken = guarantees::of(now.protocol).into_iter().find_map(|guarantee| {
         let is_due = grew || guarantee.scope == Scope::World;

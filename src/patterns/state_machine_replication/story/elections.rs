@@ -1,4 +1,7 @@
 //! Story parts about elections: candidates, winners, refused votes and leaders that step down.
+//!
+//! Each part has a function that returns the part's narration if the current step matches, and
+//! `None` otherwise.
 
 use super::{Now, cluster};
 use crate::lesson::Beat;
@@ -21,7 +24,8 @@ pub(super) fn parts() -> [Beat<Raft>; 2] {
     ]
 }
 
-/// Returns the parts about failed elections, which need at least two nodes.
+/// Returns the parts about failed elections and leaders that step down. They need at least two
+/// nodes.
 pub(super) fn failure_parts(raft: &Raft) -> Vec<Beat<Raft>> {
     let mut all = vec![
         part("no-winner", no_winner),
@@ -82,8 +86,8 @@ fn leads(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Leads { term } => {
             let voters = voters_of(now, who)?;
-            // A candidate wins as soon as it has counted a majority, even if more nodes voted for
-            // it.
+            // Report exactly a majority of votes. A candidate wins as soon as it has counted that
+            // many, even if more nodes voted for it.
             let votes = (voters.majority(), cluster(now, voters));
             Some(text::leads(who, *term, votes, on_disk, empty_entry))
         }
@@ -137,8 +141,9 @@ fn rejected(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// Returns the leader that has just stepped down, its term and the reason. Candidates also step
-/// down, but another part covers them. Only a leader stops a heartbeat timer.
+/// Returns the leader that has just stepped down, its term and the reason. Candidates emit
+/// `StepsDown` too, but another part covers them. A leader is recognized by the fact that it also
+/// stops its heartbeat timer.
 fn former_leader(now: &Now<'_>) -> Option<(NodeId, u32, Why)> {
     let ends = Effect::Disarm(Timer::Heartbeat);
     let effects = &now.step.applied.effects;

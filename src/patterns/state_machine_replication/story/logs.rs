@@ -1,4 +1,7 @@
 //! Story parts about logs: appending, committing, applying, repair and snapshots.
+//!
+//! Each part has a function that returns the part's narration if the current step matches, and
+//! `None` otherwise.
 
 use super::elections::voters_of;
 use super::{Now, cluster, name};
@@ -37,7 +40,8 @@ pub(super) fn failure_parts(raft: &Raft) -> Vec<Beat<Raft>> {
     if raft.snapshot.is_some() {
         all.push(part("snapshot", snapshot));
     }
-    // A node that has lost its log receives whatever the leader has, which may be a snapshot.
+    // Installing a snapshot needs another node, the leader, to send it. The receiver may be a
+    // follower that is far behind or one that has lost its log.
     if raft.snapshot.is_some() && raft.nodes > 1 {
         all.push(part("installed", installed));
     }
@@ -78,8 +82,8 @@ fn appends(now: &Now<'_>) -> Option<String> {
     Some(text::appends(who, (ask, index), (&receivers, others), fresh))
 }
 
-/// Whether the entry waits for a majority that is smaller than the whole cluster, which takes at
-/// least three voters.
+/// Whether to ask the learner when the leader will apply the new entry. The entry must not be
+/// applied yet, and there must be at least three voters, so that a majority differs from all nodes.
 fn waits_for_others(now: &Now<'_>) -> bool {
     let is_applied = now.notes().any(|(_, note)| matches!(note, Note::Applied { .. }));
     now.protocol.latest_voters(now.world).count() > 2 && !is_applied
@@ -104,7 +108,7 @@ fn apply_timing(now: &Now<'_>) -> Option<usize> {
         Note::Applied { index, .. } => Some((who, *index)),
         _ => None,
     })?;
-    // The leader's replica count when it applies the entry.
+    // Count the replicas that the leader knows of at the moment when it applies the entry.
     let replicas = known_replicas(now, who, index)?;
     let is_majority = replicas >= voters_of(now, who)?.majority();
     Some(if is_majority { WITH_A_MAJORITY } else { AT_ONCE })
@@ -120,7 +124,8 @@ pub(super) fn order(now: &Now<'_>) -> Option<String> {
     let server = now.world.node(who).server()?;
     let entry = server.log.get(index - 1)?;
     let What::Apply(before) = entry.what else { return None };
-    // A new leader may not know yet that an earlier leader committed the entry.
+    // Also consult the global history, because a new leader may not know yet that an earlier leader
+    // committed the entry.
     let is_committed = server.commit >= index - 1
         || now.world.history().committed().get(index as usize - 2) == Some(entry);
     let together = !is_committed && before.client != request.client;
@@ -140,7 +145,9 @@ fn commits(now: &Now<'_>) -> Option<String> {
         _ => None,
     })?;
     let server = now.world.node(who).server()?;
-    // The commit may have let the leader append the next membership change, or remove itself.
+    // In the same step, the commit may have let the leader append the next membership change, or
+    // step down because it has removed itself. The narration must describe the cluster as it was
+    // before that.
     let has_changed = now.notes().any(|(_, note)| matches!(note, Note::Counts { .. }));
     let has_left =
         now.notes().any(|(_, note)| matches!(note, Note::StepsDown { why: Why::Removed, .. }));
@@ -234,7 +241,8 @@ fn cut(now: &Now<'_>) -> Option<String> {
 
 /// Matches when a majority has an entry of an earlier term, which does not commit it (Figure 8).
 fn old_term(now: &Now<'_>) -> Option<String> {
-    // A leader recounts replicas when a follower responds and when its own write completes.
+    // A leader recounts replicas when a follower responds and when its own disk write completes, so
+    // only those two kinds of events can match.
     let leader = match &now.step.event {
         Some(Event::Deliver { to, .. }) => *to,
         Some(Event::Forced { node, .. }) => *node,

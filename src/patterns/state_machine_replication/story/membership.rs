@@ -1,5 +1,5 @@
-//! Story parts about membership changes: a learner catches up, and a configuration takes effect as
-//! soon as it is appended.
+//! Story parts about membership changes: a new node copies the log before it may vote, and a leader
+//! appends a new set of voters, which takes effect before it is committed.
 
 use super::Now;
 use crate::lesson::Beat;

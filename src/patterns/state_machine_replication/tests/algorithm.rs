@@ -24,7 +24,8 @@ fn the_shortest_run_without_a_rule_is_found() {
     rules::shortest_runs_are_found::<Raft>(&RULES);
 }
 
-/// Links that use `mistake`, `prevote` or `check_quorum` keep their meaning: one line is off.
+/// Older links disable a rule through `mistake`, `prevote` or `check_quorum`. Each must give the
+/// same run as switching off the rule's line with `off`.
 #[test]
 fn a_mistake_is_equivalent_to_disabling_its_line() {
     rules::check_legacy_links::<Raft>(
@@ -52,7 +53,7 @@ fn an_event_runs_several_lines_and_highlights_one() {
     assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
-/// Without replication no rule applies, whatever a link switches off.
+/// Without replication, none of Raft's rules applies, so switching one off changes nothing.
 #[test]
 fn without_replication_no_rule_is_off() {
     let [plain, off] =
@@ -81,8 +82,8 @@ fn the_listing_follows_the_settings() {
     assert_eq!(names, rules, "in the order of the listing");
 }
 
-/// A leader that is isolated for an election timeout steps down and highlights that line. A quorum
-/// check that passes highlights nothing.
+/// A leader that is isolated for an election timeout steps down, and that event highlights the
+/// `quorum-check` line. A quorum check that passes does not highlight it.
 #[test]
 fn check_quorum_is_highlighted_only_when_the_leader_steps_down() {
     let trace = run("skip=all&do=350ms.split.C.A,B,D,E");

@@ -1,5 +1,6 @@
-//! Checks that captions are true: regression cases, and every part's text at every step of runs
-//! with partitions, pauses, membership changes and several rules off.
+//! Checks that captions and story texts are true. The first tests are regression cases. The last
+//! one checks the texts step by step in random runs with partitions, pauses, membership changes and
+//! several rules switched off (see `nemesis.rs`).
 
 use super::narration::{GRAMMAR_ERRORS, PREMISES, Premise, one_of_each_kind};
 use super::nemesis::NemesisRun;
@@ -18,7 +19,7 @@ use crate::sim::random::{Random, Tag, below};
 use std::collections::BTreeSet;
 
 const CALM: &str = "latency=constant&skip=all";
-/// Number of steps of a nemesis run whose captions are checked.
+/// Number of steps, from the start of each nemesis run, whose captions are checked.
 const STEPS: u32 = 1_500;
 
 /// Returns the text of part `id`, if the run reached it.
@@ -47,7 +48,8 @@ fn a_lease_that_expires_before_the_answers_arrive_is_not_announced() {
     assert!(part("reads=lease&delay=30ms&election_most=600ms", "lease").is_some());
 }
 
-/// Returns the words that explain a refusal, without the names of the voter and the candidate.
+/// Returns the wording that `text::no_winner` uses for one reason of refusal, without any node
+/// names. `refused` builds a refusal for that reason by the given voter.
 fn reason(refused: impl Fn(NodeId) -> text::Refused) -> String {
     let [one, other] = [(NodeId(0), NodeId(1)), (NodeId(2), NodeId(3))].map(|(who, voter)| {
         let lost = |refused| text::no_winner(who, 1, text::NoWinner::TimedOut, &refused);
@@ -87,8 +89,8 @@ fn a_repair_without_effect_says_so() {
     assert!(!is_shown(&asked(name, &Command::Repair)) && !is_shown(&Command::Repair.to_string()));
 }
 
-/// Returns the number of working voters, the most that any one of them reaches, and the majority
-/// size.
+/// Returns three numbers: the working voters, the most working voters that any one of them is
+/// connected to (counting itself), and the size of a majority.
 fn survivors(now: &Now<'_>) -> (usize, usize, usize) {
     let (world, voters) = (now.world, now.protocol.latest_voters(now.world));
     let works = |id: &NodeId| {
@@ -129,11 +131,13 @@ const MORE_PREMISES: &[(&str, Premise)] = &[
     }),
 ];
 
-/// Phrases that indicate a prediction or a number agreement error.
+/// Phrases that must never appear. They either predict what the run will do, or get a count or a
+/// plural wrong.
 const FORBIDDEN: &[&str] =
     &[" will ", "can go on", "tries again", "node have", "voter have", " 0 of ", " 0 nodes"];
 
-/// Returns the `off` parameter of nemesis run `number`: up to four rules.
+/// Returns the `off` parameter for nemesis run `number`, which switches off up to four random
+/// rules. Returns an empty string if no rule is off.
 fn rules_off(number: u64) -> String {
     let mut rng = Random::stream(number, Tag::Test, [12, 0, 0]);
     let rule = |_| ALL_RULES[below(&mut rng, ALL_RULES.len() as u64) as usize].line;
@@ -158,7 +162,8 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
                 wrong.push(format!("“{what}”: {text} (storm {number}, {})", now.step.time));
             };
             parts.retain(|part| {
-                // This part checks every guarantee, which is too slow for whole runs.
+                // The `broken-rule` part checks every guarantee, which is too slow for whole runs.
+                // It is therefore dropped after the first fifth of the checked steps.
                 let is_due = part.title != "broken-rule" || now.step.index < STEPS / 5;
                 let Some(text) = (part.when)(now) else { return is_due };
                 for (clause, premise) in PREMISES.iter().chain(MORE_PREMISES) {
@@ -170,7 +175,8 @@ fn captions_are_true_under_the_nemesis_with_several_rules_off() {
                     }
                 }
                 texts.push(text);
-                // These parts would repeat themselves at every later step.
+                // Drop these parts after their first match, because they would match again at every
+                // later step.
                 !["broken-rule", "applied", "all-stopped"].contains(&part.title)
             });
             for text in &texts {

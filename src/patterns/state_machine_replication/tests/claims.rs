@@ -1,4 +1,4 @@
-//! Checks each claim against the experiments that demonstrate it.
+//! Checks each of the pattern's numbered claims against the experiments that demonstrate it.
 
 use super::{Played, announces, has_part, link, run};
 use crate::lesson::Latency;
@@ -21,7 +21,7 @@ fn experiment(id: &str) -> Played {
     Played::new(link(id))
 }
 
-/// Returns the terms in a node's log as of time `ms`.
+/// Returns the terms of the entries in the log of node `code`, `ms` milliseconds into the run.
 fn log(trace: &Trace, code: &str, ms: u64) -> String {
     let at = trace.event_at(crate::sim::Time(ms * 1_000));
     let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
@@ -56,7 +56,8 @@ fn commits(to: u32) -> impl Fn(&Note) -> bool {
     move |note| matches!(note, Note::Committed { index, .. } if *index == to)
 }
 
-/// Whether an alert is answered from the session table.
+/// Whether `note` reports that a retried alert was answered from the session table, which holds
+/// each client's last request.
 fn alert_again(note: &Note) -> bool {
     matches!(note, Note::Replies { request, source: Source::Session } if request.ask == Ask::Alert)
 }
@@ -176,7 +177,8 @@ fn claim_5_a_restarted_node_replays_and_catches_up() {
     assert_eq!(back.times("E", second).len(), 2, "before the crash and again");
 }
 
-/// Returns the names and values of a node's inspector rows.
+/// Returns the names and values of the inspector rows of node `code`, `ms` milliseconds into the
+/// run.
 fn rows(trace: &Trace, code: &str, ms: u64) -> Vec<(String, String)> {
     let at = trace.event_at(crate::sim::Time(ms * 1_000));
     let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
@@ -241,7 +243,8 @@ fn claim_8_a_duplicate_request_is_applied_once() {
     }
 }
 
-/// Compares Ongaro's closed form with the engine: the share of first elections with a split vote.
+/// Measures the share of runs whose first election ends in a split vote. As Ongaro's formula
+/// predicts, it is high for a narrow range of election timeouts and low for a wide one.
 #[test]
 fn claim_9_narrow_ranges_split_the_vote() {
     assert!(has_part(&run(link("narrow")), "no-winner"));
@@ -265,7 +268,7 @@ fn claim_10_a_rejoining_node_disrupts_without_prevote() {
     assert_no_violations(&with.trace);
 }
 
-/// `paper` checks the events of these runs. This test checks that the story narrates them.
+/// `paper.rs` checks the events of these runs. This test checks that the story narrates them.
 #[test]
 fn figures_7_and_8_are_narrated() {
     for (id, parts) in [
@@ -303,8 +306,8 @@ fn claim_11_every_mistake_breaks_a_property() {
     }
 }
 
-/// A commit takes one quorum round trip and one fsync. With constant delays that is independent of
-/// the cluster size. With variable delays it grows.
+/// A commit takes one round trip to a majority and one fsync. With constant message delays, that
+/// time is independent of the cluster size. With variable delays, it grows with the cluster size.
 #[test]
 fn claim_12_consensus_costs_a_round_trip_and_a_write() {
     for id in ["cost", "cost-nine"] {

@@ -1,6 +1,7 @@
 //! Message handler tests, modeled on etcd's `raft_test.go` and `raft_paper_test.go` (The etcd
 //! Authors 2015). Each puts a node in some state, delivers a message, and checks the new state and
-//! the responses.
+//! the responses. A name such as `TestCandidateFallback` in a comment is the corresponding etcd
+//! test.
 
 use super::harness::TestNode;
 use crate::patterns::state_machine_replication::log::{Log, Position};
@@ -197,8 +198,9 @@ fn a_late_self_vote_is_ignored_when_another_node_leads() {
 
 #[test]
 fn append_responses_update_match_index_and_next_index() {
-    // `TestLeaderAppResp`: the log is 1 1 plus the leader's no-op, all in term 1. B's nextIndex is
-    // 3.
+    // `TestLeaderAppResp`: the leader's log has two entries and its no-op, all of term 1, and B's
+    // nextIndex is 3. Each row has B's response, the expected matchIndex and nextIndex, and the
+    // prevLogIndex of the AppendEntries that the leader sends next, if any.
     let rejected = |at_index, hint| Message::Rejected { term: 1, at: at_index, hint, round: 0 };
     let accepted = |matched| Message::Accepted { term: 1, matched, round: 0 };
     for (answer, matched, next, sent) in [
@@ -249,7 +251,7 @@ fn a_leader_probes_then_streams() {
     node.receive(B, Message::Accepted { term: 2, matched: 4, round: 0 });
     assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 5)));
     assert_eq!(node.server().commit, 4);
-    // After that, entries are pipelined.
+    // Once the logs match, the leader sends new entries without waiting for acknowledgments.
     node.receive(NodeId(4), request(1));
     assert_eq!(node.sent_to(B).len(), 1);
     node.receive(NodeId(5), request(1));
@@ -300,7 +302,9 @@ fn a_duplicate_request_is_logged_once() {
 
 #[test]
 fn a_snapshot_is_installed_only_if_it_is_past_the_commit_index() {
-    // `TestRestore`, `TestRestoreIgnoreSnapshot`, and a log that extends past the snapshot.
+    // `TestRestore`, `TestRestoreIgnoreSnapshot`, and a log that extends past the snapshot. Each
+    // row has the terms of the log, the snapshot's last position, the expected commitIndex, and the
+    // terms that remain in the log.
     let snapshot = |last| Rc::new(Snapshot { last, machine: Machine::default() });
     for (terms, last, commit, left) in [
         (&[1][..], at(2, 5), 5, &[][..]),

@@ -19,7 +19,8 @@ pub(super) struct TestNode {
 }
 
 impl TestNode {
-    /// Creates Node A as a follower without a leader, in `term`, with a log of `terms` on its disk.
+    /// Creates Node A as a follower without a leader, in `term`. Its disk holds a log with one
+    /// entry for each of `terms`.
     pub(super) fn new(query: &str, term: u32, terms: &[u32]) -> TestNode {
         TestNode::with_state(NodeId(0), query, (term, None), terms)
     }

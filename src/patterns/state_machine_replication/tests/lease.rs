@@ -50,7 +50,7 @@ fn read(node: &mut TestNode, sequence: u32) -> Option<u32> {
         Effect::Note(Note::ReadsAlone { index, .. }) => Some(*index),
         _ => None,
     });
-    // Either the client gets a reply or the followers get a heartbeat.
+    // With a lease, the client gets a reply at once. Without one, the followers get a heartbeat.
     let (answers, asks) = (node.sent_to(OPERATOR).len(), node.sent_to(B).len());
     assert_eq!((answers, asks), if index.is_some() { (1, 0) } else { (0, 1) });
     index
@@ -64,12 +64,13 @@ fn until(node: &TestNode) -> Option<LocalTime> {
 fn a_lease_expires_at_the_computed_time() {
     let mut node = leader("&election=150ms&drift=10%");
     assert_eq!((until(&node), read(&mut node, 1)), (None, None), "no majority has answered");
-    // The read was round 1. A heartbeat is sent at 10.02 s and acknowledged at 10.06 s.
+    // The read started heartbeat round 1. Round 2 is sent at 10.02 s and acknowledged at 10.06 s.
     node.advance_clock(Span::ms(20));
     node.step(Input::Timer(Timer::Heartbeat));
     node.advance_clock(Span::ms(40));
     node.receive(B, accepted(1, 2));
-    // 150 ms less 10% is 135 ms, measured from when the heartbeat was sent.
+    // The lease lasts 135 ms (the election timeout of 150 ms, less 10% for drift), measured from
+    // when the heartbeat was sent.
     assert_eq!(until(&node), Some(LocalTime(10_155_000)));
     node.receive(C, accepted(1, 2));
     node.receive(C, accepted(1, 1));
@@ -121,8 +122,9 @@ fn a_new_leader_reads_nothing_before_it_has_committed_an_entry() {
     assert_eq!(read(&mut node, 2), Some(2));
 }
 
-/// A reelected leader restarts its round numbers. A late response to a message from its earlier
-/// term must not count for a round that it has not started.
+/// A reelected leader numbers its heartbeat rounds from the start again. A follower that rejects a
+/// message from an earlier term must therefore not echo its round number, which the leader could
+/// mistake for a round of its current term.
 #[test]
 fn a_response_to_an_earlier_term_confirms_no_round() {
     let late = Message::Append {
@@ -162,7 +164,8 @@ fn a_read_by_lease_costs_no_message_between_the_nodes() {
     assert!(has_part(&lease, "lease") && !has_part(&index, "lease"));
 }
 
-/// The inspector shows the expiry time, and the leader's lane shows the lease as a bar.
+/// The inspector shows the expiry time, and the diagram shows the lease as a bar on the leader's
+/// lane.
 #[test]
 fn a_lease_is_shown_until_it_expires() {
     let trace = run(&format!("{}~450ms.cut.A,B,D,E-C", link("read-lease")));
@@ -271,8 +274,8 @@ struct Scenario {
 }
 
 /// Plays run `number` and returns the number of lease reads, or the first violation. A sensor
-/// writes and the operators read continuously. From time to time a node is partitioned off with the
-/// operators.
+/// writes and the operators read continuously. From time to time, one server and the operators are
+/// partitioned from the other servers and the sensor.
 fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
     let mut rng = Random::stream(number, Tag::Test, [9, 0, 0]);
     let mut roll = |sides: u64| below(&mut rng, sides);
@@ -364,7 +367,8 @@ fn no_read_is_stale_while_clocks_drift_within_the_bound() {
     assert!(reads > 50_000, "{reads}");
 }
 
-/// The random runs detect a clock beyond the bound, and a lease without its margin.
+/// The random runs find a violation if a clock drifts beyond the bound, or if the lease leaves no
+/// margin for drift. This shows that the previous test can fail.
 #[test]
 fn beyond_the_bound_a_read_is_stale() {
     for scenario in [

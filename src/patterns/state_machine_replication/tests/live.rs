@@ -1,4 +1,5 @@
-//! Steps through a link's run with concrete types, so that tests can inspect any node's state.
+//! Steps through a link's run with this pattern's own types instead of a type-erased `Trace`, so
+//! that tests can inspect any node's state.
 
 use crate::lesson::Lesson;
 use crate::lesson::intervention::parse;
@@ -11,7 +12,7 @@ use crate::run::trace::Actor;
 use crate::sim::simulation::Priority;
 use crate::sim::{Effect, NodeId, Protocol, Simulation, Step};
 
-/// The pattern and the interventions of a query.
+/// A parsed link query: the pattern with the query's settings, and the interventions to play.
 pub(super) struct Script {
     pub(super) raft: Raft,
     link: Link,
@@ -25,7 +26,8 @@ impl Script {
         Script { raft: Raft::new(&values), link }
     }
 
-    /// Returns the run before its first step. The story's own script is not played.
+    /// Returns the run before its first step. Only the link's interventions are scheduled, not
+    /// those of the story.
     pub(super) fn play(&self) -> Live<'_> {
         let raft = &self.raft;
         let bounds = limits(raft.settle());

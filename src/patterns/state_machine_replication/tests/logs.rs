@@ -1,6 +1,9 @@
-//! Table-driven tests of the log rules. Tables taken from etcd's raft name their source
-//! (`raft_test.go`, `raft_paper_test.go`, `log_test.go`, `progress_test.go`; Apache License 2.0,
-//! The etcd Authors 2015). The rows are rewritten for these functions.
+//! Table-driven tests of the log rules. A log is written as the terms of its entries, so "1 2" is
+//! an entry of term 1 followed by one of term 2.
+//!
+//! Where a table is taken from etcd's raft, a comment names the original test (in `raft_test.go`,
+//! `raft_paper_test.go`, `log_test.go` or `progress_test.go`; Apache License 2.0, The etcd Authors
+//! 2015). The rows are rewritten for this crate's functions.
 
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::rules::{
@@ -11,7 +14,8 @@ fn at(term: u32, index: u32) -> Position {
     Position::new(term, index)
 }
 
-/// Checks AppendEntries against a log, given as its terms and commitIndex. `expected` is the
+/// Checks how a follower handles AppendEntries. `log` holds the terms of its entries and its
+/// commitIndex, and `entries` holds the terms of the entries in the message. `expected` is the
 /// resulting matchIndex, terms and commitIndex, or `None` for a mismatch.
 #[track_caller]
 fn check_append(
@@ -89,7 +93,7 @@ fn a_short_or_late_message_truncates_nothing() {
 
 #[test]
 fn entries_covered_by_a_snapshot_are_skipped() {
-    // The snapshot covers 1 1 1, and 2 2 follow.
+    // The snapshot covers three entries of term 1, and two entries of term 2 follow it.
     let entries = Log::of_terms(&[2, 2]).entries().to_vec();
     let log = Log::new(at(1, 3), entries);
     let more = |terms: &[u32]| Log::of_terms(terms).entries().to_vec();
@@ -104,7 +108,8 @@ fn entries_covered_by_a_snapshot_are_skipped() {
 
 #[test]
 fn the_first_conflicting_entry_is_found() {
-    // `TestFindConflict`: the log is 1 2 3. Expects the index of the first entry not in the log.
+    // `TestFindConflict`: the log is 1 2 3. Each row has the index of the first entry sent, the
+    // terms of the entries sent, and the index of the first of them that is not in the log.
     let log = Log::of_terms(&[1, 2, 3]);
     for (first, terms, expected) in [
         (1, &[][..], None),
@@ -130,8 +135,9 @@ fn the_first_conflicting_entry_is_found() {
 
 #[test]
 fn conflict_hint_finds_the_last_possible_match() {
-    // `TestFindConflictByTerm`: a log, a position in another log, and the expected index. The
-    // expected term is the log's term at that index, or 0 if unknown.
+    // `TestFindConflictByTerm`: each row has a log, the index and term of an entry in another log,
+    // and the expected index of the hint. The hint's term must be the log's term at that index, or
+    // 0 if that is unknown.
     let whole = Log::of_terms(&[2, 2, 5, 5, 5]);
     let short = Log::new(at(3, 10), Log::of_terms(&[3, 3, 4, 4, 4]).entries().to_vec());
     for (log, index, term, expected) in [
@@ -183,8 +189,8 @@ fn a_mismatch_returns_a_hint() {
 
 #[test]
 fn backtracking_skips_whole_terms() {
-    // `TestFastLogRejection` and more: the leader's log, the follower's log, the hint, and the
-    // position after which the leader resumes.
+    // `TestFastLogRejection`, with extra rows. Each row has the leader's log, the follower's log,
+    // the follower's hint, and the position after which the leader resumes.
     for (leader, follower, hint, go_on) in [
         (&[1, 2, 2, 4, 4, 4, 4][..], &[1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3][..], at(3, 7), at(2, 3)),
         (&[1, 2, 2, 3, 4, 4, 4, 5], &[1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3], at(3, 8), at(3, 4)),
@@ -210,8 +216,9 @@ fn backtracking_skips_whole_terms() {
 
 #[test]
 fn a_rejection_lowers_next_index() {
-    // `TestProgressMaybeDecr` while probing: matched, rejected, hint, next. The leader's log is all
-    // of term 1, so only the hint's index matters.
+    // `TestProgressMaybeDecr`, for a leader that is probing. Each row has matchIndex, the rejected
+    // index, the follower's hint and the expected nextIndex. All of the leader's entries are of
+    // term 1, so only the hint's index matters.
     let log = Log::of_terms(&[1; 12]);
     for (matched, rejected, hint, expected) in [
         (0, 9, at(1, 9), 9),

@@ -1,5 +1,5 @@
-//! Tests of membership changes: single servers, the examples in chapter 4 of Ongaro's thesis, and
-//! random runs that add and remove voters under faults.
+//! Tests of membership changes: the behavior of one server in isolation, the examples in chapter 4
+//! of Ongaro's thesis, and random runs that add and remove voters under faults.
 
 use super::harness::TestNode;
 use super::{Played, announces, has_part, link, raft, run};
@@ -186,7 +186,8 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
     };
     let (leaders, trace) = later("disturbs");
     assert!(leaders > 1 && has_part(&trace, "deposed"), "{leaders}");
-    // The first time, two followers see the higher term before their leader does.
+    // The violation must be reported when the leader first steps down, even though two of its
+    // followers saw the higher term before it did.
     let first = trace
         .records
         .iter()
@@ -231,7 +232,8 @@ fn two_changes_at_once_have_disjoint_majorities() {
     breaks(&run(link("disjoint")), SAME);
 }
 
-/// The experiments match the counterexamples that the checker finds.
+/// For each of these rules, the experiment is the same run as the shortest counterexample that the
+/// model checker finds.
 #[test]
 fn the_shortest_runs_are_experiments() {
     let mut other = Vec::new();
@@ -369,7 +371,8 @@ fn no_guarantee_breaks_under_random_membership_changes() {
     assert!(changes > 1_200 && busy > 100, "{changes} changes, {busy} busy runs");
 }
 
-/// The random runs detect a disabled rule, which shows that the previous test can fail.
+/// The random runs find a violation when a rule is disabled, which shows that the previous test can
+/// fail.
 #[test]
 fn a_missing_rule_breaks_something_in_random_runs() {
     let found = (0..2_000).find_map(|number| play(number, "compare-logs").err());

@@ -49,7 +49,7 @@ fn has_part(trace: &Trace, id: &str) -> bool {
     trace.beats.iter().any(|part| part.name == id && part.at.is_some())
 }
 
-/// Whether any node announced `fact`.
+/// Whether any node emitted a note whose id is `fact`.
 fn announces(trace: &Trace, fact: &str) -> bool {
     trace.records.iter().flat_map(|record| &record.notes).any(|note| note.fact == fact)
 }
@@ -72,14 +72,14 @@ impl Played {
         matching.map(|(time, ..)| time.0).collect()
     }
 
-    /// Returns the first of `times`.
+    /// Like `times`, but returns only the first time, and panics if there is none.
     #[track_caller]
     fn time(&self, code: &str, is: impl Fn(&Note) -> bool) -> u64 {
         let times = self.times(code, is);
         *times.first().unwrap_or_else(|| panic!("{code} never announces that"))
     }
 
-    /// Returns the times of the matching announcements by any node.
+    /// Returns the times, in microseconds, of the matching announcements by any node.
     fn all(&self, is: impl Fn(&Note) -> bool) -> Vec<u64> {
         self.notes.iter().filter(|(.., note)| is(note)).map(|(time, ..)| time.0).collect()
     }

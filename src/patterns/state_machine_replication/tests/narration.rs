@@ -1,7 +1,7 @@
-//! Checks that the story is true. Every sentence that relies on a rule or fact is compared with the
-//! actual state: under every mistake, with and without fsync, PreVote, CheckQuorum and replication,
-//! and across crashes, cuts, lost logs and repairs. Parts are evaluated at every event, not only at
-//! the first that matches.
+//! Checks that the story's narration is true. Every sentence that relies on a rule or a fact is
+//! compared with the actual state of the cluster. The runs switch off one rule at a time, run with
+//! and without fsync, PreVote, CheckQuorum and replication, and include crashes, partitions, lost
+//! logs and repairs. Each story part is checked at every event that it matches, not only the first.
 
 use super::live::Script;
 use crate::lesson::Lesson;
@@ -31,7 +31,7 @@ const SCENARIOS: &[&str] = &[
 
 pub(super) type Premise = fn(&Now<'_>) -> bool;
 
-/// Clauses, each with the condition that must hold wherever it appears.
+/// Clauses of the narration, each with the condition that must hold whenever it is shown.
 pub(super) const PREMISES: &[(&str, Premise)] = &[
     (text::COUNTED, |now| {
         let (who, term) = elected(now);
@@ -133,7 +133,8 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
     ("term ", |now| now.protocol.replication == Replication::Raft),
 ];
 
-/// Clauses that promise, for the rest of the run, that no leader will lack a committed entry.
+/// Clauses that promise that no leader will lack a committed entry. Once one is shown, that must
+/// hold for the rest of the run.
 const PROMISES: &[&str] = &[text::STAYS, text::KEEPS_COMMITTED];
 
 /// Grammar and punctuation errors that must never appear.
@@ -286,7 +287,8 @@ fn every_sentence_of_an_experiment_is_true() {
     assert!(wrong.is_empty(), "{}:\n{}", wrong.len(), one_of_each_kind(&wrong));
 }
 
-/// Formats one failure of each kind.
+/// Formats one failure of each kind, one per line. A failure's kind is its text up to the first
+/// colon.
 pub(super) fn one_of_each_kind(wrong: &[String]) -> String {
     let kind = |text: &String| text.split(": ").next().map(str::to_string);
     let mut samples: Vec<String> = wrong.to_vec();

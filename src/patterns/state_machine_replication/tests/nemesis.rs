@@ -1,8 +1,9 @@
-//! An adaptive nemesis: random faults aimed at the current leader, under continuous load.
+//! An adaptive nemesis (a fault injector, as in Jepsen): it watches a run and aims random faults at
+//! the current leader, while clients keep sending requests.
 //!
 //! It holds messages back and releases them after their term has ended or their receiver has
-//! restarted. It restarts leaders and lets them win again, and it partitions new leaders together
-//! with the reading client. Every run ends with all faults healed.
+//! restarted. It restarts leaders and lets them win again. It also isolates new leaders together
+//! with the client that reads, to provoke stale reads. Every run ends with all faults healed.
 
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;
@@ -106,8 +107,8 @@ impl<'r> Nemesis<'r> {
         let (start, end) = (Time(raft.election.0 * 5), Time(raft.election.0 * TIMEOUTS));
         let mut plan = vec![(end, Intervention::Fault(Fault::Heal))];
         for id in (0..=raft.operators().0).map(NodeId) {
-            // At the end, restart and resume every node. Crash each server first, which clears any
-            // mid-step crash that is still armed.
+            // At the end, restart and resume every node. Each server is crashed first, because that
+            // cancels any `CrashAfter` fault that has not triggered yet.
             let crash = Some(Fault::Crash(id)).filter(|_| id.0 < raft.nodes);
             let faults = crash.into_iter().chain([Fault::Restart(id), Fault::Resume(id)]);
             plan.extend(faults.map(|fault| (end, Intervention::Fault(fault))));
@@ -131,8 +132,8 @@ impl<'r> Nemesis<'r> {
         below(&mut self.rng, cases) == 0
     }
 
-    /// Returns a random time up to `tenths` tenths of an election timeout after `time`, but before
-    /// the end.
+    /// Returns a random time after `time`, by at most `tenths` / 10 election timeouts, but before
+    /// `self.end`.
     fn within(&mut self, time: Time, tenths: u64) -> Time {
         let wait = Span(1 + below(&mut self.rng, self.raft.election.0 * tenths / 10));
         time.after(wait).min(Time(self.end.0 - 1))
@@ -227,7 +228,8 @@ impl<'r> Nemesis<'r> {
         }
     }
 
-    /// Plans one fault and its repair, and returns the time of the repair.
+    /// Plans one fault and its repair, or a burst of membership changes. Returns the time from
+    /// which to schedule the next episode, which is usually the time of the repair.
     fn episode(&mut self, time: Time, victim: NodeId) -> Time {
         let mut over = self.within(time, 60);
         let (fault, repair) = match below(&mut self.rng, 16) {
@@ -260,7 +262,8 @@ impl<'r> Nemesis<'r> {
         if self.one_in(4) { time } else { over }
     }
 
-    /// Partitions `victim` off together with the operators, and sometimes with another node.
+    /// Returns a partition that isolates `victim` together with the operators, and sometimes with
+    /// one more server.
     fn isolate(&mut self, victim: NodeId) -> Fault {
         let companion = if self.one_in(4) { self.any_node() } else { victim };
         let near = [victim, companion, self.raft.operators()];
@@ -268,7 +271,8 @@ impl<'r> Nemesis<'r> {
         Fault::Cut(far.flat_map(|id| near.map(|it| [(it, id), (id, it)])).flatten().collect())
     }
 
-    /// Requests several membership changes at once, so that some of them are queued.
+    /// Asks node `at` for three membership changes at once, so that some of them are queued.
+    /// Returns `time`.
     fn reconfigure(&mut self, time: Time, at: NodeId) -> Time {
         for _ in 0..3 {
             let node = self.any_node();

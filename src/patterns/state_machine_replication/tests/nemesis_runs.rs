@@ -1,5 +1,6 @@
-//! Checks that runs under the nemesis (see `nemesis.rs`) violate no guarantee and do not end with
-//! work left. The environment variable `STORMS` overrides the number of runs.
+//! Checks that runs with randomly injected faults (see `nemesis.rs`) violate no guarantee, and do
+//! not end before every event is published and delivered. The environment variable `STORMS`
+//! overrides the number of runs.
 
 use super::nemesis::NemesisRun;
 use crate::patterns::kit::faults::crashed;
@@ -20,7 +21,8 @@ use std::collections::{BTreeMap, VecDeque};
 struct Coverage {
     reads: u32,
     reelections: u32,
-    /// Messages from a leader's earlier term that arrived while it was leader again.
+    /// AppendEntries messages that arrived when their sender was already the leader of a later
+    /// term.
     from_earlier_term: u32,
     dropped_changes: u32,
 }
@@ -45,8 +47,9 @@ impl Coverage {
     }
 }
 
-/// A staleness oracle for histories of any length. The alert count only grows, so a reply must have
-/// at least the count of every reply that arrived before its request was sent.
+/// Detects stale replies in histories of any length. The number of applied alerts only grows, so a
+/// reply must report at least as many alerts as every reply that arrived before its request was
+/// sent.
 #[derive(Default)]
 struct Freshness {
     seen: u32,
@@ -69,13 +72,15 @@ impl Freshness {
     }
 }
 
-/// Checks ReadIndex from the messages: before a leader answers a read, a majority must have
-/// received a message of its term that it sent after the read arrived.
+/// Checks reads without a lease (Raft's ReadIndex) by watching the messages. Before a leader
+/// answers a read, a majority must have received a message of its term that it sent after the read
+/// arrived.
 #[derive(Default)]
 struct Confirmations {
     /// The steps at which each leader received its pending reads, oldest first.
     open: BTreeMap<NodeId, VecDeque<u32>>,
-    /// The step that sent the newest message that a follower received, by leader and follower.
+    /// For each leader and follower, the step at which the leader sent the newest message that the
+    /// follower has received.
     newest: BTreeMap<(NodeId, NodeId), u32>,
 }
 
@@ -111,7 +116,8 @@ impl Confirmations {
     }
 }
 
-/// Checks that a queued membership change never disappears without a note or a caption.
+/// Checks that a queued membership change never disappears without a note or a caption. `queued`
+/// holds each server's queue length after the previous step, and is updated here.
 fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), String> {
     for id in now.protocol.servers() {
         let lead = now.world.node(id).server().and_then(|server| server.lead());

@@ -1,6 +1,8 @@
-//! Cluster tests modeled on `network` in etcd's `raft_test.go` (Apache License 2.0, The etcd
-//! Authors 2015). Messages arrive in FIFO order, and time passes only when a test advances it. The
-//! scenarios are rewritten for these nodes.
+//! Cluster tests modeled on the `network` helper in etcd's `raft_test.go` (Apache License 2.0, The
+//! etcd Authors 2015). Messages arrive in FIFO order, and time passes only when a test advances it.
+//!
+//! A name such as `TestLeaderCycle` in a comment is the etcd test from which the scenario is
+//! adapted.
 
 use super::harness::TestNode;
 use crate::patterns::state_machine_replication::log::{Log, Position};
@@ -37,7 +39,8 @@ struct Network {
     sequence: u32,
 }
 
-/// Creates a network with the features named in `rules` on, and the others off.
+/// Creates a network with one node for each of `initial`. PreVote is on only if `rules` contains
+/// `prevote`, and CheckQuorum only if it contains `check_quorum`.
 fn network(rules: &str, initial: &[Initial]) -> Network {
     let has = |rule: &str| if rules.contains(rule) { "on" } else { "off" };
     let (prevote, quorum) = (has("prevote"), has("check_quorum"));
@@ -161,7 +164,7 @@ impl Network {
 
 #[test]
 fn a_candidate_wins_only_with_a_majority() {
-    // `TestLeaderElection`, `TestLeaderElectionPreVote`, and the two single-node tests.
+    // `TestLeaderElection`, `TestLeaderElectionPreVote`, and etcd's two single-node election tests.
     let behind: &[Initial] = &[Fresh, With(1, &[1]), With(1, &[1]), With(1, &[1, 1]), Fresh];
     for (initial, wins, term) in [
         (&[Fresh][..], true, 1),
@@ -318,7 +321,8 @@ fn messages_from_a_stale_leader_change_no_log() {
 
 #[test]
 fn a_leader_repairs_the_logs_of_figure_7() {
-    // `TestLeaderSyncFollowerLog`: B has one of the six logs, and C only contributes a vote.
+    // `TestLeaderSyncFollowerLog`: B has one of the six follower logs in Figure 7 of the Raft
+    // paper, and C only contributes a vote.
     for log in [
         &[1, 1, 1, 4, 4, 5, 5, 6, 6][..],
         &[1, 1, 1, 4],

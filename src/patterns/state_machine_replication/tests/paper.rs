@@ -1,4 +1,5 @@
-//! Figures 7 and 8 of the Raft paper (Ongaro and Ousterhout 2014), as runs.
+//! Checks the runs that reproduce Figures 7 and 8 of the Raft paper (Ongaro and Ousterhout 2014).
+//! The letters (a) to (f) refer to the logs in Figure 7 and to the panels of Figure 8.
 
 use super::live::Script;
 use crate::patterns::state_machine_replication::guarantees::{COMPLETE, DURABLE, SAME};
@@ -106,7 +107,7 @@ fn figure_8_with_the_mistake_loses_a_committed_entry() {
     assert_eq!(why, broken::complete(E, 5, 2, 4));
 }
 
-/// Returns the panels that a run reaches, in order.
+/// Returns the ids of the story parts about the two figures that occur in a run, in order.
 fn panels(link: &str) -> Vec<&'static str> {
     let trace = super::run(link);
     let mut parts: Vec<_> = trace.beats.iter().filter_map(|part| Some((part.at?, part))).collect();

@@ -1,4 +1,5 @@
-//! Tests of story and event texts in runs that differ from the default.
+//! Tests of the story's narration and of event captions, mostly in runs that differ from the
+//! default.
 
 use super::Played;
 use crate::lesson::Lesson;
@@ -21,7 +22,9 @@ fn part(query: &str, id: &str) -> Option<String> {
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 
-/// The earlier reading changes nothing when invoked, but must be linearized after the other one.
+/// Two sensors send overlapping readings, and at least one repeats the current temperature. Such a
+/// reading would change nothing at the time it is sent, but the checker must still be able to order
+/// it after the other reading.
 #[test]
 fn a_reading_that_repeats_the_current_value_is_linearizable() {
     for (first, second) in [(50, 20), (20, 50), (20, 20)] {
@@ -53,7 +56,8 @@ fn the_crash_that_leaves_no_majority_is_narrated() {
     assert_eq!(too_few("skip=all&nodes=2&do=1s.crash.A"), None, "the first has its own part");
 }
 
-/// Node A is already a candidate when Node B's PreVote arrives.
+/// In the default run, Node A is already a candidate when Node B's PreVote arrives. It has voted
+/// for itself, so the narration says that it would not vote for Node B.
 #[test]
 fn a_refused_prevote_is_narrated_as_hypothetical() {
     let [a, b] = [NodeId(0), NodeId(1)];
@@ -62,7 +66,8 @@ fn a_refused_prevote_is_narrated_as_hypothetical() {
     assert_eq!(part("", "rejected"), Some(expected));
 }
 
-/// A later message can overtake an entry, whereas a message to a crashed node is lost.
+/// A follower can lack an entry for two reasons, and the narration must tell them apart. Either a
+/// later message overtook the one with the entry, or that one was lost while the follower was down.
 #[test]
 fn a_missing_entry_may_be_in_flight() {
     for (query, who, hint, on_its_way) in [("", 1, 3, true), ("latency=constant", 4, 2, false)] {
@@ -71,7 +76,8 @@ fn a_missing_entry_may_be_in_flight() {
     }
 }
 
-/// The story asks how many nodes have applied the alert by the time it is answered.
+/// The caption must say this, because the story asks the learner how many nodes will have applied
+/// the alert by the time it is answered.
 #[test]
 fn the_answer_to_an_alert_says_which_nodes_have_applied_it() {
     for (query, words) in [
@@ -87,8 +93,8 @@ fn the_answer_to_an_alert_says_which_nodes_have_applied_it() {
     }
 }
 
-/// A node steps down from a term only as its candidate or leader, and therefore only once. A
-/// pre-candidate is neither.
+/// A node reports that it steps down from a term only if it was a candidate or the leader in that
+/// term, and therefore at most once. A node that has only asked for PreVotes is neither.
 #[test]
 fn only_candidates_and_leaders_step_down() {
     let mut seen = 0;
@@ -115,7 +121,8 @@ fn only_candidates_and_leaders_step_down() {
     assert!(seen > 20, "{seen}");
 }
 
-/// When split votes are frequent, many runs end without a winner. Those runs must count too.
+/// When split votes are frequent, many runs end before a second leader is elected. The measured
+/// share of split votes must include those runs too.
 #[test]
 fn split_votes_are_counted_in_runs_without_a_second_leader() {
     const RUNS: u64 = 1_500;
@@ -169,7 +176,7 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// For each wrong answer, a learner can see a run in which that answer is right.
+/// For each wrong answer to a story question, the learner can open a run in which it is right.
 #[test]
 fn every_wrong_answer_is_right_in_another_run() {
     crate::patterns::testing::check_alternative_answers::<Raft>();

@@ -94,6 +94,7 @@ fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
 }
 
 /// Plays run `number`. Returns the numbers of steps and committed entries, or the first violation.
+/// If `broken` is given, it names a mistake to switch on and the only guarantee to check.
 fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), String> {
     let mut rng = Rng::new(number);
     let (mut raft, mut query) = random_settings(&mut rng);
@@ -162,8 +163,9 @@ fn no_guarantee_breaks_in_random_runs() {
     assert!(committed > 6_000 && calls > 700, "{committed} entries, {calls} busy runs");
 }
 
-/// The random runs detect each mistake, which shows that the previous test can fail. Figure 8
-/// of the paper is too unlikely to occur at random, and has its own test.
+/// The random runs find a violation for each of these mistakes, which shows that the previous test
+/// can fail. The `old-terms` mistake is left out: its scenario (Figure 8 of the Raft paper) is too
+/// unlikely to occur at random, and has its own test.
 #[test]
 fn every_mistake_breaks_something_in_random_runs() {
     for (mistake, property) in [

@@ -22,7 +22,8 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
-/// A heartbeat of term 1 is rejected while its sender leads term 2. Then that leader is isolated.
+/// Node B sends a heartbeat in term 1 that is delayed until B has restarted and leads term 2, and
+/// is then rejected. Afterward, B and the operators are partitioned from the other nodes.
 const LATE_HEARTBEAT: &str = "nodes=3&seed=2&do=0.delay.B-C.28.600ms~500ms.read.OP~1.6s.crash.B~\
     1.601s.restart.B~2.2s.split.B,OP.A,C,S1~2.45s.alert.S1~2.6s.read.OP";
 
@@ -57,7 +58,9 @@ fn the_digest_of_the_stale_read_is_from_an_earlier_version() {
     assert!(matches!(compare(shared, &other), Reproduced::Differs(..)));
 }
 
-/// A delayed response moves a follower into the candidate's term while a lease relies on it.
+/// A follower acknowledges a heartbeat, so its leader's lease relies on it. A delayed vote response
+/// then moves it into a candidate's term. It must still refuse to vote until an election timeout
+/// (150 ms) has passed since the heartbeat.
 #[test]
 fn a_follower_protects_a_lease_in_the_term_of_the_candidate() {
     let mut follower = TestNode::new("nodes=3&force=off&prevote=off&reads=lease", 1, &[]);
@@ -80,8 +83,8 @@ fn a_run_goes_on_until_the_shutdown_is_published_and_delivered() {
         // The sensor tries four crashed nodes before it finds the leader.
         "nodes=9&do=0.crash.A~0.crash.B~0.crash.C~0.crash.D~1s.alert.S1",
         "do=0.drop.ES-DB.1~0.drop.ES-DB.2~400ms.alert.S1",
-        // When the partition heals, the sensor's retries are already background activity, which
-        // does not keep a run going.
+        // By the time the partition heals, the sensor has retried so often that its retries count
+        // as background activity, which does not keep a run going by itself.
         "do=400ms.split.S1~410ms.alert.S1~9.15s.heal",
     ] {
         let played = calm(more);
@@ -143,7 +146,8 @@ fn a_crash_reports_the_requests_that_were_only_in_memory() {
     assert!(caption(&trace, 402).contains(&Forgotten::Requests { open: 1, queued: 1 }.to_string()));
 }
 
-/// Node A can be removed only after Node B is added, and Node B never catches up.
+/// Node A is the only voter, so it can be removed only after Node B is added. Node B is down and
+/// never catches up, so the removal must be reported as refused.
 #[test]
 fn a_change_queued_behind_an_aborted_change_is_reported() {
     let played = calm("nodes=2&standby=1&do=0.crash.B~400ms.add.A.B~401ms.remove.A.A");

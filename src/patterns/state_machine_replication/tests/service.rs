@@ -88,7 +88,8 @@ fn a_lost_log_is_reported_and_needs_manual_repair() {
     assert_eq!(live.server(b).disk.lost.map(|lost| lost.index), Some(2));
     let last = Some(Item::Unreadable(b));
     assert!(subscribers(&live).iter().all(|subscriber| subscriber.last == last));
-    // B does not vote, so with A down as well, C is alone and no leader is elected.
+    // B does not vote while it waits for repair. With A down as well, C is alone and no new leader
+    // is elected.
     let script = Script::new(&format!("{damage}~700ms.crash.A"));
     let mut live = script.play();
     live.end();

@@ -1,4 +1,4 @@
-//! Compares theoretical expectations with measurements.
+//! Compares the formulas in `measures.rs` with published values and with simulated runs.
 
 use crate::lesson::Latency;
 use crate::patterns::state_machine_replication::Raft;
@@ -9,7 +9,8 @@ use crate::patterns::testing::mean;
 
 #[test]
 fn split_vote_probabilities_match_the_thesis() {
-    // Ongaro 2014, chapter 9: five nodes, of which one has failed.
+    // Ongaro 2014, chapter 9: five nodes, of which one has failed. The latency is a fraction of the
+    // range of election timeouts.
     for (latency, expected) in [(0.01, 0.0006), (0.1, 0.0523), (0.2, 0.1808)] {
         let found = split_vote(5, 4, latency);
         assert!((found - expected).abs() < 0.00005, "{latency}: {found}");
@@ -28,14 +29,16 @@ fn quorum_round_trips_match_known_means() {
     };
     close(quorum_round_trip(1, Latency::Exponential), 0.0);
     close(quorum_round_trip(5, Latency::Constant), 2.0);
-    // Two nodes: the mean of the sum of two delays.
+    // Two nodes: a round trip is the sum of two delays, each with mean 1.
     close(quorum_round_trip(2, Latency::Exponential), 2.0);
     close(quorum_round_trip(2, Latency::Uniform), 2.0);
-    // Three nodes: the minimum of two sums of two exponentials. ∫ (e^−t (1 + t))² dt = 5/4.
+    // Three nodes: the leader waits for the faster of two round trips. Each is the sum of two
+    // exponential delays and exceeds t with probability e^−t (1 + t), so the mean of the minimum is
+    // ∫ (e^−t (1 + t))² dt = 5/4.
     close(quorum_round_trip(3, Latency::Exponential), 1.25);
 }
 
-/// Elections after the first leader has failed.
+/// Measures the election that follows the crash of the first leader.
 #[test]
 fn the_measured_split_vote_rate_matches_theory() {
     for (nodes, delay, range) in [(5, 10, 150), (5, 25, 150), (3, 10, 50), (4, 10, 100)] {
@@ -59,8 +62,9 @@ fn the_measured_split_vote_rate_matches_theory() {
     }
 }
 
-/// A narrow timeout range of 40 ms without fsync, so l = 8/40. Samples of a few hundred runs gave
-/// split shares of 0.07 to 0.13, which was sampling noise: thousands of runs match the closed form.
+/// The election timeouts span only 40 ms. With a delay of 8 ms and no fsync, the latency is 8/40 of
+/// that range. The test needs thousands of runs to match the formula: samples of a few hundred gave
+/// split-vote shares of 0.07 to 0.13, which was sampling noise.
 #[test]
 fn the_closed_form_holds_for_a_narrow_range() {
     const RUNS: u64 = 4_000;

@@ -1,6 +1,9 @@
-//! Table-driven tests of votes, quorums and commit indexes. Tables taken from etcd's raft name
-//! their source (`raft_test.go`, `raft_paper_test.go`, `log_test.go`, `quorum/testdata`; Apache
-//! License 2.0, The etcd Authors 2015). The rows are rewritten for these functions.
+//! Table-driven tests of votes, quorums and commit indexes. A log is written as the terms of its
+//! entries, so "1 2" is an entry of term 1 followed by one of term 2.
+//!
+//! Where a table is taken from etcd's raft, a comment names the original test or data file (in
+//! `raft_test.go`, `raft_paper_test.go`, `log_test.go` or `quorum/testdata`; Apache License 2.0,
+//! The etcd Authors 2015). The rows are rewritten for this crate's functions.
 
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::rules::{
@@ -15,7 +18,8 @@ fn at(term: u32, index: u32) -> Position {
 
 #[test]
 fn tally_decides_by_majority() {
-    // `majority_vote.txt` and more. `y` is yes, `n` is no, and `-` is no response yet.
+    // `majority_vote.txt`, with extra rows. Each character is one voter: `y` is yes, `n` is no, and
+    // `-` is no response yet.
     for (votes, expected) in [
         ("", Tally::Won),
         ("-", Tally::Pending),
@@ -62,8 +66,8 @@ fn tally_decides_by_majority() {
 
 #[test]
 fn one_round_of_votes_is_tallied() {
-    // `TestLeaderElectionInOneRoundRPC`: cluster size, and the responses besides the candidate's
-    // own vote.
+    // `TestLeaderElectionInOneRoundRPC`: each row has the cluster size, the responses besides the
+    // candidate's own vote, and the expected result.
     for (nodes, others, expected) in [
         (1, "", Tally::Won),
         (3, "yy", Tally::Won),
@@ -99,7 +103,8 @@ fn a_majority_is_more_than_half() {
 
 #[test]
 fn acknowledged_is_the_highest_index_on_a_majority() {
-    // `majority_commit.txt` and more. 0 stands for no acknowledgment.
+    // `majority_commit.txt`, with extra rows. Each row has the index that each voter has
+    // acknowledged, or 0 if it has not responded, and the expected result.
     for (indexes, expected) in [
         (&[12][..], 12),
         (&[0], 0),
@@ -142,7 +147,8 @@ fn only_entries_of_the_current_term_commit_by_counting() {
 
 #[test]
 fn the_commit_index_follows_the_match_indexes() {
-    // `TestCommit`: matchIndex values, the log's terms, and the leader's term.
+    // `TestCommit`: each row has the matchIndex values, the log's terms, the leader's term and the
+    // expected commitIndex.
     for (matches, terms, term, expected) in [
         (&[1][..], &[1][..], 1, 1),
         (&[1], &[1], 2, 0),
@@ -186,8 +192,8 @@ fn an_entry_needs_acknowledgments_from_a_majority() {
     }
 }
 
-/// Checks whether a voter with a log of `terms` refuses a candidate whose log ends at `term` and
-/// `index`.
+/// Checks that a voter with a log of `terms` refuses a candidate whose log ends at `term` and
+/// `index` if and only if `refused` is true.
 #[track_caller]
 fn check_log(terms: &[u32], term: u32, index: u32, refused: bool) {
     let last = Log::of_terms(terms).last();
@@ -288,11 +294,13 @@ fn a_vote_depends_on_the_term_and_on_leader_contact() {
         (Round::Real, 4, Nobody, old),
         (Round::Real, 5, Nobody, Err(Refusal::Voted(a))),
         (Round::Real, 6, Nobody, Ok(())),
-        // A voter that hears from a leader refuses a later term, but treats its own term as usual.
+        // A voter that has recently heard from a leader refuses a request for a later term. A
+        // request for its own term is handled as usual.
         (Round::Real, 4, Leader, old),
         (Round::Real, 5, Leader, Err(Refusal::Voted(a))),
         (Round::Real, 6, Leader, Err(Refusal::HearsLeader)),
-        // A PreVote gets the answer that the real vote would get.
+        // A PreVote gets the same answer as a real vote, except that a voter that has recently
+        // heard from a leader also refuses a PreVote for its own term.
         (Round::Pre, 4, Nobody, old),
         (Round::Pre, 5, Nobody, Err(Refusal::Voted(a))),
         (Round::Pre, 6, Nobody, Ok(())),

@@ -1,4 +1,5 @@
-//! Text for cards: row names and values.
+//! Text for cards, which show a node's state on the stage and in the inspector: row names, values,
+//! status lines and badges.
 
 use super::{entries, letter, letters, node};
 use crate::lesson::{Cell, Durability, Picture};
@@ -34,7 +35,7 @@ pub const EVENTS: &str = "events";
 pub const LEASE: &str = "lease";
 pub const SUBSCRIBERS: &str = "subscribers";
 
-// Log markers.
+// Labels that mark positions in a log.
 
 pub const COMMIT: &str = "commit";
 pub const APPLIED: &str = "applied";
@@ -131,7 +132,7 @@ pub fn last_event(subscriber: &Subscriber) -> String {
     subscriber.last.map_or("no event yet".to_string(), |item| item.to_string())
 }
 
-// Badges.
+// Badges: the short labels on nodes.
 
 pub fn term(term: u32) -> String {
     format!("term {term}")
@@ -155,7 +156,7 @@ pub fn event(number: u32) -> String {
     format!("event {number}")
 }
 
-// Bars.
+// Labels of the bars that show how long a node was in a state.
 
 pub fn leads_term(term: u32) -> String {
     format!("leads term {term}")
@@ -165,10 +166,10 @@ pub fn stands_in(term: u32) -> String {
     format!("candidate, term {term}")
 }
 
-// Rows.
+// Values of inspector rows.
 
-/// Formats a lease's expiry on its holder's clock. The card does not know whether that time has
-/// passed.
+/// Formats a lease's expiry time on its holder's clock. The wording has no tense, because the card
+/// does not know whether that time has passed.
 pub fn until(end: LocalTime) -> String {
     format!("expiry time {end} on its clock")
 }

@@ -69,8 +69,8 @@ pub fn crashes_and_forgets(who: &str, forgotten: &Forgotten<'_>) -> String {
     format!("{who} crashes. It forgets {forgotten}.")
 }
 
-/// Like `crashes_and_forgets`, for a crash in the middle of `step`. The recorder appends a sentence
-/// about that crash.
+/// Like `crashes_and_forgets`, for a crash in the middle of a step whose caption is `step`. The
+/// crash itself is not mentioned here, because the recorder appends a sentence about it.
 pub fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
     format!("{step} It forgets {forgotten}, because it does not finish this step.")
 }
@@ -96,7 +96,7 @@ pub fn alert_answered(
     format!("{sensor} receives {} from {}. {applied}.", names::title(message), node(from))
 }
 
-/// Returns a short label for the diagram.
+/// Returns a short label for `note` in the diagram, or `None` if the note gets no label.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Leads { term } => Some(format!("leads term {term}")),
@@ -107,8 +107,8 @@ pub fn flag(note: &Note) -> Option<String> {
     }
 }
 
-/// The label in exports: T2 is term 2, and 3@T2 is entry 3 of that term. The page shows
-/// `names::title` instead.
+/// Formats the message's label in exports, where T2 means term 2, and 3@T2 means the entry of term
+/// 2 at index 3. The page shows `names::title` instead.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -270,7 +270,7 @@ impl fmt::Display for Change {
     }
 }
 
-/// Describes the status of a membership change, with the node that received it as the subject.
+/// Describes what happens to a membership change. "It" is the node that was asked for the change.
 fn changed(change: Change, course: Course) -> String {
     let (Change::Add(id) | Change::Remove(id)) = change;
     let who = node(id);

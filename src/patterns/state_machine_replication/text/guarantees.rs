@@ -119,8 +119,8 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// The names of guarantees in exports, unchanged since the first release. Later guarantees use
-/// their titles.
+/// Each guarantee's id and its name in exports. These names do not change when a title is reworded.
+/// For guarantees added after the first release, the name was taken from the title.
 pub const EXPORTED: &[(&str, &str)] = &[
     ("one_leader", "At most one leader in a term"),
     ("one_vote", "At most one vote of a node in a term"),
@@ -165,8 +165,8 @@ pub mod unless {
         format!("the clock of {} is wrong, so it may notice too late", node(who))
     }
 
-    /// Describes excessive clock drift. Rates are in parts per million, and `allowed` is in
-    /// percent.
+    /// Describes clock drift beyond what leases tolerate. `slowest` and `fastest` are clock rates
+    /// in parts per million, and `allowed` is the tolerated drift in percent.
     pub fn drift(slowest: u32, fastest: u32, allowed: u32) -> String {
         let slower = (u64::from(fastest - slowest) * 100).div_ceil(u64::from(fastest));
         format!("one clock was {slower}% slower than another, and leases allow for {allowed}%")

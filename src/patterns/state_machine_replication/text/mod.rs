@@ -2,7 +2,8 @@
 //! submodule holds one other kind of text.
 //!
 //! Text with an id is kept in tables: the id never changes, but the wording may. Text that depends
-//! on a run is a function of facts, so nothing here decides when a text is shown.
+//! on a run comes from functions that take the relevant facts as arguments. Their callers decide
+//! when a text is shown.
 
 pub mod card;
 mod events;
@@ -25,7 +26,7 @@ pub use guarantees::{RULES, broken, check, unless};
 
 // Names.
 
-/// Returns a server's letter. Servers come first in the cast.
+/// Returns a server's letter. Servers have the lowest node ids, so id 0 is A.
 pub fn letter(id: NodeId) -> char {
     cast::letter(id.0)
 }
@@ -62,7 +63,8 @@ pub fn alerts(count: u32) -> String {
     many(count, "alert")
 }
 
-/// The nodes that a sentence counts. They are called voters if the run also has non-voters.
+/// The group of nodes that a count refers to, as in "3 of 5 nodes". The text says "voters" instead
+/// of "nodes" if some servers in the run do not vote.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Cluster {
     size: usize,
@@ -200,7 +202,8 @@ pub const WORKLOAD: &[(&str, &str)] = &[
     ("steady", "every sensor sends its next reading as soon as the last one is answered"),
 ];
 
-/// The nodes' behavior when a rule is off, by the name of the rule's line.
+/// Descriptions of the nodes' behavior when a rule is off, keyed by the id of the rule's pseudocode
+/// line.
 const WITHOUT: &[(&str, &str)] = &[
     ("committed-only", "a node applies entries before they are committed"),
     ("apply-once", "a repeated request is not recognized"),

@@ -12,7 +12,7 @@ use crate::patterns::state_machine_replication::voters::{Change, Voters};
 use crate::patterns::state_machine_replication::{Raft, Replication};
 use crate::sim::{LocalTime, NodeId};
 
-// Each entry has a story part's id, its title, and a hint on how to trigger it. The hint is shown
+// The story's parts. Each has an id, a title, and a hint on how to trigger it. The hint is shown
 // when the part did not occur. A part with an empty hint is listed only in runs in which it occurs.
 
 pub const PARTS: &[Phrase] = &[
@@ -128,8 +128,8 @@ pub const PARTS: &[Phrase] = &[
     phrase("figure-7-all", "Figure 7: all logs are equal", ""),
 ];
 
-// Clauses that explain how something happened. Each is used only where it is true, and a test
-// checks every one against the actual state.
+// Clauses that are true only in some situations. The doc comment of each states the condition under
+// which it may be shown, and tests check that condition against the actual state.
 
 /// A new leader has received the stated number of votes. More nodes may have voted for it.
 pub const COUNTED: &str = "has counted the votes of";
@@ -338,7 +338,7 @@ pub enum Rejects {
     LostLogAhead,
 }
 
-/// Narrates a refused vote or PreVote for `term`.
+/// Narrates that `who` refuses `candidate` a vote or PreVote for `term`.
 pub fn rejected(
     who: NodeId,
     candidate: NodeId,
@@ -453,7 +453,8 @@ pub enum Fresh {
     AtOnce,
 }
 
-/// Narrates an append. The entry is sent to `receivers`, out of `others` other nodes.
+/// Narrates that the leader `who` appends the request `ask` at `index`. It sends the entry to
+/// `receivers`. `others` is the number of servers besides the leader.
 pub fn appends(
     who: NodeId,
     (ask, index): (Ask, u32),
@@ -551,7 +552,7 @@ pub enum Hears {
     FormerLeader(NodeId),
     /// A node that is not a leader.
     Other(NodeId),
-    /// The sensor's listeners, without replication.
+    /// Without replication: the nodes that listen to the sensor.
     Listeners(Vec<NodeId>),
 }
 
@@ -606,11 +607,11 @@ pub fn stops(who: NodeId, index: u32, why: Stops) -> String {
 /// The way in which all nodes came to shut the machine down.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum AllStopped {
-    /// They applied the same entry.
+    /// They applied an alert at the same log index.
     OnePlace,
-    /// They applied different entries.
+    /// They applied alerts at different log indexes.
     OtherPlaces,
-    /// Each acted independently.
+    /// Without replication, each acted on its own sensor's alert.
     ByThemselves,
 }
 
@@ -722,7 +723,8 @@ pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
 pub enum Publishes {
     /// The leader has waited for the commit.
     AfterCommit,
-    /// The entry is committed, but leaders do not wait for that.
+    /// The entry happens to be committed, but the rule that makes leaders wait for the commit is
+    /// off.
     Regardless,
     /// The entry is not committed.
     Uncommitted,
@@ -824,8 +826,8 @@ pub fn removed(leader: NodeId, gone: NodeId, voters: Voters, index: u32) -> Stri
 
 // Logs.
 
-/// Narrates a log mismatch. `hint` is the last index that may match, or 0. `on_its_way` says
-/// whether the missing entry is in flight.
+/// Narrates that `who` rejects a message because it lacks the entry `at`. `hint` is the last index
+/// at which the logs may match, or 0. `on_its_way` says whether the missing entry is in flight.
 pub fn lacks(who: NodeId, at: Position, hint: u32, on_its_way: bool) -> String {
     let (who, Position { term, index }) = (node(who), at);
     let but = if on_its_way { "that entry is still on its way" } else { "it does not" };
@@ -939,7 +941,8 @@ pub struct OnDisk {
     pub log: LogOnDisk,
 }
 
-/// The nodes that remain after a crash. Each count is of working voters.
+/// The nodes that remain after a crash. Each variant's number counts the voters that are running
+/// and not waiting for repair.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Others {
     /// There are no other nodes.
@@ -966,7 +969,8 @@ fn others(others: Others, cluster: Cluster) -> String {
     }
 }
 
-/// Describes what is on a crashed node's disk.
+/// Describes what is on a crashed node's disk. `votes` is false without replication, where nodes
+/// have no terms or votes.
 fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, votes: bool) -> String {
     let log = match log {
         LogOnDisk::Whole => None,
@@ -991,8 +995,8 @@ fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, votes: bool) -> Str
     }
 }
 
-/// Narrates a crash. `votes` says whether nodes have terms and votes at all, and `led` is the term
-/// that the node led, if any.
+/// Narrates the crash of `who`. `led` is the term that it was leading, if any, and `has` is what
+/// its disk holds. `votes` is false without replication, where nodes have no terms or votes.
 pub fn crash(
     (who, led): (NodeId, Option<u32>),
     has: OnDisk,
@@ -1065,12 +1069,12 @@ pub enum Replays {
     Nothing,
     /// It applies every entry, committed or not.
     AtOnce,
-    /// It applies every entry again, without replication.
+    /// Without replication, it applies every entry again.
     Again,
 }
 
-/// Narrates a restart. `term` is `None` without replication, and `base` is the last index in the
-/// snapshot, or 0.
+/// Narrates a restart. `term` is `None` without replication, `count` is the number of entries in
+/// the log, and `base` is the last index in the snapshot, or 0.
 pub fn restart(
     who: NodeId,
     term: Option<u32>,
@@ -1240,8 +1244,9 @@ pub const FIGURE_7_ALL: &str = "\
 All seven disks have the first entry of term 8 at index 11. So they have the same entries before \
 it, too: a follower takes an entry only if it has the one before.";
 
-/// Narrates the repair of a log in Figure 7: the number of rejected messages, the count and terms
-/// of the truncated entries, and the first and last index appended.
+/// Narrates the repair of a log in Figure 7. The follower `who` rejected `rejected` messages. It
+/// now truncates `count` entries, whose terms are `terms`, and appends the entries `first` to
+/// `last`.
 pub fn figure_7_repair(
     who: NodeId,
     rejected: usize,
@@ -1266,7 +1271,8 @@ pub fn figure_7_repair(
     format!("{} {asked}. Now it {cut}appends {taken}.", node(who))
 }
 
-// Questions. The order of the answers matters: `story.rs` identifies the right one by its index.
+// Questions. The order of the answers matters, because the `story` module identifies the right one
+// by its index.
 
 pub const WHO_WILL_LEAD: Asked = (
     "This node's timer ran out first. How will the election end?",

@@ -1,4 +1,5 @@
-//! The pattern's names, its place on the learning path, and its texts in the guide.
+//! The pattern's name and aliases in links, its position in the suggested learning order, and its
+//! texts in the guide.
 
 use crate::patterns::registry::Profile;
 

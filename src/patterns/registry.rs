@@ -1,22 +1,25 @@
-//! Turns the list of patterns into catalog entries and profiles.
+//! The machinery that registers patterns: the `Profile` that each pattern declares, and the
+//! `register!` macro, which builds the catalog and the list of profiles.
 
 /// A pattern's entries in the catalog and the guide. Each pattern declares one as `guide::PROFILE`.
 ///
-/// Read its fields only in constants. Using a whole profile at run time would link all of its texts
-/// into the wasm chunk that does so.
+/// Read its fields only in `const` contexts. Code that uses a whole profile at run time would pull
+/// all of the profile's texts into its own wasm chunk.
 pub(crate) struct Profile {
     /// The name in links, as in `About::name`.
     pub(crate) name: &'static str,
     /// Other names in links, each with the settings that it implies, such as `detector=swim`.
     pub(crate) aliases: &'static [(&'static str, &'static str)],
-    /// The position on the learning path, lowest first. Ranks leave gaps for new patterns.
+    /// The sort key for the learning path, lowest first. Ranks are not consecutive, so that a new
+    /// pattern can be inserted without renumbering the others.
     pub(crate) path_rank: u32,
-    /// The card on the home page: `# question | …`, then a line with the name, the teaser, the
-    /// minutes and the query of the first chapter. Neighbors on the path with the same question
-    /// share a column.
+    /// The card on the home page, in two lines. The first is `# question | …`. The second has four
+    /// fields separated by `|`: the pattern's name, a teaser, the duration in minutes, and the link
+    /// query of the first chapter. Patterns that are adjacent on the learning path and have the
+    /// same question share a column.
     pub(crate) home: &'static str,
-    /// The rows of "Which pattern when?". Each follows a line `# rank N`, which orders it among the
-    /// rows of all patterns.
+    /// This pattern's rows in the table "Which pattern when?". Each row is preceded by a line `#
+    /// rank N`, where N is its sort key among the rows of all patterns.
     pub(crate) which: &'static str,
     /// The recap cards, one line for each chapter: the id of the part to show, a title and a text.
     pub(crate) recap: &'static str,
@@ -32,7 +35,8 @@ macro_rules! register {
         /// The profile of every pattern, in the order of the catalog.
         pub(crate) const PROFILES: &[registry::Profile] = &[$($folder::guide::PROFILE),*];
 
-        /// The rank on the learning path and the ready worksheet of every pattern.
+        /// For every pattern, its rank on the learning path and a function that returns its
+        /// ready-made worksheet.
         const WORKSHEETS: &[(u32, fn() -> &'static str)] = &[$(
             ($folder::guide::PROFILE.path_rank, <$folder::$lesson as Lesson>::worksheet)
         ),*];
@@ -45,7 +49,7 @@ macro_rules! register {
     };
 }
 
-/// Lists a pattern that is linked into the program.
+/// Creates the catalog entry of a pattern, in a build without code splitting.
 #[cfg(not(feature = "chunks"))]
 macro_rules! listed {
     ($folder:ident :: $lesson:ident) => {
@@ -53,7 +57,8 @@ macro_rules! listed {
     };
 }
 
-/// Lists a pattern that is its own wasm chunk, with a second chunk for its model checks.
+/// Creates the catalog entry of a pattern, in a build with code splitting. The pattern is its own
+/// wasm chunk, and its model checks are a second one.
 #[cfg(feature = "chunks")]
 macro_rules! listed {
     ($folder:ident :: $lesson:ident) => {{

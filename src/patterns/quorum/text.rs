@@ -1,7 +1,8 @@
 //! All learner-facing text of this pattern.
 //!
-//! Fixed texts are in tables, under stable ids, so their wording can change. Texts that depend on a
-//! run are functions of facts: nothing here decides when a text is shown.
+//! Fixed texts are in tables, under stable ids, so their wording can change. A text that depends on
+//! the run is a function that takes the relevant facts as arguments. The callers decide when a text
+//! is shown.
 
 use super::message::{Ask, Command, Message, Note, Timer};
 use super::record::{Copy, Item, Version, clinic};
@@ -241,7 +242,7 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-/// Headings among the experiments, each with the id of its first one.
+/// Headings that group the experiments. Each has the id of the first experiment in its group.
 pub(super) const TOPICS: &[Phrase] = &[
     phrase(
         "two-down",
@@ -264,8 +265,8 @@ pub(super) const TOPICS: &[Phrase] = &[
     phrase("count-once", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
 ];
 
-// Story parts: a title, and a hint shown if the part did not occur. A part without a hint is listed
-// only in runs in which it occurs.
+// Story parts: a title, and a hint that is shown if the part did not occur in the run. If the hint
+// is empty, the part is listed only in runs in which it occurs.
 
 pub(super) const PARTS: &[Phrase] = &[
     phrase("record", "Every clinic has the same record", ""),
@@ -372,8 +373,9 @@ pub(super) fn write(who: NodeId, value: &str, version: Version, to: u16, acks: u
     )
 }
 
-/// Narrates a confirmed write: `who` has counted enough acknowledgments, and `lack` clinics do not
-/// have the version.
+/// Narrates a confirmed write. The coordinator `who` has counted `acks` acknowledgments, and `lack`
+/// clinics do not have the version yet. `late` is one of those to which the write is still in
+/// flight.
 pub(super) fn confirmed(
     who: NodeId,
     version: Version,
@@ -399,8 +401,8 @@ pub(super) fn confirmed(
     }
 }
 
-/// Returns "Only 1 of 3 answers came in time", or "No answer came in time". The text `of` is
-/// inserted before the total.
+/// Returns a clause such as "Only 1 of 3 answers came in time" or "No answer came in time". `of` is
+/// a prefix for the number needed: "W = " gives "Only 1 of W = 3 …".
 fn came_in_time(had: u16, of: &str, needs: u16, what: &str) -> String {
     match had {
         0 => format!("No {what} came in time"),
@@ -463,11 +465,12 @@ pub(super) fn read_crashes(who: NodeId) -> String {
 /// The way in which a read has missed a confirmed write.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum Miss {
-    /// The read returned an earlier write that has a higher version.
+    /// The read returned a write that was made earlier than the missed one, but has a higher
+    /// version.
     Outranked,
     /// A reply contained the write, but the read returned another reply.
     Ignored,
-    /// This many clinics replied without the write.
+    /// The read did not return the write, and this many clinics replied without it.
     NotHeard(usize),
     /// Like `NotHeard`, but a fallback node has acknowledged the write.
     Hinted(usize),
@@ -499,8 +502,8 @@ fn no_overlap(quorum: &Quorum) -> String {
     )
 }
 
-/// Explains a stale read. Gives only a reason that the run shows, since a disabled rule need not be
-/// the cause.
+/// Explains a stale read. It blames a disabled rule only if `miss` points to one, because a rule
+/// can be off without being the cause.
 fn missed(quorum: &Quorum, miss: Miss, a_clock_was_wrong: bool) -> String {
     let without =
         |clinics: usize| format!("{} answered without it.", many(clinics as u64, "clinic"));
@@ -565,8 +568,9 @@ fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
 /// A write's value and version.
 pub(super) type VersionedValue<'w> = (&'w str, Version);
 
-/// Narrates a lost update. `read` names a clinic that read one of the two values before writing the
-/// other.
+/// Narrates a lost update: of two concurrent writes, `kept` has replaced `lost` at `have` of the
+/// `n` clinics. `read` holds a clinic and one of the two values, if that clinic read this value
+/// before it wrote the other one.
 pub(super) fn at_once(
     lost: VersionedValue<'_>,
     kept: VersionedValue<'_>,
@@ -601,7 +605,8 @@ pub(super) fn clocks(last: VersionedValue<'_>, earlier: VersionedValue<'_>) -> S
     )
 }
 
-/// Narrates a read repair: `reader` found the stale copy of `owner`.
+/// Narrates a read repair: the coordinator `reader` found that `owner` has the stale copy `had`,
+/// and sends it `newest`.
 pub(super) fn repair(reader: NodeId, owner: NodeId, had: &Copy, newest: &Copy) -> String {
     let (had, newest) = (contents(had), contents(newest));
     let place = if reader == owner { ", where the doctor reads," } else { "" };
@@ -654,7 +659,9 @@ pub(super) fn no_command(verb: &str) -> String {
 
 // Flags on the diagram.
 
-/// Returns "W = 3", or "0 of 3" if the rule to wait for the full quorum is off.
+/// Returns the flag for a completed request, such as "W = 3". `quorum` is the letter R or W, and
+/// `size` is its value. If the request completed with only `came` replies, because the rule to wait
+/// for the full quorum is off, the flag is like "0 of 3".
 pub(super) fn enough(quorum: char, came: u16, size: u16) -> String {
     if came == size { format!("{quorum} = {size}") } else { too_few(came, size) }
 }
@@ -665,7 +672,8 @@ pub(super) fn too_few(came: u16, needs: u16) -> String {
 
 // Events.
 
-/// Describes the scripted delay before it occurs.
+/// Describes the delay that the story's script gives to one write message, before that delay
+/// occurs.
 pub(super) fn slow(to: NodeId, took: impl fmt::Display) -> String {
     format!("the write to {} is slow: it takes {took}", clinic(to))
 }
@@ -690,7 +698,8 @@ fn numbers(copy: &Copy) -> String {
     }
 }
 
-/// Returns “latex” (v2) for each value, because two values can have the same number.
+/// Lists the values of a copy with their version numbers, such as “latex” (v2). The number alone
+/// would be ambiguous, because two values can share it. The initial copy is just "v1".
 fn contents(copy: &Copy) -> String {
     if *copy == Copy::default() {
         return numbers(copy);
@@ -699,7 +708,7 @@ fn contents(copy: &Copy) -> String {
     listed(&copy.items().iter().map(one).collect::<Vec<_>>())
 }
 
-/// Returns the chart as a doctor reads it.
+/// Like `contents`, but spells out the initial copy as "no allergies (v1)".
 fn seen(copy: &Copy) -> String {
     if *copy == Copy::default() { "no allergies (v1)".to_string() } else { contents(copy) }
 }
@@ -717,8 +726,8 @@ fn origins(copy: &Copy) -> String {
     listed(&copy.items().iter().map(|item| origin(item.version)).collect::<Vec<_>>())
 }
 
-/// Returns a clinic's chip on the diagram. The chip names the writer if `is_ambiguous` returns
-/// true.
+/// Returns a clinic's badge on the diagram, such as "v2". If `is_ambiguous` is true for the
+/// version, the badge also names the clinic that wrote it: "v2 from Clinic A".
 pub(super) fn badge(copy: &Copy, is_ambiguous: impl Fn(Version) -> bool) -> String {
     match copy.items() {
         [one] if is_ambiguous(one.version) => origin(one.version),
@@ -751,7 +760,8 @@ pub(super) fn message_title(message: &Message) -> String {
     }
 }
 
-/// Describes how a clinic handles a message to itself. `mine` is its own copy afterward.
+/// Describes how a clinic handles a message that it sent to itself. `mine` is its own copy
+/// afterward, and `is_newer` is whether that copy is newer than the one that the message refers to.
 pub(super) fn own_message(
     quorum: &Quorum,
     who: NodeId,
@@ -789,7 +799,8 @@ pub(super) fn own_message(
     }
 }
 
-/// The released labels, which exports and the model checker use. The page shows `message_title`.
+/// The labels that exports and the model checker use, as in earlier releases. The page shows
+/// `message_title` instead.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -1022,7 +1033,8 @@ pub(super) mod broken {
 
     pub const PROGRESS: &str = "no write has been confirmed";
 
-    /// Describes one operation of a non-linearizable history.
+    /// Describes one operation of a non-linearizable history: a read that `saw` a copy, or a write
+    /// that `wrote` a version. `to` is `None` if the operation never completed.
     pub fn operation(
         saw: Option<&Copy>,
         wrote: Option<Version>,

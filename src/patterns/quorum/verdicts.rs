@@ -1,11 +1,12 @@
-//! Plain statements of what happened, for verdicts and exercises.
+//! Plain-language sentences about the guarantees and metrics of a run, for verdicts and exercises.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Ordered by how directly a user would notice the violation.
+/// The sentences for each guarantee, starting with the violation that a user would notice most
+/// directly.
 const GUARANTEES: &[Statement] = &[
     statement("fresh", "a doctor saw an outdated chart", "no doctor has seen an outdated chart"),
     statement(

@@ -1,4 +1,6 @@
-//! The pseudocode lines that the engine reports, and the rules that can be switched off.
+//! Names the lines of the pseudocode, so that the engine can report which ones a step ran, and
+//! defines the rules: the lines that the user can switch off. The pseudocode's text is in
+//! `listing.rs`.
 
 use super::checks::{
     DISTURBS, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, leased, small, timers,
@@ -67,7 +69,8 @@ pub(super) fn all(lines: impl IntoIterator<Item = Line>) -> Lines {
     lines.into_iter().fold(Lines::NONE, |all, line| all.with(line.into()))
 }
 
-/// Returns the lines that are disabled under these settings, whichever setting disables them.
+/// Returns all lines that are disabled, whether by the setting `off`, `mistake`, `prevote` or
+/// `check_quorum`.
 pub(super) fn switched_off(raft: &Raft) -> Lines {
     if raft.replication == Replication::None {
         return Lines::NONE;
@@ -78,8 +81,8 @@ pub(super) fn switched_off(raft: &Raft) -> Lines {
         .with(unless(raft.check_quorum, Line::QuorumCheck))
 }
 
-/// Returns the lines disabled by `off` or `mistake`, as opposed to optional features such as
-/// PreVote.
+/// Returns the lines disabled by the settings `off` and `mistake`. Unlike `switched_off`, it
+/// ignores the settings `prevote` and `check_quorum`, which select optional features.
 fn disabled_rules(raft: &Raft) -> Lines {
     let off = if raft.uses_leases() { raft.off } else { raft.off.without(all(LEASE_LINES)) };
     off.with(match raft.mistake {
@@ -104,7 +107,8 @@ pub(super) fn disabled_rule_names(raft: &Raft) -> impl Iterator<Item = &'static 
 /// The values that `off` accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&ALL_RULES);
 
-/// A link for three nodes in which Node C leads from 126 ms on, because its clock starts out fast.
+/// Builds a link query with the interventions `$acts`, for three nodes. Node C leads from 126 ms
+/// on, because its clock starts out fast.
 macro_rules! led_by_c {
     ($acts:literal) => {
         concat!(
@@ -119,7 +123,8 @@ const ALERT: &[&str] = &["alert.S1"];
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Number of rules that can be switched off under any settings. The rest require lease reads.
+/// Number of rules at the start of `ALL_RULES` that apply with or without lease reads. The
+/// remaining rules apply only with lease reads.
 #[cfg(test)]
 const BASE_RULE_COUNT: usize = 16;
 /// The rules that do not require lease reads, from top to bottom.

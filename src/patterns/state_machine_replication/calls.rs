@@ -20,7 +20,8 @@ pub struct Call {
     pub began: u32,
     /// Time of the invocation.
     pub began_at: Time,
-    /// The response, if any: its position in that order, its time and its value.
+    /// The response, if there was one: its position in the same order as `began`, its time and its
+    /// value.
     pub ended: Option<(u32, Time, View)>,
 }
 
@@ -28,9 +29,9 @@ pub struct Call {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Calls {
     calls: Vec<Call>,
-    /// Replies from other nodes that contradict the first reply to a request. The check must
-    /// explain these too, so each is recorded as an extra read that starts when the original
-    /// request did.
+    /// Replies from other nodes that contradict the first reply to a request, which happens only
+    /// without replication. The linearizability check must explain these too, so each is recorded
+    /// as an extra read that starts when the original request did.
     others: Vec<Call>,
     /// Index in `calls` of each client's pending request.
     open: SortedMap<NodeId, u32>,
@@ -56,9 +57,9 @@ impl Model for SingleMachine {
         (after, after)
     }
 
-    /// Whether `ask` could have caused `reply`. A sensor reading could have only if the reply
-    /// contains its value, because a later reading overwrites it and it has no other lasting
-    /// effect.
+    /// Whether the effect of `ask` could be visible in `reply`. For a sensor reading, that requires
+    /// the reply to contain the reading's value, because a later reading overwrites it and it has
+    /// no other lasting effect.
     fn explains(&self, ask: &Ask, reply: &View) -> bool {
         match ask {
             Ask::Reading(sensed, value) => reply.reading(*sensed) == *value,
@@ -120,8 +121,8 @@ impl Calls {
     /// bounds passes here, and [`Calls::judged`] reports it.
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the search after an invocation, which cannot make a linearizable history
-        // non-linearizable. Also skip it for an overlong history, which was checked while it was
-        // still short.
+        // non-linearizable. Also skip it once the history has more than `JUDGED` requests. Its
+        // first `JUDGED` requests were checked in earlier steps.
         if !self.last_was_response || self.calls.len() + self.others.len() > JUDGED {
             return Ok(());
         }
@@ -131,7 +132,8 @@ impl Calls {
         if words.is_empty() { Ok(()) } else { Err(no_order(&words)) }
     }
 
-    /// Returns whether the whole history could be checked. The error names the bound that was hit.
+    /// Returns `Ok` if the whole history is within the checker's bounds. The error names the bound
+    /// that was exceeded.
     pub fn judged(&self) -> Result<(), String> {
         if self.calls.len() + self.others.len() > JUDGED {
             return Err(too_long(JUDGED));
@@ -139,7 +141,8 @@ impl Calls {
         judged(&SingleMachine, &self.operations().1)
     }
 
-    /// Returns the checker's input. Unanswered reads are omitted because they constrain nothing.
+    /// Returns the requests to check, and the same requests in the checker's format. Unanswered
+    /// reads are omitted because they constrain nothing.
     fn operations(&self) -> (Vec<&Call>, Vec<Operation<Ask, View>>) {
         let is_relevant = |call: &&Call| call.ask != Ask::Read || call.ended.is_some();
         let calls: Vec<&Call> = self.calls.iter().chain(&self.others).filter(is_relevant).collect();

@@ -113,7 +113,8 @@ pub(super) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasti
     let outside = words::seat(raft.membership_status(world, id)).filter(|_| role.is_none());
     let role = role.or(outside.map(|words| Lasting::new(words, Tone::Plain)));
     let stopped = server.machine.view.status == Status::ShutDown;
-    // With replication all nodes shut the machine down. Without it, show which ones do.
+    // Draw a bar for a shutdown only without replication, where nodes can differ. With replication,
+    // all nodes shut the machine down.
     let stopped = stopped && raft.replication == Replication::None;
     let stopped = stopped.then(|| Lasting::new(words::SHUT_DOWN, Tone::Good));
     let lease = lease(server).map(|until| Lasting {
@@ -176,7 +177,7 @@ fn line(raft: &Raft, world: &World<Raft>, (id, server): (NodeId, &Server)) -> St
     }
 }
 
-/// Formats the number of granted votes against the number needed.
+/// Formats the number of granted votes together with the size of a majority.
 fn counted(voters: Voters, votes: &Votes) -> String {
     let yes = voters.iter().filter(|id| votes.get(id) == Some(&Answer::Yes)).count();
     words::counted(yes, voters.majority())
@@ -242,7 +243,8 @@ fn lost_row(disk: &Disk) -> Option<Row> {
     Some(Row::durable(words::LOST_LOG, words::lost(disk.lost?)).tone(Tone::Bad))
 }
 
-/// Returns the voters in this node's configuration, unless all nodes vote.
+/// Returns a row that shows which nodes are voters in this server's configuration, or `None` if all
+/// nodes are.
 fn voters_row(raft: &Raft, server: &Server) -> Option<Row> {
     let voters = raft.voters(server);
     let cell = |id: NodeId| {
@@ -255,7 +257,7 @@ fn voters_row(raft: &Raft, server: &Server) -> Option<Row> {
     (!is_whole).then(|| row.cells(raft.servers().map(cell).collect()))
 }
 
-/// Returns each voter's response to a candidate.
+/// Returns a row with each voter's response, if this server is a candidate or pre-candidate.
 fn votes_row(raft: &Raft, server: &Server) -> Option<Row> {
     let (Role::PreCandidate(votes) | Role::Candidate(votes)) = &server.role else { return None };
     let cell = |id: NodeId| {

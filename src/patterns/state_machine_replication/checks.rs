@@ -1,11 +1,13 @@
-//! Bounded model checks: guarantees that hold, and the shortest counterexample for each disabled
-//! rule.
+//! Bounded model checks. Some show that a guarantee holds, and the others find the shortest
+//! counterexample when a rule is disabled.
 //!
-//! In a check, timers fire at any moment. Their total is bounded, because elections could otherwise
-//! repeat forever. Time does not pass in a check, so a node that has heard from a leader once
-//! always counts that leader as alive. PreVote and CheckQuorum only ever suppress votes and
-//! messages, so they are off unless the check is about them. `tests/runs/checker` uses larger
-//! bounds than the page has time for.
+//! The checks are untimed, so a timer may fire at any moment. The number of timers that fire is
+//! bounded, because elections could otherwise repeat forever. Clocks stand still, so a node that
+//! has heard from a leader once always counts that leader as alive. PreVote and CheckQuorum only
+//! ever suppress votes and messages, so they are off unless the check is about them.
+//!
+//! The bounds here are small enough for the checks to run in the browser. `tests/runs/checker` uses
+//! larger ones.
 
 use super::guarantees::{
     ALONE, COMPLETE, COPIED, DURABLE, IN_ORDER, LINEARIZABLE, NOT_DEPOSED, ONCE, ONE_VOTE, SAME,
@@ -14,7 +16,8 @@ use super::text::check;
 use crate::lesson::{Bounds, Check, Timers};
 use crate::patterns::kit::tables::{breaks, holds};
 
-/// Bounds in which messages are reordered, delayed or lost, and at most `most` timers fire.
+/// Returns bounds in which at most `most` timers fire. Messages arrive in any order or not at all,
+/// and no node crashes.
 pub(super) const fn timers(most: u8) -> Bounds {
     Bounds { timers: Timers::AtMost(most), ..Bounds::CALM }
 }
@@ -29,9 +32,10 @@ pub(super) const fn twice(most: u8) -> Bounds {
     Bounds { duplicates: 1, ..timers(most) }
 }
 
-/// Starts from Figure 8 (b): A has led term 1 and C term 2, each with an unreplicated entry.
-/// Committing older terms by counting replicas fails only after four elections, which is too deep
-/// for a search from the initial state. With three nodes, the figure's S1 is A and its S5 is C.
+/// Starts from panel (b) of Figure 8 in the Raft paper: A has led term 1 and C term 2, each with an
+/// unreplicated entry. The mistake of committing an earlier term's entry by counting replicas loses
+/// an entry only after four elections, which is too deep for a search from the initial state. The
+/// check has three nodes: the figure's S1 is A, and its S5 is C.
 pub(super) const FIGURE_8: Bounds = Bounds {
     opening: &[
         "timer.A",
@@ -89,8 +93,9 @@ pub(super) const LEASE_AND_RESTART: Bounds = Bounds {
     ..crash(1)
 };
 
-/// Starts after Node A is elected (using the given PreVote moves, if any) and has committed the
-/// removal of Node C, which does not know about it. No message is in flight.
+/// Starts after Node A is elected and has committed the removal of Node C. Node C does not know
+/// that it was removed, and no message is in flight. The arguments are the moves of A's PreVote
+/// round, if PreVote is on.
 macro_rules! removed {
     ($($asked:literal),*) => {
         Bounds {
@@ -114,7 +119,8 @@ macro_rules! removed {
     };
 }
 
-/// Without PreVote and leader stickiness, a removed node deposes the leader.
+/// Without PreVote, and with voters that do not ignore candidates while they hear from a leader, a
+/// removed node deposes the leader.
 pub(super) const DISTURBS: Check = breaks(
     check("disturbs"),
     "sensors=1&workload=idle&check_quorum=off&nodes=3&force=off&off=ask-first",
@@ -135,9 +141,9 @@ macro_rules! small {
 
 pub(super) use small;
 
-/// The base settings of a lease check, which needs CheckQuorum. The lease is a tenth of the
-/// election timeout and expires before another node campaigns, so the counterexample needs no clock
-/// drift.
+/// The base settings of a lease check. CheckQuorum stays on, because leases need it. With
+/// `drift=90%`, a lease lasts only a tenth of the election timeout, so it expires before a follower
+/// that received the heartbeat campaigns. The counterexample therefore needs no clock drift.
 macro_rules! leased {
     ($rest:literal) => {
         concat!(
@@ -150,7 +156,7 @@ macro_rules! leased {
 
 pub(super) use leased;
 
-/// A node with an empty log becomes a voter.
+/// With the rule `copy-first` off, a node with an empty log becomes a voter.
 pub(super) const EMPTY_VOTER: Check = breaks(
     check("copy-first"),
     small!("nodes=2&standby=1&force=off&off=copy-first"),
@@ -160,7 +166,8 @@ pub(super) const EMPTY_VOTER: Check = breaks(
     2,
 );
 
-/// The exhaustive checks, and the shortest counterexample for each disabled rule.
+/// The list of model checks. The last argument of `holds` is the expected number of states, and
+/// that of `breaks` is the length of the shortest counterexample.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("one-vote"), small!("nodes=3"), &[], crash(1), ONE_VOTE, 20_035),
     holds(check("durable"), small!("nodes=3"), &[], crash(1), DURABLE, 20_035),

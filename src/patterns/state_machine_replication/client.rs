@@ -13,8 +13,8 @@ use crate::sim::{Context, Input, NodeId, OpId};
 
 /// Number of readings that a sensor sends under the steady workload.
 const STEADY_READINGS: u32 = 100;
-/// Number of retries for which the simulation waits. Later retries are background activity, which
-/// does not keep the run from ending.
+/// Number of retries of one request that keep the run from ending. Later retries are background
+/// activity, so the run may end while they continue.
 const FOREGROUND_RETRIES: u8 = 20;
 
 fn retry_timer(tries: u8) -> Timer {
@@ -97,7 +97,8 @@ impl Raft {
         c.open = Some(Open { sequence, ask, tries: 0 });
         match self.replication {
             Replication::Raft => self.send_pending(c, io),
-            // Send once to each listening node. The first reply completes the request.
+            // Send the request once to each node that this client is wired to, and never retry. The
+            // first reply completes the request.
             Replication::None => {
                 for node in self.listeners(io.me()) {
                     io.send(node, Message::Request { sequence, ask });

@@ -1,5 +1,6 @@
-//! Detects steps whose behavior has been fixed since a release. If a run has such a step, a
-//! mismatch with the digest in a shared link can be attributed to that earlier version.
+//! Detects steps that behave differently than in a released version, because a bug has been fixed
+//! since. A shared link contains a digest of its run. If the digest no longer matches and the run
+//! has such a step, the mismatch can be attributed to the fix.
 
 use super::Raft;
 use super::message::{Message, Note};
@@ -16,7 +17,8 @@ pub(super) fn is_corrected(now: &Moment<'_, Raft>) -> bool {
         Message::Append { term, round, .. } | Message::Install { term, round, .. } => {
             !now.protocol.uses_leases() && *term < server.term && *round > 0
         }
-        // Released versions granted this vote even while a leader's lease relied on the voter.
+        // Released versions granted a vote in the voter's current term even while a leader's lease
+        // relied on that voter. It is now refused.
         Message::Vote { term, round: Round::Real, .. } if *term == server.term => {
             now.notes().any(|(_, note)| {
                 matches!(note, Note::Refuses { why: Refusal::HearsLeader | Refusal::Restarted, .. })

@@ -27,8 +27,8 @@ impl Deliveries {
         self.taken.get(&who).copied().unwrap_or(0)
     }
 
-    /// Records a published event and returns the violation, if any. `committed` is the number of
-    /// committed entries.
+    /// Records a published event. Returns a description of the violation if the event is out of
+    /// order or its log entry is not committed. `committed` is the number of committed entries.
     pub(super) fn publish(&mut self, number: u32, item: Item, committed: u32) -> Option<String> {
         self.items.push(item);
         if number as usize != self.items.len() {
@@ -42,7 +42,8 @@ impl Deliveries {
         (transition.index > committed).then(|| broken::published_early(transition))
     }
 
-    /// Records that `who` consumed an event and returns the violation, if any.
+    /// Records that `who` consumed an event. Returns a description of the violation if the event is
+    /// not the next one for `who`, or differs from the one that was published.
     pub(super) fn consume(&mut self, who: NodeId, number: u32, item: Item) -> Option<String> {
         let before = self.taken.insert(who, number).unwrap_or(0);
         if number != before + 1 {

@@ -26,7 +26,8 @@ impl Server {
         self.saved = self.saved.min(from.saturating_sub(1));
     }
 
-    /// Takes the dirty state as a write, with `vote` as the vote to persist.
+    /// Moves all dirty state into a new write, or returns `None` if nothing is dirty. `vote` is the
+    /// vote to persist. The messages that waited for the next write now wait for this one.
     fn take_write(&mut self, vote: Option<NodeId>) -> Option<Write> {
         let from = self.unsaved.take()?;
         let from = from.clamp(self.log.first(), self.log.last().index + 1);
@@ -105,7 +106,8 @@ impl Raft {
         }
     }
 
-    /// Sends a message whose state is now durable, or drops it if its term has ended.
+    /// Sends a message that no longer has to wait for the disk. Drops it if the node has moved to a
+    /// later term in the meantime.
     fn release(&self, s: &mut Server, to: NodeId, message: Message, io: &mut Context<'_, Self>) {
         let term = match &message {
             Message::Vote { term, round: Round::Real, .. }

@@ -67,10 +67,10 @@ impl Raft {
         }
     }
 
-    /// Returns whether this node has heard from a leader recently (leader stickiness). This always
-    /// applies to PreVote, but applies to a real vote only with CheckQuorum. With leases, a
-    /// restarted node waits one election timeout, because it may have heard from a leader before
-    /// the crash.
+    /// Returns whether this node has heard from a leader recently, in which case it refuses votes
+    /// (leader stickiness). Stickiness always applies to PreVote, but applies to a real vote only
+    /// with CheckQuorum. With leases, a node also refuses votes for one election timeout after a
+    /// restart, because it may have heard from a leader just before the crash.
     pub(super) fn leader_contact(&self, s: &Server, round: Round, io: &Context<'_, Self>) -> Hears {
         let counts = round == Round::Pre || self.is_enabled(Line::QuorumCheck);
         let recent = |at| io.stopwatch().since(at) < self.election;
@@ -158,7 +158,8 @@ impl Raft {
             (Role::Candidate(_), Round::Real, _) => s.term,
             _ => return,
         };
-        // A PreVote rejection carries the voter's own term, which may be earlier than ours.
+        // Ignore responses for another term. PreVote rejections are exempt, because they carry the
+        // voter's own term, which may be earlier than ours.
         if term != asked && (round, answer) != (Round::Pre, Answer::No) {
             return;
         }
@@ -167,8 +168,8 @@ impl Raft {
         votes.insert(from, answer);
         match round {
             Round::Pre => io.line(Line::AskFirst),
-            // Do not report the `Win` line for the node's own vote. That vote is counted when it
-            // becomes durable, which is a different pseudocode line.
+            // Do not report the `Win` line for the node's own vote. That vote is counted when its
+            // fsync completes, and such a step reports the `VoteOnDisk` line instead.
             Round::Real => from != io.me() && io.line(Line::Win),
         };
         let all: Vec<_> = voters.iter().map(|id| votes.get(&id).copied()).collect();

@@ -1,7 +1,9 @@
-//! Decides when a run ends. Heartbeats never stop, so the simulator cannot wait for silence.
+//! Decides when a run ends. Heartbeats never stop, so the simulator cannot wait until no events are
+//! left.
 //!
-//! Replication and publishing travel in background messages. A run must not end while such work can
-//! still finish, and must not wait for work that a crash or a partition blocks.
+//! The messages that replicate entries and publish events count as background activity, so they do
+//! not keep a run going by themselves. This module therefore inspects the state: a run must not end
+//! while such work can still finish, and must not wait for work that a crash or a partition blocks.
 
 use super::algorithm::Line;
 use super::state::{Node, Role, Server, Stream, Wants};
@@ -9,8 +11,8 @@ use super::voters::Voters;
 use super::{Raft, Replication};
 use crate::sim::{NodeId, Span, World};
 
-/// Upper bound on the wait for unfinished work, as a multiple of the usual wait. It exceeds the
-/// 20 retries for which a client keeps a run going.
+/// Upper bound on the wait for unfinished work, as a multiple of `usual_wait`. That wait covers one
+/// client retry, so this bound outlasts the 20 retries for which a client keeps a run going.
 const LONGEST_WAIT: u64 = 30;
 
 /// Whether both nodes are running and can exchange messages.
@@ -33,8 +35,8 @@ pub(super) fn reaches_majority(world: &World<Raft>, id: NodeId, voters: Voters) 
 }
 
 impl Raft {
-    /// Time after the last intervention for an election or two, a retry, and the heartbeats that
-    /// carry the commit index.
+    /// Returns how long a run normally continues after the last intervention. That leaves time for
+    /// an election or two, a client retry, and the heartbeats that carry the commit index.
     fn usual_wait(&self) -> Span {
         match self.replication {
             Replication::None => Span(1_000_000 + self.delay.0 * 20),
@@ -42,14 +44,15 @@ impl Raft {
         }
     }
 
-    /// Longest time after the last intervention for which background work keeps a run going.
+    /// Returns the longest time after the last intervention for which background work keeps a run
+    /// going.
     pub(super) fn longest_wait(&self) -> Span {
         Span(self.usual_wait().0 * LONGEST_WAIT)
     }
 
     /// Returns the time from the last intervention to the end of the run, or `None` while work can
-    /// still finish. A converged cluster runs for one election timeout, to show that no follower
-    /// times out.
+    /// still finish. For a converged cluster it is the maximum election timeout, which is long
+    /// enough to show that no follower times out.
     pub(super) fn wait_to_end(&self, world: &World<Raft>) -> Option<Span> {
         if self.has_unfinished_work(world) {
             return None;
@@ -101,7 +104,8 @@ impl Raft {
         self.servers().any(is_busy) || self.can_deliver(world, stream)
     }
 
-    /// Whether the leader has applied a transition that it can still get to the event stream.
+    /// Whether the leader has applied a transition (a change of the machine's status) that the
+    /// event stream lacks, and can still send it there.
     fn can_publish(
         &self,
         world: &World<Raft>,
@@ -128,8 +132,9 @@ impl Raft {
         })
     }
 
-    /// Whether the leader can still commit an entry, finish with a learner, or bring a follower its
-    /// committed entries and the last transition.
+    /// Whether replication can still make progress: the leader can commit an entry, a learner is
+    /// still catching up, or a reachable follower lacks a committed entry or has not applied the
+    /// last transition.
     fn can_replicate(&self, world: &World<Raft>, (id, server): (NodeId, &Server)) -> bool {
         let Some(lead) = server.lead() else { return false };
         // Without these rules logs may never converge.
@@ -159,7 +164,8 @@ impl Raft {
         let waits = |(client, node): (NodeId, &Node)| {
             node.client().is_some_and(|it| it.open.is_some()) && connected(world, id, client)
         };
-        // A node that names another leader can send the client in circles.
+        // A node that believes in a different leader redirects the client there, so the client
+        // might never reach this one.
         let misleads = |other: NodeId| {
             working(world, other).and_then(|it| it.leader(other)).is_some_and(|named| named != id)
         };

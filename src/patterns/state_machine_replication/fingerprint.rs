@@ -81,7 +81,8 @@ fingerprints! {
     enum Sent { Yes, No }
 }
 
-// These fields were added after the first digests were shared, so they count only when in use.
+// Fields of type `Rare` were added after links with digests had been shared. They are hashed only
+// when they are not empty, so that those digests stay valid.
 
 impl<T: Fingerprint> Fingerprint for Rare<Option<T>> {
     fn feed(&self, hasher: &mut Quick) {

@@ -1,4 +1,5 @@
-//! Raft's guarantees (Figure 3 of the paper and others), and the settings under which each holds.
+//! Raft's guarantees, and the settings under which each holds. They are the five of Figure 3 in the
+//! Raft paper, and others about elections, clients and the event stream.
 
 use super::history::Wrong;
 use super::log::{Log, What};
@@ -21,7 +22,7 @@ pub const ONE_VOTE: &str = "one_vote";
 pub const APPEND_ONLY: &str = "append_only";
 /// Leader Completeness: every later leader has all committed entries.
 pub const COMPLETE: &str = "complete";
-/// Terms never decrease, and commitIndex decreases only in a crash.
+/// A node's term never decreases, and its commitIndex decreases only when it crashes.
 pub const FORWARD: &str = "forward";
 /// A disruptive node cannot depose a leader that a majority follows (PreVote).
 pub const NOT_DEPOSED: &str = "not_deposed";
@@ -133,15 +134,17 @@ fn leases_are_protected(raft: &Raft) -> Outcome {
     }
 }
 
-/// Liveness is only probabilistic: no deadline for winning an election is guaranteed.
+/// Marks a guarantee as never promised. Raft elects a leader only with high probability, so no
+/// deadline for winning an election is guaranteed.
 fn only_probabilistic(raft: &Raft) -> Outcome {
     replicated(raft)?;
     Err(unless::CHANCE.to_string())
 }
 
-/// Returns why a violation is outside the guarantee's assumptions: a damaged disk loses its
-/// contents, a leader may not have had time to notice that it is isolated, or a clock drifted more
-/// than the lease allows for.
+/// Returns the reason why a violation of `guarantee` does not count against Raft, if the run broke
+/// one of its assumptions. A damaged disk has lost its contents, an isolated leader may not have
+/// had time to notice (because of a mid-step crash or a clock with the wrong rate), or clocks
+/// drifted more than the lease allows for.
 pub(super) fn excuse(raft: &Raft, world: &World<Raft>, guarantee: &str) -> Option<String> {
     let history = world.history();
     match guarantee {
@@ -254,14 +257,16 @@ fn forward(raft: &Raft, world: &World<Raft>) -> Outcome {
     Ok(())
 }
 
-/// A leader may be deposed by a higher term only if a majority granted a PreVote for that term or
-/// no longer follows the leader. After a membership change the candidate may use a different
-/// configuration, so one supporter besides itself is enough.
+/// Checks that a higher term deposes a leader only for good reason: either a majority granted a
+/// PreVote for that term, or a majority no longer follows the leader. After a membership change the
+/// candidate may use a different configuration, so a PreVote from one node besides the candidate is
+/// enough.
 fn not_deposed(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some((leader, term)) = world.history().deposed() else { return Ok(()) };
     let Some(deposed) = world.node(leader).server() else { return Ok(()) };
     let follows = |(id, server, _): &(NodeId, &Server, NodeStatus)| {
-        // The candidate's term may have reached a follower first, without winning its vote.
+        // A node that has only adopted the candidate's term, without voting in it, still counts as
+        // a follower. That term may simply have reached it before it reached the leader.
         let has_adopted_term = server.role == Role::Follower(None)
             && server.term == deposed.term
             && server.vote.is_none();
@@ -337,8 +342,8 @@ fn matching(raft: &Raft, world: &World<Raft>) -> Outcome {
     Ok(())
 }
 
-/// Returns the first index, starting at `from - 1`, at which two logs differ although their terms
-/// agree at that index or a later one.
+/// Returns the first index at which two logs violate Log Matching: they differ there, although
+/// their terms agree at that index or a later one. Only indexes from `from - 1` on are examined.
 fn first_divergence(a: &Log, b: &Log, from: u32) -> Option<u32> {
     let last = a.last().index.min(b.last().index);
     let first = from.max(a.first()).max(b.first());
@@ -370,8 +375,9 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
     let voters = history.voters.unwrap_or(raft.initial_voters());
     let have = servers(raft, world).filter(|(id, server, _)| voters.has(*id) && has(server));
     let (have, nodes) = (have.count(), voters.count());
-    // After a membership change, the leader may have counted a majority of the next configuration.
-    // So require only enough copies to intersect every majority of this one.
+    // After a membership change, the leader may have committed the entry with a majority of a newer
+    // configuration than `voters`. So require only enough copies that every majority of `voters`
+    // includes one.
     let needed = match history.has_changed_voters() {
         true => nodes + 1 - voters.majority(),
         false => voters.majority(),
@@ -382,7 +388,8 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
     }
 }
 
-/// A leader that has just added a voter must have an acknowledgment from it for part of the log.
+/// Checks that a node that the leader has just made a voter has acknowledged at least part of the
+/// log.
 fn copied(raft: &Raft, world: &World<Raft>) -> Outcome {
     let Some(leader) = world.history().changed_voters() else { return Ok(()) };
     let Some(server) = world.node(leader).server() else { return Ok(()) };

@@ -1,5 +1,6 @@
-//! The global observer's record of a run, in true time: leaders, votes, committed and applied
-//! entries, client replies and event deliveries.
+//! The history of a run, as an observer of all nodes records it: leaders, votes, committed and
+//! applied entries, client replies and event deliveries. Guarantees are checked against it. All
+//! times are simulation time, not readings of a node's clock.
 
 use super::calls::Calls;
 use super::deliveries::Deliveries;
@@ -28,7 +29,9 @@ pub struct History {
     pub reached: SortedMap<NodeId, Reached>,
     /// Every entry that any node has known to be committed, starting at index 1.
     committed: Vec<Entry>,
-    /// The last position committed in each term, keyed by the term of the first node to commit it.
+    /// For each term, the position of the last entry that was committed during it. An entry is
+    /// filed under the current term of the first node that committed it, which can be later than
+    /// the entry's own term.
     pub frontier: SortedMap<u32, Position>,
     /// The latest committed configuration, or `None` before the first membership change.
     pub voters: Option<Voters>,
@@ -36,7 +39,8 @@ pub struct History {
     voted: Voters,
     /// The request first applied at each index, starting at index 1.
     applied: Vec<Option<Request>>,
-    /// For each client, the index at which each request took effect, or 0 if it has not.
+    /// For each client, the log index at which each of its requests took effect, or 0 if it has
+    /// not. Element 0 is the request with sequence number 1.
     effects: SortedMap<NodeId, Vec<u32>>,
     /// The most recent log modification: the node and the first modified index.
     pub touched: Option<(NodeId, u32)>,
@@ -54,15 +58,17 @@ pub struct History {
     supporters: Shown<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
     /// The leader that a higher term has just deposed, and the term that it led.
     deposed: Shown<Option<(NodeId, u32)>>,
-    /// A copy of `deposed` that, unlike the original, is part of equality and hashing. It is set
-    /// only after a voter has been removed. From then on the model checker checks whether a leader
-    /// is deposed, so it must not merge states that differ in this.
+    /// A copy of `deposed` that takes part in equality and hashing, which `Shown` fields do not.
+    /// The model checks about removed nodes test whether the leader is deposed, so they must not
+    /// merge states that differ in this. It is set only after a voter has been removed.
     deposed_after_removal: Option<(NodeId, u32)>,
     /// The leader that has just changed the configuration.
     changed_voters: Shown<Option<NodeId>>,
-    /// Whether a crash in the middle of a step was armed. Such a crash can happen at any time.
+    /// Whether an intervention has scheduled a crash in the middle of a step. That crash may happen
+    /// much later than the intervention.
     fuse: Shown<bool>,
-    /// The slowest and fastest rate of each clock that was ever set, in parts per million.
+    /// For each node whose clock an intervention has set, the slowest and the fastest rate that the
+    /// clock has had, in parts per million.
     rates: SortedMap<NodeId, (u32, u32)>,
     /// Reads served from a lease, each with the node that served it.
     alone: Shown<SortedSet<(OpId, NodeId)>>,
@@ -82,7 +88,7 @@ pub struct Reached {
     pub commit: u32,
 }
 
-/// A kind of violation that is detected while announcements are recorded.
+/// A kind of violation that is detected while the nodes' notes are recorded.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Wrong {
     /// Two leaders in one term.
@@ -198,7 +204,8 @@ impl History {
         }
     }
 
-    /// Returns the leader that was deposed in the last step with announcements, and its term.
+    /// Returns the leader that was deposed in the most recent step that emitted notes, and the term
+    /// that it led.
     pub(super) fn deposed(&self) -> Option<(NodeId, u32)> {
         self.deposed.0
     }
@@ -209,13 +216,14 @@ impl History {
         1 + of_term.map(|(_, who)| who.len()).max().unwrap_or(0)
     }
 
-    /// Whether a node may have just crashed in the middle of a step, with no intervention at that
-    /// time.
+    /// Whether a mid-step crash was ever scheduled. If so, a node may have crashed long after the
+    /// last intervention, just before the run ended.
     pub(super) fn has_mid_step_crash(&self) -> bool {
         self.fuse.0
     }
 
-    /// Returns the leader that changed the configuration in the last step with announcements.
+    /// Returns the leader that changed the configuration in the most recent step that emitted
+    /// notes.
     pub(super) fn changed_voters(&self) -> Option<NodeId> {
         self.changed_voters.0
     }

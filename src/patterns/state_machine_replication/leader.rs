@@ -40,7 +40,8 @@ impl Raft {
         if self.is_enabled(Line::QuorumCheck) {
             io.arm(Timer::Quorum, self.election_most);
         }
-        // Only the very first leader fails in this workload.
+        // The election workload crashes the leader, but only the first one, which is recognized by
+        // its empty log.
         if self.workload == Workload::Election && next == 1 {
             io.arm_between(Timer::Fail, Span(0), self.heartbeat);
         }
@@ -149,7 +150,8 @@ impl Raft {
         io.send(to, Message::Append { term, prev, entries, commit: *commit, round });
     }
 
-    /// Handles a successful response: the follower has persisted the log up to `matched`.
+    /// Handles a successful AppendEntries or InstallSnapshot response: the follower has persisted
+    /// the log up to `matched`.
     pub(super) fn handle_append_accepted(
         &self,
         s: &mut Server,
@@ -176,7 +178,8 @@ impl Raft {
         self.send_append(s, from, SendReason::NewEntries, io);
     }
 
-    /// Handles a failed consistency check by moving the follower's nextIndex back.
+    /// Handles a failed consistency check by moving the follower's nextIndex back. The follower has
+    /// no matching entry at index `at`, and the logs may agree at `hint`.
     pub(super) fn handle_append_rejected(
         &self,
         s: &mut Server,
@@ -189,7 +192,8 @@ impl Raft {
         let Role::Leader(lead) = role else { return };
         let Some(peer) = lead.peers.get_mut(&from) else { return };
         peer.heard = Answer::Yes;
-        // The follower has lost entries that it acknowledged, and rejoined with an empty log.
+        // In a newer round, the follower reports a log that ends before its matchIndex. So it has
+        // lost entries that it acknowledged, and has rejoined with an empty log.
         if round > peer.round && Some(hint.index) < peer.matched {
             peer.matched = None;
         }

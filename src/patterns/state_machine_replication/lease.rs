@@ -1,7 +1,8 @@
 //! Lease reads, which let a leader serve reads without contacting a quorum (Ongaro 2014, 6.4.1).
 //!
-//! In the diagram, time runs to the right. The lease starts when the leader sends a heartbeat, and
-//! ends a safety margin before any follower that received it may vote again.
+//! In the diagram, time runs to the right. The lease starts when the leader sends a heartbeat. It
+//! ends before any follower that received the heartbeat may vote again, and the gap between the two
+//! is the safety margin.
 //!
 //! ```text
 //! leader     sends HEARTBEAT ├────────── lease ──────────┤                 on its own clock
@@ -14,10 +15,10 @@
 //! clock drift stays within the bound. A restarted node does not remember when it last heard from a
 //! leader, so it waits as if it just had.
 //!
-//! A step takes no simulated time. In a real system, a pause between checking the lease and
-//! replying is harmless: the value was current at the check, and the client had already sent its
-//! request. A clock that stops while its node is paused is not harmless, because it is a slow
-//! clock.
+//! In the simulation, a step takes no time, so a leader cannot pause between checking its lease and
+//! replying. In a real system such a pause is harmless: the value was current at the check, and the
+//! client had already sent its request. A clock that stops while its node is paused is harmful,
+//! because it acts like a slow clock.
 
 use super::algorithm::Line;
 use super::message::{Message, Note};
@@ -26,8 +27,9 @@ use super::state::{Role, Server};
 use super::{Raft, ReadsBy};
 use crate::sim::{Context, LocalTime, NodeId, OpId, Span};
 
-/// Node C leads with a clock that runs at 40%, and is partitioned off with the operators. Node D is
-/// elected and shuts the machine down at 613 ms. The operators read at 625 ms.
+/// Builds a link query in which Node C leads with a clock that runs at 40%, and a partition
+/// separates it and the operators from everyone else. Node D is elected and shuts the machine down
+/// at 613 ms. The operators read at 625 ms.
 macro_rules! slow_leader {
     ($more:literal) => {
         concat!(
@@ -46,8 +48,9 @@ pub const SLOW_LEADER_ALLOWED: &str = slow_leader!("&drift=60%");
 /// The slow leader with that drift bound, but with the lease's safety margin switched off.
 pub const SLOW_LEADER_MISTAKE: &str = slow_leader!("&drift=60%&off=lease-margin");
 
-/// Node A has not heard from Node C for a while. It requests a vote from Node B, which has just
-/// acknowledged a heartbeat from Node C and then restarted.
+/// Builds a link query in which Node A has not heard from the leader, Node C, for a while. It
+/// requests a vote from Node B, which has just acknowledged a heartbeat from Node C and then
+/// restarted.
 macro_rules! restarted {
     ($more:literal) => {
         concat!(
@@ -64,7 +67,8 @@ pub const RESTARTED: &str = restarted!("");
 /// A voter restarts during a lease, and grants a vote immediately.
 pub const RESTARTED_MISTAKE: &str = restarted!("&off=wait-after-restart");
 
-/// Node B's response to the heartbeat sent at 347 ms reaches Node C at 675 ms, when Node A leads.
+/// Builds a link query in which Node B's response to the heartbeat sent at 347 ms reaches Node C
+/// only at 675 ms. By then Node A leads.
 macro_rules! late_answer {
     ($more:literal) => {
         concat!(
@@ -98,8 +102,9 @@ impl Lease {
     }
 }
 
-/// Returns the lease duration: the minimum election timeout, less `slower` percent for clock drift.
-/// The thesis divides by a drift bound b ≥ 1 instead; `slower` corresponds to 1 − 1/b.
+/// Returns the lease duration: the minimum election timeout `election`, reduced by `slower` percent
+/// to allow for clock drift. Ongaro's thesis divides the timeout by a drift bound b ≥ 1 instead, so
+/// `slower` / 100 corresponds to 1 − 1/b.
 ///
 /// ```
 /// use patternscope::patterns::state_machine_replication::lease::lasts;
@@ -165,8 +170,9 @@ impl Raft {
 
     /// Refuses a vote that would let a candidate win while a leader's lease relies on this node.
     ///
-    /// `rules::vote` protects a leader only from later terms. But a delayed response can move a
-    /// follower into the candidate's term just after it acknowledged a heartbeat.
+    /// `rules::vote` protects a leader only from candidates whose term is later than the voter's.
+    /// That is not enough: just after a follower has acknowledged a heartbeat, a delayed response
+    /// with a higher term can move it into the candidate's term.
     pub(super) fn protect_lease(&self, s: &Server, hears: Hears) -> Result<(), Refusal> {
         let is_undecided = s.vote.is_none() && matches!(s.role, Role::Follower(None));
         match hears {

@@ -60,7 +60,8 @@ pub struct Entry {
     pub what: What,
 }
 
-/// A log. It always has a last position, and the position before its first entry always has a term.
+/// A log. `base` stands in for the compacted prefix, so even an empty log has a last position, and
+/// the term of the entry before the first stored one is always known.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     pub(super) base: Position,
@@ -84,8 +85,8 @@ impl Log {
         self.last_voters = Shown(at.map_or(0, |at| self.first() + at as u32));
     }
 
-    /// Returns the last configuration entry and its index, or `None` if none is left after
-    /// compaction.
+    /// Returns the index and the voters of the last configuration entry, or `None` if there is none
+    /// after the snapshot.
     pub fn voters(&self) -> Option<(u32, Voters)> {
         match self.get(self.last_voters.0)?.what {
             What::Voters(voters) => Some((self.last_voters.0, voters)),

@@ -111,8 +111,8 @@ impl View {
         self.readings[sensed as usize]
     }
 
-    /// Describes how this view differs from `other`: by its status, or else by a reading, or else
-    /// by its number of alerts.
+    /// Describes the first part of this view that differs from `other`, trying the status, then the
+    /// readings, then the number of alerts.
     pub fn unlike(&self, other: &View) -> String {
         let differs = |sensed: &Sensed| self.reading(*sensed) != other.reading(*sensed);
         match SENSED.into_iter().find(differs) {

@@ -1,4 +1,5 @@
-//! Metrics of a run, their theoretical expectations, and sweeps that compare both over many seeds.
+//! Metrics of a run, the values that theory predicts for them, and sweeps that compare the two over
+//! many seeds. For example, this computes the probability of a split vote:
 //!
 //! ```
 //! use patternscope::patterns::state_machine_replication::measures::split_vote;
@@ -70,13 +71,14 @@ pub fn at_least(least: u32, n: u32, p: f64) -> f64 {
 }
 
 /// Returns the probability of a split vote in the first election after a leader fails (Ongaro 2014,
-/// chapter 9). `alive` of the `nodes` draw their timeouts uniformly from one range, and `latency`
-/// is the time for a candidate's request to reach the others, as a fraction of that range.
+/// chapter 9). Of the `nodes` in the cluster, `alive` are running, and each draws its timeout
+/// uniformly from the same range. `latency` is the time for a candidate's request to reach the
+/// others, as a fraction of that range.
 ///
 /// The vote splits when c = alive − ⌊nodes/2⌋ + 1 nodes time out before they hear from the first
-/// candidate, which leaves too few to vote for it. The span from the first to the c-th of `alive`
-/// uniform draws is below l with probability Σ_{k ≥ c−1} C(alive, k) l^k (1 − l)^{alive − k}. The
-/// result is 1 if no majority is alive.
+/// candidate, which leaves too few to vote for it. That happens if the first and the c-th timeout
+/// are less than l = `latency` apart, which has probability Σ_{k ≥ c−1} C(alive, k) l^k (1 −
+/// l)^{alive − k}. The result is 1 if no majority is alive.
 pub fn split_vote(nodes: u32, alive: u32, latency: f64) -> f64 {
     if alive <= nodes / 2 {
         return 1.0;
@@ -88,7 +90,8 @@ pub fn split_vote(nodes: u32, alive: u32, latency: f64) -> f64 {
     at_least(c - 1, alive, latency.clamp(0.0, 1.0))
 }
 
-/// Returns the probability that the RTT is at most `t`, in units of the mean one-way delay.
+/// Returns the probability that a round trip takes at most `t`, where `t` is in units of the mean
+/// one-way delay.
 fn round_trip(latency: Latency, t: f64) -> f64 {
     match latency {
         Latency::Constant => f64::from(u8::from(t >= 2.0)),
@@ -167,9 +170,10 @@ fn elections(raft: &Raft) -> Vec<Theory> {
         return Vec::new();
     }
     let split = split_vote(nodes, alive, heard / range);
-    // A round starts at the earliest of `alive` timeouts, and a candidate wins two delays and two
-    // fsyncs later. After a split vote, the next timeouts start roughly when the candidates
-    // campaigned. That approximation is too coarse when split votes are frequent.
+    // `round` is the mean time until the earliest of `alive` timeouts, and a candidate wins two
+    // delays and two fsyncs later (`won`). `again` is the time lost to split votes. It assumes that
+    // the next timeouts start roughly when the candidates campaigned. That approximation is too
+    // coarse when split votes are frequent, so no election time is predicted then.
     let round = raft.election.as_ms() + range / f64::from(alive + 1);
     let won = 2.0 * heard;
     let before = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;

@@ -41,9 +41,9 @@ impl Raft {
         self.voters(s).iter().filter(move |id| *id != me)
     }
 
-    /// Whether a node may campaign. A node outside its latest configuration still may until it
-    /// knows that configuration to be committed, because it could be the only node that can win
-    /// (Figure 4.6).
+    /// Whether a node may campaign. A voter always may. A node that its latest configuration
+    /// excludes may too, until it knows that this configuration is committed, because it could be
+    /// the only node that can win (Figure 4.6 of Ongaro's thesis).
     pub(super) fn may_campaign(&self, s: &Server, me: NodeId) -> bool {
         let is_uncommitted = s.log.voters().is_some_and(|(index, _)| index > s.commit);
         is_uncommitted || self.voters(s).has(me)
@@ -65,7 +65,8 @@ impl Raft {
         }
     }
 
-    /// Queues a membership change on the leader, or announces why it is dropped.
+    /// Queues a membership change on the leader. Emits a note if the change has to wait, or if it
+    /// is dropped instead.
     pub(super) fn enqueue_change(
         &self,
         s: &mut Server,
@@ -129,7 +130,8 @@ impl Raft {
         }
         while let Some(change) = s.lead().and_then(|lead| lead.changes.0.queue.first().copied()) {
             let voters = self.voters(s).after(change);
-            // This change was queued behind an aborted one and now has no effect.
+            // This change has no effect, which can happen if it was queued behind a change that was
+            // aborted.
             if voters == self.voters(s) {
                 let course = match change {
                     Change::Remove(id) if voters.has(id) => Course::LastVoter,
@@ -211,8 +213,8 @@ impl Raft {
         io.note(Note::Reconfigures { change: Change::Add(node), course: Course::NoProgress });
     }
 
-    /// Announces a new configuration and resets the election timer, if a log change made the voters
-    /// differ from `before`.
+    /// Reacts to a log modification that changed the configuration: if the voters now differ from
+    /// `before`, emits a note and resets the election timer.
     pub(super) fn switch_to_config(
         &self,
         s: &mut Server,

@@ -1,4 +1,5 @@
-//! Messages, timers, commands and announcements. Their display text is in `text`.
+//! Messages, timers, commands, and the notes that nodes emit during a step. Their display text is
+//! in `text`.
 
 use super::log::{Entry, Position};
 use super::machine::{Ask, Machine, Request, Status, Transition, Turn, View};
@@ -26,8 +27,9 @@ pub enum Item {
     Unreadable(NodeId),
 }
 
-/// A message. A numeric `round` is the leader's heartbeat round. Responses echo it, so the leader
-/// knows which nodes still followed it after that round began.
+/// A message. Where `round` is a number, it is the leader's heartbeat round. Responses echo it, so
+/// the leader knows which nodes still followed it after that round began. In `Vote` and `Voted`,
+/// `round` instead tells PreVote from a real vote.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// RequestVote or PreVote.
@@ -52,8 +54,8 @@ pub enum Message {
     Publish { first: u32, transitions: Vec<Transition> },
     /// The event stream acknowledges all transitions before `next`.
     Published { next: u32 },
-    /// From a node to the event stream: the node cannot replay its log. `number` distinguishes its
-    /// reports.
+    /// From a node to the event stream: the node cannot replay its log. `number` counts how often
+    /// that has happened to the node, so that a resent report can be told from a new one.
     Report { number: u32 },
     /// The event stream acknowledges a report.
     Reported { number: u32 },
@@ -160,7 +162,7 @@ pub enum Source {
     Session,
 }
 
-/// An announcement: a fact that a node reports during a step.
+/// A fact that a node reports during a step. The history and the story are built from notes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// A node starts an election or a PreVote round.
@@ -204,8 +206,8 @@ pub enum Note {
     Unreadable { lost: Position },
     /// A node's log disk is damaged.
     Damaged,
-    /// A repaired node rejoins. Until its log reaches `lost`, it compares candidates against that
-    /// position instead of its own log.
+    /// A repaired node rejoins. `lost` is the last position of the log that it lost. Until its new
+    /// log gets that far, it compares candidates' logs against `lost` when it votes.
     Repaired { lost: Position },
     /// A repaired node has recovered everything that it lost.
     Restored { last: Position },
@@ -239,7 +241,7 @@ pub enum Note {
     Unsubscribed { who: NodeId },
     /// A subscriber consumed an event.
     Took { number: u32, item: Item },
-    /// A node is about to fail.
+    /// The leader is about to crash, as scripted by the election workload.
     Fails,
     /// The status of a requested membership change.
     Reconfigures { change: Change, course: Course },

@@ -1,5 +1,5 @@
-//! State machine replication with Raft. The replicas control a factory machine, which either all of
-//! them shut down or none does.
+//! State machine replication with Raft. The replicas control a factory machine, and they must agree
+//! on its state: either all of them consider it shut down or none does.
 //!
 //! For example, a sensor sends an alert to the leader, which appends it to its log and replicates
 //! it. Once the alert is committed, every node applies it and shuts the machine down.
@@ -133,7 +133,8 @@ settings! {
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(8))), |it: &Values| it.span("delay");
-        /// A deliberately disabled rule, under its name from the first release.
+        /// A deliberately disabled rule. This setting dates from the first release, and names the
+        /// mistake instead of the rule. `off` can disable the same rules.
         mistake: Mistake = Param::mistake::<Mistake>().when(replicated),
             |it: &Values| if replicated(it) { it.choice("mistake") } else { Mistake::None };
         /// Lines of the algorithm that are switched off.
@@ -255,12 +256,13 @@ impl Mistake {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments for every claim and every broken rule, in the order of the claims.
+/// The experiments, each of which demonstrates a numbered claim or a broken rule. Those for claims
+/// are in the order of the claims.
 ///
-/// With constant delays of 8 ms and fsyncs of 5 ms, the default seed elects Node C at 248 ms, and
-/// all nodes know that by 256 ms. A sensor's request is committed 21 ms after it reaches the
-/// leader. When the order of candidates matters, all timeouts are 200 ms and clock rates set the
-/// order: a clock at 200% times out after 100 ms.
+/// The times in these links rely on the following. With constant delays of 8 ms and fsyncs of 5 ms,
+/// the default seed elects Node C at 248 ms, and all nodes know that by 256 ms. A sensor's request
+/// is committed 21 ms after it reaches the leader. When the order of candidates matters, all
+/// timeouts are 200 ms and clock rates set the order: a clock at 200% times out after 100 ms.
 const PRESETS: &[Preset] = &[
     WORDS.claim(
         1,
@@ -594,8 +596,8 @@ impl Lesson for Raft {
             spec("damage", text::DAMAGE, "node", &[]),
             spec("repair", text::REPAIR, "node", &[]),
         ];
-        // A node's first commands appear as buttons beside it, so `add` moves up when there is a
-        // standby node.
+        // Only a node's first few commands appear as buttons beside it. So if there is a standby
+        // node, put `add` before `damage` and `repair`.
         let at = all.len() - if self.standby > 0 { 2 } else { 0 };
         all.insert(at, spec("add", text::ADD, "node", NEW));
         all.push(spec("remove", text::REMOVE, "node", OLD));
@@ -629,7 +631,7 @@ impl Lesson for Raft {
         matches!(message, Message::Append { entries, .. } if entries.is_empty())
     }
 
-    /// The story begins with the nodes and one sensor.
+    /// Only the servers and the first sensor are on the stage from the start.
     fn joins_later(&self, node: NodeId) -> bool {
         node.0 > self.nodes
     }

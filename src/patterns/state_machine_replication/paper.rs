@@ -1,11 +1,12 @@
-//! Preset runs that reproduce Figures 7 and 8 of the Raft paper and the membership change failures
-//! in chapter 4 of Ongaro's thesis, with a story part for each panel of those two figures. Every
-//! state is reached through crashes, link cuts, clock changes and requests. None is injected into a
-//! node.
+//! Link queries for runs that reproduce Figures 7 and 8 of the Raft paper and the membership change
+//! failures in chapter 4 of Ongaro's thesis. This module also has a story part for each panel of
+//! Figures 7 and 8. Every state is reached through crashes, cut connections, clock changes and
+//! requests, never by setting a node's state directly.
 //!
-//! The node that should campaign next gets a fast clock. A new leader's no-op is the first entry of
-//! its term in the figures. To keep an entry on only a few nodes, the leader's links are cut after
-//! it has requested votes. Unanswered requests are discarded by crashing their sensor.
+//! The runs use a few techniques. The node that should campaign next gets a fast clock. The first
+//! entry of each term in the figures is the new leader's no-op. To keep an entry on only a few
+//! nodes, the leader's connections are cut after it has requested votes. To stop a sensor from
+//! retrying an unanswered request, the sensor is crashed.
 //!
 //! A panel's story part is triggered by the logs on the nodes' disks, so it appears in any run that
 //! reaches the figure's logs. Servers S1 to S5 of Figure 8 are Nodes A to E. Logs (a) to (f) of
@@ -158,7 +159,8 @@ macro_rules! two_changes {
 /// Two leaders' changes with every rule on: the second leader must commit an entry first, and
 /// cannot.
 pub const TWO_CHANGES: &str = two_changes!("");
-/// Two leaders' changes without the rule to commit an entry first, as the checker found them.
+/// Two leaders' changes with the rule `commit-first` off. This is the counterexample that the model
+/// checker found.
 pub const TWO_CHANGES_MISTAKE: &str = two_changes!("&off=commit-first");
 
 /// D is added with an empty log while a voter is down, so nothing can be committed without D.
@@ -183,7 +185,7 @@ const LOGS: [(NodeId, &[u32]); 6] = [
     (F, &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]),
 ];
 
-/// Returns the panels that a run with these settings can reach.
+/// Returns the story parts for the figure panels that a run with these settings can reach.
 pub(super) fn panels(raft: &Raft) -> Vec<Beat<Raft>> {
     // The panels' statements about votes and logs hold only if no rule but `own-term` is off.
     let panels_hold = disabled_rule_names(raft).all(|line| line == "own-term");
@@ -236,8 +238,8 @@ fn copies(now: &Now<'_>, index: u32, term: u32) -> usize {
     now.protocol.servers().filter(has).count()
 }
 
-/// Returns the number of disks with the entry, if this step completed a write and they are a
-/// majority.
+/// Returns the number of disks with an entry of `term` at `index`, provided that this step
+/// completed a disk write and that number is a majority.
 fn reaches_majority(now: &Now<'_>, index: u32, term: u32) -> Option<usize> {
     now.notes().find(|(_, note)| matches!(note, Note::Saved { .. }))?;
     let have = copies(now, index, term);
@@ -314,7 +316,7 @@ fn figure_7(now: &Now<'_>) -> bool {
     now.notes().any(leads) && LOGS.iter().all(|(id, terms)| disks_have_terms(now, &[*id], terms))
 }
 
-/// Describes how this step makes `LOGS[at]` match the log of Node G.
+/// If this step makes the log `LOGS[at]` match the log of Node G, describes how.
 fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
     let (id, terms) = LOGS[at];
     let log = &server(now, id)?.log;

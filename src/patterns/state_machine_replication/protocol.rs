@@ -131,8 +131,9 @@ impl Protocol for Raft {
         self.wait_to_end(world)
     }
 
-    /// Traffic among servers, the event stream and subscribers never stops, so it runs in the
-    /// background. So do the retries of a client that has waited a long time.
+    /// Traffic among servers, the event stream and subscribers never stops, so it counts as
+    /// background activity, which does not keep a run going. So do the retries of a client that has
+    /// waited a long time (`Timer::Persist`).
     fn background(&self, routine: Routine<'_, Self>) -> bool {
         match routine {
             Routine::Timer(timer) => !matches!(timer, Timer::Fail | Timer::Retry),
@@ -190,8 +191,9 @@ impl Raft {
         NodeId(self.stream().0 + 2)
     }
 
-    /// Returns the servers that `client` sends to without replication: a sensor's assigned
-    /// listeners, or all servers for the operators.
+    /// Returns the servers that `client` sends to when there is no replication. The operators send
+    /// to all servers. Each server listens to one sensor, and servers are assigned to sensors
+    /// round-robin.
     pub fn listeners(&self, client: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         let (nodes, sensors) = (self.nodes, self.sensors);
         let listens = move |id: &NodeId| match client.0.checked_sub(nodes) {

@@ -102,8 +102,8 @@ impl Raft {
         io.note(Note::Repaired { lost: s.disk.lost.unwrap_or_default() });
     }
 
-    /// Ends recovery once the new log is at least as up-to-date as the lost one. By then a later
-    /// leader has sent this node every committed entry that it lost.
+    /// Ends recovery once the new log is at least as up-to-date as the lost one. By then the node
+    /// again has every committed entry that it lost.
     pub(super) fn maybe_finish_recovery(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let last = s.disk.log.last();
         if s.role != Role::Halted && s.disk.lost.is_some_and(|lost| last >= lost) {

@@ -8,7 +8,8 @@
 //! CheckQuorum   keeps_quorum
 //! ```
 //!
-//! They depend only on terms and indexes, both of which start at 1:
+//! The functions work on terms and log indexes, both of which start at 1, and need no running
+//! cluster:
 //!
 //! ```
 //! use patternscope::patterns::state_machine_replication::log::{Log, Position};
@@ -123,7 +124,8 @@ pub struct Voter {
     pub vote: Option<NodeId>,
     /// The position of its last log entry.
     pub last: Position,
-    /// Whether it has heard from a leader recently, if that applies to this request.
+    /// Whether it has heard from a leader recently. The caller passes `Hears::Nobody` if leader
+    /// stickiness does not apply to this request.
     pub hears: Hears,
 }
 
@@ -158,10 +160,10 @@ pub enum Refusal {
 /// Decides whether `voter` grants a vote. The error is the first applicable reason, in the order of
 /// [`Refusal`].
 ///
-/// Terms, votes and logs are compared as in Figure 2 of the paper. A voter in an earlier term first
-/// moves to the candidate's term, which clears its vote. In PreVote it only reports what it would
-/// do. A voter that has heard from a leader recently, or has just restarted, refuses any later term
-/// and every PreVote.
+/// Terms, votes and logs are compared as in Figure 2 of the paper. A voter in an earlier term is
+/// treated as if it had moved to the candidate's term, which clears its vote. For a PreVote, the
+/// result only says what the voter would do. A voter that has heard from a leader recently, or has
+/// just restarted, refuses every request for a later term and every PreVote.
 pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
     if candidacy.term < voter.term {
         return Err(Refusal::OldTerm);
@@ -229,10 +231,11 @@ pub enum Fit {
 /// Decides how AppendEntries changes a follower's `log` and its commitIndex `commit`. `prev` is the
 /// position before `entries`, and `leader_commit` is the leader's commitIndex.
 ///
-/// Entries already present are skipped, so a short or delayed message never truncates a longer
-/// match. A conflicting entry is removed with all that follow it. commitIndex becomes
-/// min(`leader_commit`, index of the last new entry), but never decreases. A committed entry cannot
-/// conflict while every rule is on. If one does, only `replace_from` reveals it.
+/// Entries already present are skipped, so a short or delayed message never removes matching
+/// entries that follow them. A conflicting entry is removed with all that follow it. commitIndex
+/// becomes min(`leader_commit`, index of the last new entry), but never decreases. A committed
+/// entry cannot conflict while every rule is on. If one does, this function does not fail, and
+/// `replace_from` is then at most `commit`.
 pub fn append_entries(
     log: &Log,
     commit: u32,
@@ -274,8 +277,9 @@ pub fn conflict_hint(log: &Log, at: Position) -> Position {
     }
 }
 
-/// Returns the new nextIndex for a follower that rejected the entries after index `rejected` with
-/// `hint`. The result is lower than the previous nextIndex, but never below `matched` + 1.
+/// Returns the new nextIndex for a follower that has no matching entry at index `rejected` and sent
+/// `hint`. `matched` is its matchIndex. The result is at most `rejected`, so it is lower than the
+/// nextIndex that failed, except that it is never below `matched` + 1.
 pub fn next_index(log: &Log, rejected: u32, hint: Position, matched: u32) -> u32 {
     let agree = match hint.term {
         0 => hint.index,

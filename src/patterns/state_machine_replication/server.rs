@@ -81,9 +81,9 @@ impl Raft {
         }
     }
 
-    /// Returns the message's term, if a receiver with a lower term must adopt it. A PreVote request
-    /// or grant carries a term that no node has entered yet. A vote request is ignored by a node
-    /// that has heard from a leader recently.
+    /// Returns the message's term, if a receiver with a lower term must adopt it. There are two
+    /// exceptions. A PreVote request or grant carries a term that no node has entered yet. And a
+    /// node that has heard from a leader recently ignores vote requests, including their term.
     fn term_to_adopt(&self, s: &Server, message: &Message, io: &Context<'_, Self>) -> Option<u32> {
         match message {
             Message::Vote { round: Round::Pre, .. }
@@ -122,8 +122,8 @@ impl Raft {
             Role::PreCandidate(_) | Role::Candidate(_) => {}
             Role::Follower(_) | Role::Halted => return,
         }
-        // A pre-candidate has nothing to step down from: any earlier candidacy or leadership in
-        // this term has already ended.
+        // Emit no note for a pre-candidate, which is neither candidate nor leader. If it was one
+        // earlier in this term, that role has already ended.
         if !matches!(s.role, Role::PreCandidate(_)) {
             io.note(Note::StepsDown { term: s.term, why });
         }

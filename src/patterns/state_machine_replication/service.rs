@@ -56,7 +56,8 @@ impl Raft {
         }
     }
 
-    /// Replies to `request` if it is the client's latest. Earlier requests have been answered.
+    /// Replies to `request`, unless a later request of the same client has been applied. In that
+    /// case the client no longer waits for this reply.
     pub(super) fn reply(
         &self,
         s: &Server,
@@ -92,7 +93,8 @@ impl Raft {
         }
     }
 
-    /// Replies to the reads whose round a majority has acknowledged and whose index is applied.
+    /// Replies to each pending read for which a majority has acknowledged its heartbeat round and
+    /// the leader has applied the log up to its read index.
     pub(super) fn answer_reads(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let (index, voters) = (s.read_index(), self.voters(s));
         let Server { role: Role::Leader(lead), machine, applied, .. } = s else { return };
@@ -121,7 +123,8 @@ impl Raft {
         let Server { role: Role::Leader(lead), machine, .. } = s else { return };
         let count = machine.transitions.len() as u32;
         let (first, transitions): (u32, &[Transition]) = match lead.published {
-            // Send an empty probe to learn the stream's position.
+            // The leader does not know yet which transitions the stream has. Send an empty
+            // `Publish`, whose acknowledgment will say.
             None if count > 0 => (count + 1, &[]),
             Some(next) if next <= count => {
                 (next, &machine.transitions[next.saturating_sub(1) as usize..])

@@ -144,8 +144,8 @@ pub struct Lead {
     pub reads: Vec<Reading>,
     /// Each client's last request in the log, whether this leader appended or inherited it.
     pub taken: SortedMap<NodeId, Request>,
-    /// The number of the next transition that the event stream expects, or `None` until it has
-    /// responded.
+    /// The 1-based number of the next transition that the event stream expects, or `None` until the
+    /// stream has responded to this leader.
     pub published: Option<u32>,
     /// Pending membership changes.
     pub changes: Rare<Changes>,
@@ -168,8 +168,8 @@ pub struct Server {
     pub disk: Disk,
     /// The write in progress.
     pub writing: Option<Write>,
-    /// The first log index that has changed since the last write started. `None` if the log, term,
-    /// vote and snapshot are all unchanged.
+    /// The first log index that has changed since the last write started, or `u32::MAX` if only the
+    /// term, vote or snapshot has changed. `None` if nothing has.
     pub unsaved: Option<u32>,
     /// The last log index that is durable.
     pub saved: u32,
@@ -208,8 +208,8 @@ pub struct Open {
 /// A client: a sensor or the operators.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// The sequence number of the last request. It survives a crash. Numbers are assumed to be
-    /// reserved in advance, so the write is not counted.
+    /// The sequence number of the last request. It survives a crash. The model assumes that the
+    /// client reserves numbers on disk in advance, so no disk write is simulated for it.
     pub sequence: u32,
     /// The pending request.
     pub open: Option<Open>,

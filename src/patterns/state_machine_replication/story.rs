@@ -1,7 +1,8 @@
-//! The factory story: its scripted interventions, the conditions for its parts, and its questions.
+//! The factory story: its scripted interventions, the conditions that trigger its parts, and its
+//! prediction questions.
 //!
-//! A part depends only on what happens, so it can narrate any run, and it credits a rule only if
-//! that rule was on. The wording is in `text`.
+//! A story part is triggered by what happens in the run, not by the script, so it can narrate any
+//! run. It names a rule as the cause only if that rule was on. The wording is in `text`.
 
 mod captions;
 mod crashes;
@@ -44,7 +45,8 @@ pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
             if raft.sensors > 1 {
                 let crashed = move |now: &Now<'_>| is_fault(now, &Fault::Crash(last));
                 let report = ask(raft, 2, Ask::Reading(Sensed::Vibration, 5));
-                // This sensor tries the wrong node first, so it starts shortly before the alert.
+                // Sensor 2 does not know the leader yet and is redirected first. It starts 15 ms
+                // before the alert, so that both requests reach the leader at about the same time.
                 cues.push(Cue::once(crashed, Span::ms(45), report));
             }
             // With fewer than three voters, no node could take over.
@@ -104,8 +106,9 @@ fn failover_cues(raft: &Raft) -> Vec<Cue<Raft>> {
     cues
 }
 
-/// Returns the cues that replace the crashed leader with a standby node: add the new node, then
-/// remove the old one once that is committed. With two voters no leader crashes, so they only add.
+/// Returns the cues that replace the crashed leader with the standby node `new`: add the new node,
+/// then remove the old one once the addition is committed. With fewer than three voters the story
+/// crashes no leader, so the cues only add the node.
 fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
     let change = |at, change| Intervention::Command(at, Command::Reconfigure(change));
     let add = |at| change(at, Change::Add(new));
@@ -230,7 +233,8 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     all
 }
 
-/// Runs in which the story's questions have different answers, each positioned at the question.
+/// Runs in which a prediction question has a different correct answer than in the default story.
+/// Each link opens at the event where the question is asked.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("stands", 1, "do=225ms.crash.C&at=1"),
     when("stands", 2, "do=230ms.split.C.A,B,D,E~450ms.heal&at=1"),
@@ -423,8 +427,9 @@ fn read(now: &Now<'_>) -> Option<String> {
     })
 }
 
-/// Matches when a majority has just acknowledged a leader in time for a usable lease. With slow
-/// messages, every lease has expired by the time the responses arrive.
+/// Narrates a lease, if a voter's acknowledgment has just given the leader a lease that it can use
+/// for reads. With slow messages that never happens, because every lease has expired by the time
+/// the responses arrive.
 fn lease(now: &Now<'_>) -> Option<String> {
     let (from, who, _) = now.arrived()?;
     let server = now.world.node(who).server().filter(|_| now.world.is_up(who))?;
@@ -436,7 +441,7 @@ fn lease(now: &Now<'_>) -> Option<String> {
     (is_new && now.protocol.voters(server).has(from)).then(|| text::lease(who, until))
 }
 
-/// Matches when a leader serves a read from its lease although another node leads a later term.
+/// Narrates a read that a leader serves from its lease although another node leads a later term.
 fn late_lease(now: &Now<'_>) -> Option<String> {
     let (who, _) = now.notes().find(|(_, note)| matches!(note, Note::ReadsAlone { .. }))?;
     let term = now.world.node(who).server()?.term;

@@ -1,5 +1,6 @@
-//! Tests that the story is accurate. In random runs, an oracle recomputes every fact that a part
-//! states from messages and copies alone, and the resulting sentence must match the one shown.
+//! Tests that the story is accurate. In random runs, an oracle (`Facts`) recomputes the facts that
+//! each story part states, using only the messages and the clinics' copies of the record. The text
+//! that the story shows must be one of the texts that the oracle builds from these facts.
 
 use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson, Moment};
@@ -15,7 +16,7 @@ use crate::sim::simulation::Journey;
 use crate::sim::{Event, NodeId, OpId, Protocol, Status, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A write that was sent.
+/// A write whose `Write` messages have been sent.
 #[derive(Clone)]
 struct Write {
     value: String,
@@ -32,21 +33,22 @@ struct Facts {
     writes: BTreeMap<OpId, Write>,
     acks: BTreeMap<OpId, Vec<NodeId>>,
     answers: BTreeMap<OpId, Vec<NodeId>>,
-    /// Every read reply: coordinator, replica and copy.
+    /// Every read reply so far, as (coordinator, replica that replied, copy in the reply).
     had: Vec<(NodeId, NodeId, Copy)>,
-    /// The last answer of each clinic to each request.
+    /// For each request, the copy in the latest reply from each clinic.
     heard: BTreeMap<OpId, BTreeMap<NodeId, Copy>>,
-    /// Versions that a fallback node has acknowledged.
+    /// Versions that a fallback node (a stand-in) has acknowledged in place of a replica.
     hinted: BTreeSet<Version>,
     copies: Vec<Copy>,
-    /// Every completed read: coordinator, returned version and step.
+    /// Every completed read, as (coordinator, returned version, index of the step that completed
+    /// it).
     read: Vec<(NodeId, Version, u32)>,
-    /// The step at which each request was made.
+    /// The index of the step in which each request was made.
     asked_at: BTreeMap<OpId, u32>,
     valid_texts: Vec<(&'static str, String)>,
 }
 
-/// Counts distinct senders, or all messages if duplicates count.
+/// Counts the distinct nodes in `all`. If the rule `CountOnce` is off, repeated nodes count again.
 fn count(quorum: &Quorum, all: Option<&Vec<NodeId>>) -> u16 {
     let all = all.map(Vec::as_slice).unwrap_or_default();
     match quorum.is_enabled(Line::CountOnce) {
@@ -214,8 +216,8 @@ impl Facts {
         all.into_iter().filter(|(is_so, _)| *is_so).map(|(_, miss)| Some(miss)).collect()
     }
 
-    /// Returns the clinic of the write `op` and the value of `other`, if an earlier read at that
-    /// clinic returned `other`.
+    /// Returns the coordinator of the write `op` and the value that `other` wrote, if a read at
+    /// that coordinator had returned this value before `op` was requested.
     fn read_before<'w>(&self, op: &OpId, other: &'w Write) -> Option<(NodeId, &'w str)> {
         let has_read = self.read.iter().any(|(at, version, step)| {
             (*at, *version) == (op.at, other.version) && *step < self.asked_at[op]
@@ -287,7 +289,7 @@ fn story_texts_match_the_facts_of_the_run() {
             }
             None => drawn(&quorum, Rules::PerhapsBroken, &mut rng),
         };
-        // The last runs have partitions, pauses and several rules off at once.
+        // Runs from number 500 on have partitions, pauses and several rules off at once.
         let link = match number {
             0..500 => disturbed(&quorum, &base, &quorum.run_within(&base, 400), 8, &mut rng),
             _ => schedule(&quorum, Rules::PerhapsBroken, number, 400),
@@ -315,7 +317,8 @@ fn story_texts_match_the_facts_of_the_run() {
     assert!(idle.is_empty(), "never narrated: {idle:?}");
 }
 
-/// A write with too few acknowledgments may be read later; one that was never sent cannot be.
+/// A write fails in one of two ways, and the story tells them apart. If it was sent but got too few
+/// acknowledgments, a later read may still find it. If it was never sent, no read can.
 #[test]
 fn a_write_that_failed_has_an_unknown_outcome() {
     let unsent = run("write_back=on&n=3&skip=all&do=1ms.crash.B~2ms.crash.C~6ms.write.A.latex");
@@ -324,7 +327,7 @@ fn a_write_that_failed_has_an_unknown_outcome() {
     assert_eq!(part_text(&sent, "write-fails"), Some(text::write_fails(1, 2, true)));
 }
 
-/// The part mentions other clinics only if some of them lack the write.
+/// The story part "confirmed" mentions other clinics only if some of them lack the write.
 #[test]
 fn the_story_says_how_many_lack_a_write() {
     let version = Version { time: None, counter: 2, clinic: 1 };
@@ -372,7 +375,8 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// A learner who predicted another answer can open a run in which that answer is correct.
+/// For each alternative answer to a prediction question, the run that the pattern lists for it
+/// makes that answer the correct one.
 #[test]
 fn every_other_answer_is_correct_in_some_run() {
     crate::patterns::testing::check_alternative_answers::<Quorum>();

@@ -7,10 +7,11 @@ use crate::patterns::quorum::{Quorum, text};
 use crate::patterns::testing::{experiment, moments};
 use crate::sim::NodeId;
 
-/// “latex” is confirmed at 15 ms, but first reaches Clinic A at 45 ms.
+/// Two writes in sequence. “latex” is confirmed at 15 ms, but does not reach Clinic A until 45 ms.
+/// So Clinic A has not seen it when it writes “iodine” at 20 ms.
 const LATER: &str = "do=0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~60ms.read.A";
 
-/// Returns the version displayed as v2A, v2B, …
+/// Returns version 2 as written by `clinic`, which is 1-based: 1 gives v2A, 2 gives v2B, and so on.
 fn second(clinic: u16) -> Version {
     Version { time: None, counter: 2, clinic }
 }
@@ -47,7 +48,8 @@ fn a_wrong_clock_loses_the_last_write_and_the_story_says_so() {
     breaks(&run(&ahead), FRESH);
 }
 
-/// A writer that has queried a read quorum knows the highest counter and needs no clock.
+/// With write-back, a coordinator asks a read quorum for the highest version before it writes. So
+/// the order of writes does not depend on clocks.
 #[test]
 fn with_write_back_no_clock_matters() {
     let busy = "workload=busy&clients=4&latency=exponential&timeout=2s&n=3&write_back=on";
@@ -140,7 +142,8 @@ fn events_and_cards_agree() {
                 };
                 let shown = &trace.stage().cards(now.step.index)[to.index()];
                 let copy = &now.world.node(to).copy;
-                // A badge names the clinic only if another write has the same number.
+                // A badge names the clinic that wrote the version only if another clinic has
+                // written a version with the same counter.
                 let written = now.world.history().entries().filter_map(|(_, it)| it.version);
                 let written: Vec<Version> = written.collect();
                 let has_twin = |own: Version| {

@@ -7,7 +7,7 @@ use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
 use crate::patterns::state_machine_replication::machine::{Ask, Sensed};
 use crate::patterns::state_machine_replication::text::names;
 
-/// A gear of radius 10.
+/// SVG path of a gear of radius 10.
 const GEAR: &str = "\
 M0.3 -10 1.9 -9.8 3.4 -6.6 4.4 -5.9 8 -6 8.9 -4.6 7.3 -1.4 7.4 -0.2 9.7 2.6 9.2 4 5.6 4.8 4.8 \
 5.6 4 9.2 2.6 9.7 -0.2 7.4 -1.4 7.3 -4.6 8.9 -6 8 -5.9 4.4 -6.6 3.4 -9.8 1.9 -10 0.3 -7.2 -1.9 \
@@ -100,7 +100,8 @@ pub(super) fn plate(key: &str, frame: Rect, condition: Condition) -> Item {
         .shapes(icon.into_iter().filter(|_| has_sign))
 }
 
-/// Returns a sensor with its last request, its number of tries, and an hourglass while it waits.
+/// Draws a sensor with its last request, the number of times it has sent that request, and an
+/// hourglass while it waits for the reply.
 fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let id = ctx.raft.sensor(number);
     let (asked, outage) = (ctx.plant.asked[id.index()], things::outage(ctx.shot.status(id)));

@@ -1,4 +1,5 @@
-//! Positions of the scene's elements for each stage size, and the tracks between them.
+//! Positions of the scene's elements for each stage size, and the tracks (the paths that messages
+//! follow) between them.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::state_machine_replication::{Raft, Replication};
@@ -6,13 +7,14 @@ use crate::sim::NodeId;
 
 /// The radius of the smallest nodes, which show only their letter.
 pub(super) const SMALL: f64 = 15.0;
-/// Offsets of the control point that are tried for a track, in order of preference.
+/// The bends to try for a track, in order of preference. Each is the distance of the curve's
+/// control point from the straight line. Positive values bend toward the center of the ring.
 const BENDS: [f64; 9] = [0.0, 50.0, -50.0, 100.0, -100.0, 160.0, -160.0, 230.0, -230.0];
 
 /// The dimensions of the log table.
 pub(super) struct Grid {
     pub frame: Rect,
-    /// The area of the tiles.
+    /// The area that holds the log entries, each of which is drawn as a tile.
     pub cells: Rect,
     /// The height of a row.
     pub pitch: f64,
@@ -20,7 +22,8 @@ pub(super) struct Grid {
     pub columns: u32,
 }
 
-/// An end of a track: a center, and the distance from it at which the track starts.
+/// An end of a track: the center of a participant, and the distance from that center at which the
+/// track starts.
 type Port = (Point, f64);
 
 pub(super) struct Layout {
@@ -167,8 +170,8 @@ impl Layout {
     }
 }
 
-/// Spreads the nodes over an ellipse that fills `ring`. Node C, which leads first with the default
-/// seed, is nearest to the sensors.
+/// Spreads the nodes over an ellipse that fills `ring`. Node C, which is the first leader with the
+/// default seed, is placed nearest to the sensors.
 fn ring_of(count: u16, ring: Rect) -> Vec<Point> {
     match count {
         1 => return vec![ring.center()],
@@ -184,7 +187,8 @@ fn ring_of(count: u16, ring: Rect) -> Vec<Point> {
     unit.iter().map(place).collect()
 }
 
-/// Returns the frame of a sensor. The first half is above the machine, and the rest below.
+/// Returns the frame of the sensor with the 0-based index `at`. The first half of the `count`
+/// sensors are above the machine, and the rest are below it.
 fn sensor(at: u16, count: u16, room: Room) -> Rect {
     let (x, width, height, margin) = match (room, count) {
         (Room::Wide, ..=2) => (14.0, 128.0, 46.0, 44.0),
@@ -203,7 +207,7 @@ fn sensor(at: u16, count: u16, room: Room) -> Rect {
 }
 
 fn grid(raft: &Raft, room: Room) -> Grid {
-    // The frame, and the tile area at its maximum height.
+    // The table's frame, the area of its entries at maximum height, and the number of columns.
     let (frame, cells, columns) = match room {
         Room::Wide => {
             (Rect::new(658.0, 8.0, 376.0, 330.0), Rect::new(704.0, 62.0, 280.0, 212.0), 5)
@@ -222,8 +226,8 @@ fn grid(raft: &Raft, room: Room) -> Grid {
     if raft.replication == Replication::Raft {
         return Grid { frame, cells, pitch, columns };
     }
-    // Without replication, drop the space for the counts, and give up two columns so that the
-    // states can be spelled out.
+    // Without replication, no vote or replica counts are shown below the table, so remove their
+    // space. Also give up two columns, so that each node's machine state fits as a word.
     cells.width -= 2.0 * cells.width / f64::from(columns);
     frame.height = cells.bottom() + 8.0 - frame.y;
     Grid { frame, cells, pitch, columns: columns - 2 }

@@ -40,7 +40,7 @@ fn event_color(event: Event) -> Color {
     }
 }
 
-/// Returns the name under a listener, or the word for its outage.
+/// Returns the name under a listener, or a word such as "crashed" if it is not running.
 fn caption(ctx: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
     match things::outage(ctx.shot.status(id)) {
         Some((word, color, _)) => Shape::text(at, word, MIN_SIZE).bold().fill(color),
@@ -98,7 +98,8 @@ fn database(ctx: &SceneContext<'_>) -> Item {
         .children(sign)
 }
 
-/// Returns the operator's card: a heading, the latest update, and its color.
+/// Returns the content of the card beside the operator, which shows what the operator last learned:
+/// a heading, the text and its color.
 fn knowledge(ctx: &SceneContext<'_>) -> Option<(&'static str, String, Color)> {
     let (id, node) = (ctx.raft.operators(), ctx.shot.world.node(ctx.raft.operators()));
     if let Some((word, color, _)) = things::outage(ctx.shot.status(id)) {

@@ -1,4 +1,5 @@
-//! Draws messages: labeled capsules for important ones, and dots for routine traffic.
+//! Draws messages: important ones as capsules (rounded boxes with a label), and routine traffic as
+//! dots.
 
 use super::network::Crack;
 use super::tally::{self, Count};
@@ -13,7 +14,8 @@ use crate::patterns::state_machine_replication::text::{self, letter, names};
 use crate::run::trace::RecordKind;
 use crate::sim::{NodeId, Span};
 
-/// Only the latest messages are drawn; a paused node can have thousands waiting.
+/// Maximum number of messages to draw, starting with the latest. A paused node can have thousands
+/// waiting.
 const DRAWN_MAX: usize = 80;
 
 pub(super) fn add_messages(
@@ -41,7 +43,7 @@ pub(super) fn add_messages(
         let crack = crack.filter(|_| is_internal && ctx.shot.is_cut(sent.from, sent.to));
         let is_dot = cargo.label.is_empty();
         match crack.and_then(|it| it.crossing(&track)) {
-            // The cross on the track already marks where routine traffic ends.
+            // Do not draw a lost dot. The cross on the cut track already shows where it ends.
             Some(_) if is_lost && is_dot => {}
             Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), cargo),
             Some(share) if is_dot && flight.is_under_way() => {
@@ -55,8 +57,9 @@ pub(super) fn add_messages(
     add_lingering(ctx, scene);
 }
 
-/// Returns whether a message is worth drawing. Losses would pile up, so only entries that were
-/// lost recently and requests to a crashed node stay in view.
+/// Returns whether a message is worth drawing. Lost messages would pile up, so most are drawn only
+/// at the instant of their loss. Two kinds stay in view a little longer: AppendEntries with
+/// entries, and requests to a crashed node.
 fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
     let is_hidden = |id: NodeId| id >= ctx.raft.stream() && !listeners::is_shown(ctx, id);
     if is_hidden(sent.from) || is_hidden(sent.to) {
@@ -79,15 +82,17 @@ fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &Sent<'_, Raft>) ->
     }
 }
 
-/// Returns the first `share` of a track, but no less than the minimum track length.
+/// Returns the beginning of `track`, up to the fraction `share` of its length. The result is never
+/// shorter than the minimum track length.
 fn shortened(ctx: &SceneContext<'_>, track: &Track, share: f64) -> Track {
     let share = share.max(ctx.layout.shortest() / track.length());
     let points = (1..=12).map(|step| track.at(share * f64::from(step) / 12.0));
     points.fold(Track::from(track.at(0.0)), Track::line_to)
 }
 
-/// Returns whether a message stays in view on arrival: one of the separate answers that the
-/// operator gets without replication, or the entries that overwrite a log.
+/// Returns whether a message stays in view after it has arrived. That applies to each node's reply
+/// to the operator when there is no replication, and, under the cue `OVERWRITTEN`, to the
+/// AppendEntries that overwrite a log.
 fn lingers(ctx: &SceneContext<'_>, sent: &Sent<'_, Raft>) -> bool {
     if ctx.shot.has_cue(cue::OVERWRITTEN) {
         let is_append = matches!(sent.message, Message::Append { .. });
@@ -139,7 +144,8 @@ fn cargo(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Car
         Message::Voted { .. } => Cargo::new(format!("Vote for {}", letter(sent.to)), "Vote"),
         Message::Append { prev, entries, .. } => append(ctx, counts, sent, prev.index, entries),
         Message::Accepted { matched, .. } => stored(ctx, counts, sent, *matched),
-        // Only the rejection of an earlier term carries no round.
+        // Round 0 marks the rejection of a message from an earlier term. A log mismatch echoes the
+        // message's round instead.
         Message::Rejected { term, round: 0, .. } if is_newer(ctx, *term, sent.to) => {
             Cargo::new(format!("Rejected: term {term}"), "No").colored(Color::Bad)
         }
@@ -168,8 +174,9 @@ fn is_newer(ctx: &SceneContext<'_>, term: u32, than: NodeId) -> bool {
     ctx.shot.world.node(than).server().is_some_and(|server| server.term < term)
 }
 
-/// Returns the capsule for AppendEntries, with a tile for its entry. Only the longest track of a
-/// broadcast shows the message's name. In a chapter none does, so that all copies look alike.
+/// Returns the capsule for AppendEntries, with a tile for its entries. Of the messages in one
+/// broadcast, only the one that travels farthest also shows the name "AppendEntries". In a chapter
+/// none does, so that all of them look alike.
 fn append(
     ctx: &SceneContext<'_>,
     counts: &[Count],
@@ -206,8 +213,8 @@ fn append(
     Cargo { cells, ..Cargo::new(names::kind(sent.message), tile).colored(color) }
 }
 
-/// Returns the capsule for a successful response, labeled only if it adds to the leader's current
-/// count.
+/// Returns the capsule for a successful AppendEntries response. It is labeled only if it
+/// acknowledges a new copy of the entry whose copies the leader is counting.
 fn stored(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
     let record = ctx.shot.trace.record(sent.sent_by);
     let has_written =

@@ -1,4 +1,5 @@
-//! The scene: the machine with its sensors, the ring of nodes, and all logs in one table.
+//! Draws the scene: the factory machine with its sensors, the ring of nodes, and a table with the
+//! logs of all nodes.
 
 mod factory;
 mod layout;
@@ -27,7 +28,8 @@ use layout::Layout;
 use plant::{Condition, Plant};
 pub(super) use remarks::cue;
 
-/// Cue: messages that a chapter does not explain are dots, and unused listeners are hidden.
+/// Cue for chapters: draw the messages that a chapter does not explain as dots, and hide the
+/// operator, the event stream and the database unless they take part.
 pub(super) const GUIDED: &str = "guided";
 /// Cue: label one of the election timers.
 pub(super) const TIMER: &str = "timer";
@@ -35,7 +37,7 @@ pub(super) const TIMER: &str = "timer";
 /// The background of the stage.
 const BACKGROUND: Color = Color::Material("--bg");
 
-/// Returns the color of a term. Term 0 has none.
+/// Returns the color of a term. Term 0 gets the neutral ink color.
 fn term_color(term: u32) -> Color {
     term.checked_sub(1).map_or(Color::Ink, |term| Color::Id((term % 5) as u16))
 }
@@ -71,7 +73,8 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
     Some(scene)
 }
 
-/// Draws the machine beside the answers of the first two nodes.
+/// Draws the picture for the home page: the machine, and the state that each of the first two nodes
+/// reports for it.
 pub(super) fn poster(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Item> {
     let mut items = vec![factory::body(Point::new(78.0, 90.0), 0.86, &Plant::of(raft, shot))];
     for (id, y) in raft.servers().zip([30.0, 86.0]) {
@@ -109,7 +112,7 @@ impl<'s> SceneContext<'s> {
         if self.is_down(id) { &server.disk.log } else { &server.log }
     }
 
-    /// Returns whether a node is running and takes part.
+    /// Returns whether `id` is a server that is running and not halted for repair.
     fn works(&self, id: NodeId) -> bool {
         let server = self.shot.world.node(id).server();
         self.shot.status(id) == Status::Up && server.is_some_and(|it| it.role != Role::Halted)

@@ -1,4 +1,5 @@
-//! Draws the connections: tracks in use, cut links, and the crack that marks a partition.
+//! Draws the connections between participants: those in use, those that are cut, and the jagged
+//! line (the crack) that marks a partition.
 
 use super::tally::Count;
 use super::{BACKGROUND, SceneContext, cue, listeners};
@@ -16,11 +17,13 @@ pub(super) struct Crack {
 }
 
 impl Crack {
-    /// Returns the crack, if a single line separates exactly the nodes whose links are cut.
+    /// Returns the crack, if the nodes are split into two groups that a single line across the ring
+    /// can separate.
     pub fn of(ctx: &SceneContext<'_>) -> Option<Crack> {
         let (raft, world, nodes) = (ctx.raft, ctx.shot.world, &ctx.layout.nodes);
         let is_past = ctx.shot.has_cue(cue::RECAP);
-        // After healing, identify the minority by the entries that it had to remove.
+        // After the partition has healed, no connection is cut. So identify the nodes of the
+        // minority side as those that have truncated their logs.
         let was_overwritten = |id: NodeId| {
             ctx.shot.notes().iter().any(|it| it.1 == id && matches!(it.2, Note::Cut { .. }))
         };
@@ -81,7 +84,8 @@ impl Crack {
         Item::new("crack", ring).shape(line).backdrop()
     }
 
-    /// Labels each side in the nearest free corner of the ring.
+    /// Labels each side of the partition as the majority, the minority or half, in a free corner of
+    /// the ring on that side.
     fn add_labels(&self, ctx: &SceneContext<'_>, scene: &mut Scene) {
         let (ring, floor) = (ctx.layout.ring, ctx.layout.room.area().bottom() - 16.0);
         let (left, right) = (ring.x - 6.0, ring.right() - 30.0);
@@ -113,8 +117,9 @@ impl Crack {
     }
 }
 
-/// Returns the height at which a crack continues from `end` to the left edge, if one of two sensors
-/// is cut off from the node next to the machine.
+/// Returns the y coordinate at which the crack continues from `end` to the left edge of the stage,
+/// so that it also separates a sensor. That applies if there are two sensors, and the one on the
+/// side of `end` is cut off from the leftmost node.
 fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
     let layout = &ctx.layout;
     let [upper, lower] = layout.sensors[..] else { return None };

@@ -85,7 +85,8 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
     item
 }
 
-/// Returns what remains of a node's election timeout, or of a leader's lease.
+/// Returns the key and the shape of the arc around a node. The arc shows how much remains of the
+/// node's election timeout, or of a leader's lease.
 fn ring(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Shape)> {
     let (center, radius) = (ctx.layout.nodes[id.index()], ctx.layout.radius);
     let arc = |left: f64, color: Color| {
@@ -124,7 +125,8 @@ fn crown(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     Some(Item::new("crown", Rect::around(at, 26.0 * scale, 18.0 * scale)).shape(shape).backdrop())
 }
 
-/// Returns the role on a plate that hides the tracks behind it.
+/// Returns the label with a node's role. It has an opaque background, which hides the tracks behind
+/// it.
 fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     let (word, color) = remarks::tag(ctx, id).unwrap_or_else(|| role(ctx, id, server));
     if word == FOLLOWER && ctx.layout.is_narrow() {
@@ -142,7 +144,8 @@ fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     Some(Item::new(format!("role-{word}"), frame).shapes([plate, words.fill(color)]))
 }
 
-/// Returns the votes of a candidate or a new leader, or else the rate of a clock that drifts.
+/// Returns the line below a node's role: the votes of a candidate or a new leader, or else the
+/// node's clock rate if its clock drifts.
 fn second_line(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     if !ctx.layout.has_second_line || ctx.is_down(id) {
         return None;
@@ -157,7 +160,8 @@ fn second_line(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<It
     (rate != TRUE_RATE_PPM && ctx.layout.room.area().contains(clock.bounds)).then_some(clock)
 }
 
-/// Returns one pip for each voter, with a bar after the majority.
+/// Returns a row of small circles, one for each voter, of which `votes` are filled. A vertical bar
+/// follows the number of circles that make a majority.
 fn pips(center: Point, votes: usize, voters: Voters) -> Item {
     let (count, majority) = (voters.count(), voters.majority());
     let frame = Rect::around(center, 14.0 * count as f64 + 8.0, 15.0);
@@ -174,7 +178,7 @@ fn pips(center: Point, votes: usize, voters: Voters) -> Item {
         .shape(bar)
 }
 
-/// Returns the label that explains the ring of the lowest node.
+/// Returns the label "election timer", which points to the arc around the bottommost node.
 pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
     let lowest = ctx.layout.nodes.iter().reduce(|low, it| if it.y > low.y { it } else { low });
     let center = lowest.filter(|_| ctx.shot.has_cue(TIMER))?;

@@ -65,15 +65,16 @@ pub(super) enum News {
 
 pub(super) struct Plant {
     view: View,
-    /// The time of the first alert that has not been applied.
+    /// The time at which the earliest alert that has not been applied yet was sent.
     hot_since: Option<Time>,
     /// The duration of the last overheating period that has ended.
     pub overheated: Option<Span>,
     /// The angle of the large gear, in degrees.
     pub angle: f64,
-    /// The last request of each node, by its id.
+    /// The last request of each client, indexed by node id.
     pub asked: Vec<Option<Ask>>,
-    /// Number of times that each node has tried that request. A redirect does not count as a try.
+    /// Number of times that each client has sent its last request, indexed by node id. Following a
+    /// redirect does not count.
     pub tries: Vec<u32>,
     pub news: Option<News>,
 }
@@ -85,7 +86,7 @@ impl Plant {
         let mut plant =
             Plant { view, hot_since: None, overheated: None, angle: 0.0, asked, tries, news: None };
         let (mut applied, mut since) = (vec![0; cast], Time(0));
-        // The states that the machine has had since the operator's last request.
+        // For each `Status`, whether the machine has had it since the operator's last request.
         let mut had = [false; 3];
         for (event, who, note) in shot.notes() {
             match note {

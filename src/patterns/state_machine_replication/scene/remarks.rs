@@ -13,11 +13,11 @@ pub(in crate::patterns::state_machine_replication) mod cue {
     pub const TWO_NODES: &str = "two-nodes";
     /// States how many crashes clusters of odd and even size survive.
     pub const ODD_SIZE: &str = "odd-size";
-    /// Announces the partition.
+    /// States that the network will fail in this chapter.
     pub const FRESH_START: &str = "fresh-start";
     /// States that equal logs lead to equal states.
     pub const SAME_LOG: &str = "same-log";
-    /// Gives the paper's name for a request for votes.
+    /// States that each node votes once per term, and that “Vote?” is a RequestVote message.
     pub const VOTING: &str = "voting";
     /// Explains a no-op.
     pub const NO_OP: &str = "no-op";
@@ -35,13 +35,14 @@ pub(in crate::patterns::state_machine_replication) mod cue {
     pub const STEPS_DOWN: &str = "steps-down";
     /// Shows the entries that were just removed, and the messages that replace them.
     pub const OVERWRITTEN: &str = "overwritten";
-    /// States how many tries the alert took, and how long they lasted.
+    /// States how many tries the alert took, and for how long the machine overheated.
     pub const TRIES: &str = "tries";
     /// Shows where the partition was, and what each side could do.
     pub const RECAP: &str = "recap";
 }
 
-/// Builds a remark from its lines, the main one first, and a short form for phones.
+/// Builds a remark from its lines, the main one first, and a short form for phones. If the short
+/// form is empty, phones show no remark.
 fn remark(lines: &[&str], short: &str) -> Option<(Vec<String>, String)> {
     Some((lines.iter().map(|line| line.to_string()).collect(), short.to_string()))
 }
@@ -106,7 +107,8 @@ fn steps_down(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     led && ctx.leaders().all(|it| it.0 != id)
 }
 
-/// Returns the word that replaces the role of the node that a part is about.
+/// Returns a word to show instead of the role of node `id`, if the current chapter part is about
+/// that node's restart or about its stepping down.
 pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, Color)> {
     let restarts = |event: u32| {
         let record = ctx.shot.trace.record(event);
@@ -119,7 +121,8 @@ pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, C
     (is_marked && !ctx.layout.is_narrow()).then_some(("steps down", Color::Warn))
 }
 
-/// Returns the remark. It takes the place of the listeners, which these chapters do not show.
+/// Draws the remark. It takes the place of the operator, the event stream and the database, which
+/// the chapters hide.
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let ((lines, short), table) = (wording(ctx)?, ctx.layout.grid.frame);
     let is_narrow = ctx.layout.is_narrow();

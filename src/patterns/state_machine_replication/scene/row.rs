@@ -17,14 +17,15 @@ use std::ops::Range;
 /// The minimum width of a column that shows only a term.
 const DENSE: f64 = 22.0;
 
-/// The indexes that the table shows: the last ones of the longest log.
+/// The range of log indexes that the table shows. It ends with the last entry of the longest log,
+/// once that log no longer fits.
 pub(super) struct Window {
     pub first: u32,
     pub columns: u32,
     /// The width of a column.
     pub cell: f64,
-    /// Whether tiles show only their term, as in the Raft paper, so that a conflict far from the
-    /// end stays in view.
+    /// Whether tiles show only their term, as in the Raft paper. That makes room for more columns,
+    /// so that a conflict far from the end of the logs stays in view.
     pub is_dense: bool,
     left: f64,
 }
@@ -64,7 +65,8 @@ enum EntryState {
     Removed,
 }
 
-/// Returns a node's row. `removed` holds the first index and the entries that it just truncated.
+/// Draws a node's row. If the node has just truncated its log, `removed` holds the index of the
+/// first removed entry and the removed entries.
 pub(super) fn row(
     ctx: &SceneContext<'_>,
     window: &Window,
@@ -176,7 +178,8 @@ fn snapshot(frame: Rect, last: u32) -> Item {
     ])
 }
 
-/// Returns an entry in the color of its term. It is dashed until it is committed.
+/// Draws the tile of a log entry in the color of its term. Its outline is dashed until the entry is
+/// committed.
 fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item {
     let color =
         if entry_state == EntryState::Removed { Color::Bad } else { term_color(entry.term) };

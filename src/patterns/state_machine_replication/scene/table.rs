@@ -1,4 +1,5 @@
-//! The table of all logs, with the commit line and the counts below it.
+//! Draws the table of all nodes' logs, with a line that marks the committed entries, and a footer
+//! with vote and replica counts.
 
 use super::cue::OVERWRITTEN;
 use super::plant::News;
@@ -36,7 +37,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[Count]) -> Item {
     table.children(commit_line(ctx, &window, title)).children(footer(ctx, counts))
 }
 
-/// Returns the tint behind the entry that a leader is counting.
+/// Returns the highlight behind the column of the entry whose copies a leader is counting.
 fn column(ctx: &SceneContext<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
     let count = counts.iter().find(|it| it.is_current && window.indexes().contains(&it.index))?;
     let cells = ctx.layout.grid.cells;
@@ -85,7 +86,8 @@ fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
     headings
 }
 
-/// Returns the line after the last committed entry. It steps back around a conflicting entry.
+/// Returns the vertical line after the last committed entry. In the row of a node whose log
+/// conflicts with the committed entries, the line shifts left to just before the first conflict.
 fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<Item> {
     let (grid, committed) = (&ctx.layout.grid, ctx.shot.world.history().committed());
     let last = (committed.len() as u32).min(window.indexes().end - 1);
@@ -122,7 +124,8 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
     Some(item)
 }
 
-/// Returns up to two counts. A phone has one line, which two leaders share.
+/// Returns up to two status lines for the area below the logs. A phone has room for only one row,
+/// which is split in half if there are two leaders.
 fn footer(ctx: &SceneContext<'_>, counts: &[Count]) -> Vec<Item> {
     let (frame, cells) = (ctx.layout.grid.frame, ctx.layout.grid.cells);
     let (height, gap, margin) = match ctx.layout.room {

@@ -1,4 +1,5 @@
-//! The counts under the logs: votes, copies of an entry, confirmations of a read, and leases.
+//! Computes the status lines below the log table: votes received, copies of an entry, confirmations
+//! of a read, and the time left on a lease.
 
 use super::SceneContext;
 use super::cue::OVERWRITTEN;
@@ -23,11 +24,11 @@ pub(super) struct Count {
     pub is_current: bool,
 }
 
-/// One line under the logs.
+/// One status line below the log table: a short `figure` such as "3 of 5", and an explanation.
 pub(super) struct Line {
     pub key: String,
     pub figure: String,
-    /// Its explanation, from the longest wording to the shortest.
+    /// Alternative wordings of the explanation, longest first. The first that fits is shown.
     pub words: Vec<String>,
     pub color: Color,
     pub sign: Sign,
@@ -70,8 +71,9 @@ pub(super) fn counts(ctx: &SceneContext<'_>) -> Vec<Count> {
     ctx.leaders().filter_map(count).collect()
 }
 
-/// Returns the votes that a candidate has counted. For a new leader, returns a majority until it
-/// appends anything after its no-op or commits an entry of its term.
+/// Returns the number of votes that a candidate has received. A leader no longer stores its votes,
+/// so a new leader gets the size of a majority. It counts as new until it appends anything after
+/// its no-op or commits an entry of its term.
 pub(super) fn votes(ctx: &SceneContext<'_>, server: &Server) -> Option<usize> {
     let voters = ctx.raft.voters(server);
     match &server.role {
@@ -92,7 +94,8 @@ pub(super) fn lease_left(ctx: &SceneContext<'_>, id: NodeId, server: &Server) ->
     server.lead()?.lease.0.left(ctx.shot.world.slot(id).clock.stopwatch(ctx.shot.now()))
 }
 
-/// Returns the entries that nodes have removed at the current instant, each with the first index.
+/// Returns the log truncations at the current instant, each as (node, index of the first removed
+/// entry, removed entries).
 pub(super) fn removed<'s>(ctx: &SceneContext<'s>) -> Vec<(NodeId, u32, &'s [Entry])> {
     let recent = ctx.shot.notes().iter().rev();
     let recent = recent.take_while(|it| ctx.shot.trace.record(it.0).time == ctx.shot.now());
@@ -110,7 +113,8 @@ pub(super) fn lines(ctx: &SceneContext<'_>, counts: &[Count]) -> Vec<Line> {
     if counts.len() < 2 {
         lines.extend(elections(ctx));
     }
-    // While one leader is counting, show a rival leader's count next to it.
+    // If any leader's count is current, the counts of all leaders go near the top, so that rival
+    // leaders appear together. Otherwise they go last.
     let is_current = counts.iter().any(|count| count.is_current);
     if is_current { &mut lines } else { &mut settled }.extend(copies);
     for (id, server) in ctx.leaders() {
@@ -163,8 +167,8 @@ fn copies(ctx: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line>
         return None;
     }
     if ctx.shot.has_cue(OVERWRITTEN) {
-        // Hide the count, because the new entry has the same name as the removed entry that this
-        // part explains.
+        // Hide the count in the chapter part about overwritten entries. The counted entry has the
+        // same name as the removed one, so the two would be confused.
         return None;
     }
     let is_old = entry.is_some_and(|entry| entry.term < server.term);
@@ -180,7 +184,8 @@ fn copies(ctx: &SceneContext<'_>, count: &Count, leaders: usize) -> Option<Line>
     let name = named.map_or_else(|| format!("entry {}", count.index), names::entry);
     let mut figure = share(count.stored.len(), voters);
     if leaders > 1 {
-        // A phone has no room for a two-digit term.
+        // Name the leader by its term, or by its letter from term 10 on, because a phone has no
+        // room for two digits.
         figure = match server.term {
             term @ ..10 => format!("term {term}: {figure}"),
             _ => format!("{}: {figure}", letter(count.leader)),

@@ -1,4 +1,5 @@
-//! Checks the chapters' claims and each variant's state against the runs and their pictures.
+//! Tests that the scenes show what the chapters' texts claim, and that each variant of the protocol
+//! shows its own state, such as a snapshot or a lease.
 
 use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::{Direction, Lesson};
@@ -40,7 +41,7 @@ fn shown(scene: &Scene, key: &str) -> String {
     words(scene.item(key).or_else(|| rows.find(|row| row.key == key)).expect(key))
 }
 
-/// Returns the State column.
+/// Returns the words in the State column of the log table, one for each node.
 fn states(scene: &Scene) -> Vec<&str> {
     let rows = scene.item("logs").expect("the table").children.iter();
     let rows = rows.filter(|row| row.key.starts_with("row-"));

@@ -1,10 +1,13 @@
-//! The messages, timers, commands and notes of the coordinator and the participants. Their wording
-//! is in `text.rs`.
+//! The messages, timers, commands and notes of the coordinator, the participants and the backups.
+//! Their wording is in `text/events.rs` and `text/names.rs`.
+//!
+//! A prefix such as "Three-phase:" or "Saga:" marks a variant that only this protocol uses.
 
 use super::record::{Changes, Decision, Task, Tx};
 use crate::sim::{NodeId, Span};
 
-/// A message.
+/// A message between nodes. `tx` is the transaction that it is about, and `change` is an amount in
+/// dollars to add to the recipient's balance (negative for a debit).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// Asks a participant to prepare `change`. `peers` lists all participants.
@@ -19,7 +22,7 @@ pub enum Message {
     Abort { tx: Tx },
     /// Acknowledges that the decision is in the sender's log.
     Ack { tx: Tx, decision: Decision },
-    /// A decision request.
+    /// Asks the recipient whether the transaction was committed or aborted (a decision request).
     Ask { tx: Tx },
     /// A reply to a decision request: the sender is prepared and in doubt too.
     Uncertain { tx: Tx },
@@ -27,12 +30,13 @@ pub enum Message {
     Precommit { tx: Tx },
     /// Three-phase: acknowledges that PRECOMMIT is in the sender's log.
     Ready { tx: Tx },
-    /// Without a protocol and in a saga: asks a node to apply `change` to its account.
+    /// With `protocol=none` and in a saga: asks a node to apply `change` to its account. A `change`
+    /// of 0 only reads the balance, for an audit.
     Move { tx: Tx, change: i64 },
-    /// Without a protocol and in a saga: confirms the change. Carries the current balance or, for a
-    /// read, the balance that was read.
+    /// With `protocol=none` and in a saga: confirms a `Move`. Carries the current balance or, for
+    /// an audit, the balance at the time of the read.
     Moved { tx: Tx, balance: i64 },
-    /// Without a protocol and in a saga: rejects a debit for insufficient funds.
+    /// With `protocol=none` and in a saga: rejects a debit for insufficient funds.
     Refused { tx: Tx },
     /// Saga: asks a node to undo its step by applying `change`.
     Compensate { tx: Tx, change: i64 },
@@ -45,7 +49,8 @@ pub enum Message {
     /// Replicated coordinator: Paxos phase 1a (prepare). A backup that takes over asks the others
     /// to report what they accepted and to ignore lower ballots.
     Ballot { tx: Tx, ballot: u16 },
-    /// Replicated coordinator: Paxos phase 1b. `had` is the ballot and decision accepted earlier.
+    /// Replicated coordinator: Paxos phase 1b (promise). `had` is the ballot and decision of the
+    /// last proposal that the sender accepted before `ballot`, if any.
     Promise { tx: Tx, ballot: u16, had: Option<(u16, Decision)> },
     /// Replicated coordinator: Paxos phase 2a, which proposes a decision.
     Accept { tx: Tx, ballot: u16, decision: Decision },
@@ -63,18 +68,19 @@ impl Message {
     }
 }
 
-/// A timer.
+/// A timer that a node sets for one transaction.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// Coordinator: the vote timeout.
     Deadline(Tx),
     /// Coordinator: resends the last request to the nodes that have not replied.
     Resend(Tx),
-    /// A node in doubt requests the decision.
+    /// Participant in doubt: sends or repeats its decision request.
     Ask(Tx),
-    /// Three-phase: the coordinator has been silent for too long.
+    /// Three-phase: the coordinator has been silent for too long, so this participant takes over. A
+    /// backup coordinator uses the same timer to wait for its turn to take over.
     Silence(Tx),
-    /// Three-phase: the timeout for replies.
+    /// Three-phase: a participant that took over stops waiting for the replies of its peers.
     Tally(Tx),
     /// Saga: the timeout for a step's reply.
     Step(Tx),
@@ -107,29 +113,32 @@ pub enum Vote {
 pub enum Why {
     /// Every node voted yes.
     AllYes,
-    /// This node voted no.
+    /// The given node voted no.
     Refused(NodeId),
-    /// Only `had` of `of` votes arrived within `waited`.
+    /// The vote timeout expired after `waited`, when only `had` votes had arrived out of the `of`
+    /// that were needed.
     TimedOut { had: u16, of: u16, waited: Span },
-    /// The log has no decision after a crash.
+    /// The coordinator restarted after a crash and found no decision in its log.
     Recovered,
-    /// The log has this decision after a crash.
+    /// The coordinator restarted after a crash and found this decision in its log.
     Logged,
-    /// This node sent the decision.
+    /// The given node sent the decision.
     Told(NodeId),
-    /// The participant voted no, or had not voted when a peer asked it.
+    /// The participant aborted on its own: it voted no, or it had not voted yet when a peer asked
+    /// it for the decision.
     OwnWill,
     /// Three-phase: the node took over from the coordinator and ran the termination protocol.
     Terminated,
     /// With the never-guess rule disabled: the participant timed out while in doubt.
     Impatience,
-    /// With the all-votes rule disabled: `had` of `of` participants voted yes.
+    /// With the `all-votes` rule disabled: the coordinator commits although only `had` participants
+    /// out of `of` voted yes.
     SomeYes { had: u16, of: u16 },
     /// Saga: every step is done.
     AllDone,
-    /// Saga: this node rejected its step.
+    /// Saga: the given node rejected its step.
     Rejected(NodeId),
-    /// Saga: this node did not reply in time.
+    /// Saga: the given node did not reply in time.
     NoAnswer(NodeId),
     /// Replicated coordinator: a majority accepted the proposal of a node that took over.
     Majority,
@@ -140,9 +149,10 @@ pub enum Why {
 pub enum Note {
     /// A transaction begins.
     Begun { tx: Tx, task: Task, changes: Changes },
-    /// A participant waits for the account's lock.
+    /// `tx` has to wait for the account's lock, which the transaction `behind` holds.
     Queued { tx: Tx, behind: Tx },
-    /// A participant writes PREPARED and, unless that rule is off, locks the account.
+    /// A participant writes PREPARED. `locks` is whether it also locks the account, which it does
+    /// unless the `lock` rule is disabled.
     Preparing { tx: Tx, locks: bool },
     /// A participant votes.
     Voted { tx: Tx, vote: Vote },
@@ -150,30 +160,34 @@ pub enum Note {
     Verdict { tx: Tx, decision: Decision, why: Why },
     /// A participant applies a decision, which leaves it with `balance`.
     Applied { tx: Tx, decision: Decision, why: Why, balance: i64 },
-    /// A participant in doubt requests the decision.
+    /// A participant in doubt asks the coordinator for the decision. `peers` is whether it also
+    /// asks the other participants.
     InDoubt { tx: Tx, peers: bool },
     /// A transfer from an account to itself was requested.
     Pointless { bank: NodeId },
-    /// None of the nodes that a participant can ask knows the decision.
+    /// Every other participant has replied that it is in doubt too, so this one has to keep
+    /// waiting.
     Blocked { tx: Tx },
     /// Three-phase: a participant has precommitted.
     Precommitted { tx: Tx },
     /// Three-phase: a participant takes over from the coordinator.
     TakesOver { tx: Tx },
-    /// Every node has acknowledged.
+    /// The coordinator closes the transaction, because it waits for no further reply.
     Ended { tx: Tx, decision: Decision },
     /// A node has restarted, with `open` unfinished transactions in its log.
     Recovered { open: u32 },
-    /// Without a protocol and in a saga: a debit or credit is done.
+    /// With `protocol=none` and in a saga: a debit or credit is applied, which leaves the account
+    /// with `balance`. A `change` of 0 is a read for an audit.
     Moved { tx: Tx, change: i64, balance: i64 },
-    /// Without a protocol: the debit was refused.
+    /// With `protocol=none`: the debit was refused.
     Denied { tx: Tx },
     /// An audit found this total.
     Audited { tx: Tx, sum: i64 },
     /// Saga: `amount` cannot be spent until the transfer is complete.
     Pending { tx: Tx, amount: i64 },
-    /// Saga: a step is undone by `change`, or canceled before it ran. `seen` is another transaction
-    /// that used the account in between.
+    /// Saga: a step is undone by applying `change`. If `change` is 0, the step is canceled before
+    /// it ran. `seen` is another transaction that used the account between the step and its
+    /// compensation.
     Compensated { tx: Tx, change: i64, balance: i64, seen: Option<Tx> },
     /// Saga: a pending credit can now be spent.
     Released { tx: Tx },

@@ -1,6 +1,7 @@
 //! Two-phase commit, illustrated by transfers between accounts on different nodes.
 //!
-//! `C` is the coordinator, `N1` and `N2` are participants, and `═▶ log` is a forced write (fsync):
+//! `C` is the coordinator, and `N1` and `N2` are participants. To *force* a record, shown as `═▶
+//! log`, means to append it to the log and wait until it is on disk (fsync):
 //!
 //! ```text
 //!             C ──PREPARE──▶ N1 N2     each validates, locks, forces PREPARED …
@@ -10,21 +11,24 @@
 //!             C ◀────ACK──── N1 N2     END: no node will ask again; once it is on disk, C forgets
 //! ```
 //!
-//! Either all participants commit or none does (Gray 1978; Lampson and Sturgis 1979). The cost is
-//! the window between the vote and the decision: if the coordinator is down, a participant in that
-//! window is blocked with its account locked. Presumed abort saves messages and forced writes
+//! Either all participants commit or none does (Gray 1978; Lampson and Sturgis 1979). The price is
+//! blocking: between its yes vote and the decision, a participant is *in doubt*. If the coordinator
+//! goes down then, the participant has to wait with its account locked.
+//!
+//! There are three variants of the basic protocol. Presumed abort saves messages and forced writes
 //! (Mohan, Lindsay and Obermarck 1986). Cooperative termination unblocks some participants by
 //! asking their peers (Bernstein, Hadzilacos and Goodman 1987). Three-phase commit never blocks,
 //! but nodes can disagree when a partition looks like a crash (Skeen 1981).
 //!
-//! A saga (Garcia-Molina and Salem 1987) has neither votes nor locks, and gives up isolation: see
-//! `saga`. If the coordinator's decision is replicated, a backup can take over instead of waiting
-//! for it: see [`replicas`].
+//! There are two other ways to avoid blocking. A saga (Garcia-Molina and Salem 1987) has neither
+//! votes nor locks, and gives up isolation: see `saga`. If the coordinator's decision is
+//! replicated, a backup can take over, so the participants need not wait for the coordinator: see
+//! [`replicas`].
 //!
-//! Simplifications: each node has one account, which is locked as a whole. There is no read-only
-//! optimization, so an audit is a full transaction that changes nothing. Participants never
-//! truncate their logs. The vote timeout resolves deadlocks. A saga has one coordinator, and all of
-//! its steps can be compensated.
+//! Simplifications: each participant has one account, which is locked as a whole. There is no
+//! read-only optimization, so an audit (the sum of all balances) is a full transaction that changes
+//! nothing. Participants never truncate their logs. The vote timeout resolves deadlocks. A saga has
+//! one coordinator, and all of its steps can be compensated.
 
 pub mod algorithm;
 mod cards;
@@ -88,10 +92,10 @@ settings! {
         concurrent: u32, range(|_| (1, 4)), default(|_| Value::Number(1));
     }
     and {
-        /// The amount of each scripted transfer.
+        /// The amount of each scripted transfer, in dollars.
         amount: i64 = dollars("amount", |_| (1, 1_000_000), |_| Value::Number(1_000)),
             |it: &Values| it.number("amount");
-        /// The initial balance of every account.
+        /// The initial balance of every account, in dollars.
         balance: i64 = dollars("balance", |_| (0, 1_000_000), |_| Value::Number(2_500)),
             |it: &Values| it.number("balance");
         /// The distribution of message delays.
@@ -115,8 +119,8 @@ settings! {
                 true => <u16 as Setting>::read(it, "coordinators"),
                 false => 1,
             };
-        /// A deliberately disabled rule. This setting predates `off` and keeps the first release's
-        /// names.
+        /// A deliberately disabled rule. `off` can disable the same rules, but this setting is
+        /// older, and its values keep the names that they had in the first release.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
@@ -127,8 +131,9 @@ fn dollars(id: &str, range: fn(&Values) -> (i64, i64), default: fn(&Values) -> V
     <u32 as Setting>::param(said_of(id, SETTINGS)).range(range).default(default)
 }
 
-/// Whether the protocol supports a replicated coordinator. Replication is useless if other nodes
-/// can decide without the coordinator, or if there is no decision.
+/// Whether the chosen protocol supports a replicated coordinator, which only the basic and the
+/// presumed-abort protocol do. In the others, replication is useless: either the participants can
+/// decide without the coordinator, or there is no vote to decide on.
 fn can_be_replicated(values: &Values) -> bool {
     matches!(values.choice("protocol"), Variant::Basic | Variant::PresumedAbort)
 }
@@ -175,11 +180,13 @@ choice! {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments: a link for each claim, in claim order, and for each broken rule.
+/// The experiments. Each is a link that demonstrates one of the pattern's numbered claims (`claim`)
+/// or shows what goes wrong when a rule is disabled (`broken`).
 ///
-/// With constant delays of 10 ms and forced writes of 10 ms, the default transfer has this
-/// timeline: PREPARE arrives at 15 ms, PREPARED is durable at 25, and YES arrives at 35. COMMIT is
-/// durable at 45, arrives at 55, is durable at the participants at 65, and is acknowledged at 75.
+/// The fault times in the links follow the timeline of the default transfer, with constant delays
+/// of 10 ms and forced writes of 10 ms. The transfer is requested at 5 ms. PREPARE arrives at 15,
+/// PREPARED is durable at 25, and YES arrives at 35. COMMIT is durable at 45, arrives at 55, is
+/// durable at the participants at 65, and is acknowledged at 75.
 const PRESETS: &[Preset] = &[
     WORDS.claim(1, "both-yes", "latency=constant"),
     WORDS.claim(2, "one-no", "latency=constant&amount=3000"),
@@ -368,7 +375,8 @@ impl Lesson for TwoPhaseCommit {
         }
     }
 
-    /// The settling time is long enough for a participant to request a lost decision several times.
+    /// Keeps the run going after the last intervention for long enough that a participant can
+    /// request a lost decision several times.
     fn settle(&self) -> Span {
         Span(self.vote_timeout.0 + self.retry.0 * 10)
     }
@@ -408,8 +416,8 @@ impl Lesson for TwoPhaseCommit {
             spec("share", text::SHARE, &[FROM, AMOUNT]),
             spec("audit", text::AUDIT, &[]),
         ];
-        // `collect` debits several accounts, so it needs a protocol. Without one, one account could
-        // be debited although another cannot pay.
+        // `collect` debits several accounts, so it is not offered with `protocol=none`. There, one
+        // account could be debited although another cannot pay.
         if self.variant != Variant::None {
             all.push(spec("collect", text::COLLECT, &[TO, AMOUNT]));
         }
@@ -457,8 +465,8 @@ impl Lesson for TwoPhaseCommit {
         }
     }
 
-    /// Returns the size of a message: a 24-byte header (from, to, kind, transaction), 8 bytes per
-    /// amount and 2 per node id.
+    /// Returns the size of a message in bytes: 24 for the header (from, to, kind, transaction), 8
+    /// per amount and 2 per node id.
     fn bytes(message: &Message) -> u64 {
         24 + match message {
             Message::Prepare { peers, .. } => 8 + 2 * peers.len() as u64,
@@ -466,7 +474,7 @@ impl Lesson for TwoPhaseCommit {
             | Message::Move { .. }
             | Message::Moved { .. }
             | Message::Compensate { .. } => 8,
-            // A ballot has 2 bytes, and a decision 1.
+            // A ballot takes 2 bytes, and a decision takes 1 byte.
             Message::Ballot { .. } | Message::Accepted { .. } => 2,
             Message::Accept { .. } => 3,
             Message::Promise { .. } => 5,
@@ -490,7 +498,8 @@ impl Lesson for TwoPhaseCommit {
         corrections::is_corrected(moment)
     }
 
-    /// A transfer is complete, whether committed or aborted, when its coordinator may forget it.
+    /// Marks the start and the end of each transaction. It ends, whether committed or aborted, when
+    /// the coordinator may forget it. With presumed abort, an abort ends as soon as it is decided.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
         let op = |tx: &Tx| OpId { at: COORDINATOR, number: tx.0 };
         let presumes = self.variant == Variant::PresumedAbort;

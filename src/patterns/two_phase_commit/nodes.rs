@@ -1,9 +1,9 @@
 //! The `Protocol` implementation: the nodes of a run, their recovery after a crash, and the
 //! dispatch of inputs to the coordinator, participants and backups.
 //!
-//! A node's state is the result of replaying its log, plus volatile bookkeeping of what it is
-//! waiting for. A crash therefore loses exactly that bookkeeping and the tail of the log that was
-//! not durable.
+//! A node's state has two parts: the state that it can rebuild by replaying its log, and in-memory
+//! records of what it is waiting for. A crash loses the second part, and also the log records that
+//! were not on disk yet.
 
 use super::algorithm::{Line, switched_off};
 use super::coordinator::Desk;
@@ -19,7 +19,7 @@ use crate::sim::{
     Context, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
 };
 
-/// The coordinator.
+/// The id of the coordinator. The participants have the next ids, followed by the backups.
 pub const COORDINATOR: NodeId = NodeId(0);
 
 /// Whether a node is on its first boot or has restarted.
@@ -133,9 +133,11 @@ impl Protocol for TwoPhaseCommit {
         history.record(now, who, note);
     }
 
-    /// Whether `message` may still restore a violated guarantee, because it is the only record of a
-    /// change. A protocol with every rule enabled must not depend on a single message, so this
-    /// returns false for it, and its violations are reported immediately.
+    /// Whether `message`, which is still in flight, may restore a violated guarantee. That is the
+    /// case if it is the only record of a balance change that `to` has yet to apply.
+    ///
+    /// This allowance applies only with `protocol=none` or with a rule disabled. An intact protocol
+    /// must not depend on a single message, so its violations are reported immediately.
     fn may_restore(
         &self,
         world: &World<Self>,
@@ -153,7 +155,8 @@ impl Protocol for TwoPhaseCommit {
         guarantees::all(self)
     }
 
-    /// Retries are background traffic: a node retries forever if its peer stays down.
+    /// Treats the messages and timers of retries as background traffic, which does not keep a run
+    /// going. A node retries forever if its peer stays down.
     fn background(&self, routine: Routine<'_, Self>) -> bool {
         match routine {
             Routine::Timer(timer) => matches!(timer, Timer::Ask(_) | Timer::Resend(_)),
@@ -190,14 +193,16 @@ impl TwoPhaseCommit {
         !switched_off(self).meets(line.into())
     }
 
-    /// Highlights an enabled rule at the point where its wait ends. Does not affect control flow.
+    /// Highlights `line` in the pseudocode, unless it is disabled. Does not affect control flow.
+    /// Mostly used when the wait that a rule demands, such as an fsync, is over.
     pub(super) fn highlight(&self, line: Line, io: &mut Context<'_, Self>) {
         if self.is_enabled(line) {
             io.line(line);
         }
     }
 
-    /// Whether a rule that would make the node wait here is disabled. If so, highlights its line.
+    /// Whether the rule `line`, which would make the node wait here, is disabled. If so, highlights
+    /// the line, to show where the rule was skipped.
     pub(super) fn skips_rule(&self, line: Line, io: &mut Context<'_, Self>) -> bool {
         let is_off = !self.is_enabled(line);
         if is_off {
@@ -206,7 +211,8 @@ impl TwoPhaseCommit {
         is_off
     }
 
-    /// Whether a coordinator reads its log after a restart. In a saga this cannot be disabled.
+    /// Whether the coordinator reads its log after a restart. A saga's coordinator always does; for
+    /// the others, the `read-log` rule can be disabled.
     pub(super) fn reads_log(&self) -> bool {
         self.variant == Variant::Saga || self.is_enabled(Line::ReadLog)
     }

@@ -1,9 +1,10 @@
-//! A participant: locks its account, forces PREPARED, votes, and then applies the decision exactly
-//! once.
+//! A participant: locks its account, writes PREPARED to disk, votes, and then applies the decision
+//! exactly once. To *force* a record means to append it to the log and wait for an fsync.
 //!
-//! A decision takes effect when its record is written, and is acknowledged when the record is
-//! durable. The lock can be released immediately, because the next holder forces a later record in
-//! the same log.
+//! A participant applies a decision and releases the lock as soon as it appends the decision's
+//! record, but acknowledges only once that record is on disk. Releasing the lock early is safe: the
+//! next transaction forces a later record in the same log, which makes the earlier record durable
+//! too.
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Vote, Why};
@@ -32,7 +33,8 @@ pub struct Bank {
     pub done: SortedMap<Tx, Decision>,
     /// The transactions waiting for the lock, which is granted in order of id.
     pub queue: SortedMap<Tx, Waiting>,
-    /// Decision requests from peers, to be answered when the record is durable.
+    /// The peers that asked for a decision whose record is not on disk yet, each with the
+    /// transaction. They are answered once the record is durable.
     pub asked: SortedSet<(Tx, NodeId)>,
 }
 
@@ -47,11 +49,14 @@ pub struct Hold {
     pub stage: Stage,
     /// Whether the participant has restarted since it voted.
     pub since: Since,
-    /// Whether a decision request is unanswered.
+    /// Whether the coordinator has already been asked for the decision, so that the next request
+    /// also goes to the peers or the backups. Set only with cooperative termination or a replicated
+    /// coordinator.
     pub asked: bool,
     /// The peers that have replied that they are in doubt too.
     pub uncertain: SortedSet<NodeId>,
-    /// Three-phase: the peer that took over as coordinator, and to which this node has replied.
+    /// Three-phase: the participant that took over from the coordinator. It is either a peer that
+    /// has contacted this node in that role, or this node itself.
     pub backup: Option<NodeId>,
     /// Three-phase: the replies collected since this node took over.
     pub tally: Option<Tally>,
@@ -60,7 +65,7 @@ pub struct Hold {
 /// A participant's progress in an undecided transaction.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
-    /// PREPARED is being forced.
+    /// The participant waits for its PREPARED record to reach the disk, and has not voted yet.
     Preparing,
     /// The participant has voted yes.
     Prepared,
@@ -77,7 +82,7 @@ pub enum Since {
     Recovery,
 }
 
-/// A prepare request that is waiting for the lock. Volatile.
+/// A prepare request that is waiting for the lock. It is only in memory, so a crash loses it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Waiting {
     /// The balance change to apply on commit.
@@ -147,9 +152,9 @@ impl Hold {
         }
     }
 
-    /// Whether the participant has voted yes and cannot know the outcome. In three-phase commit a
-    /// precommitted participant knows it, unless it has crashed: the others may have decided
-    /// without it.
+    /// Whether the participant has voted yes and cannot know the outcome. In three-phase commit, a
+    /// precommitted participant expects a commit and is not in doubt. After a crash it is in doubt
+    /// again, because the others may have decided without it.
     pub(super) fn in_doubt(&self) -> bool {
         match self.stage {
             Stage::Preparing => false,
@@ -176,7 +181,8 @@ impl TwoPhaseCommit {
                     }
                 }
                 Record::Commit { .. } => {
-                    // With the only-once rule disabled, a second record applies the change again.
+                    // A second COMMIT record finds the transaction no longer in `held`. It applies
+                    // the change again only if the `only-once` rule is disabled.
                     let again = || log.prepared(tx).filter(|_| !self.is_enabled(Line::OnlyOnce));
                     let held = bank.held.remove(&tx).map(|hold| hold.change);
                     bank.balance += held.or_else(again).unwrap_or(0);
@@ -296,8 +302,8 @@ impl TwoPhaseCommit {
             }
         } else if let Some(hold) = bank.held.get(&tx) {
             if hold.stage != Stage::Preparing {
-                // Vote again: a crash between the record and the message may have prevented the
-                // first vote.
+                // Send the vote again. The node may have crashed after PREPARED reached the disk
+                // but before it sent the first vote.
                 io.line(Line::SendYes);
                 io.note(Note::Voted { tx, vote: Vote::Yes });
                 io.send(COORDINATOR, Message::Yes { tx, balance: bank.balance });
@@ -312,11 +318,13 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Validates a prepare request and logs the vote.
+    /// Checks that the account can cover the change. If so, locks the account and logs PREPARED;
+    /// otherwise logs REFUSED.
     ///
-    /// Both votes are forced before they are sent, even under presumed abort, where Mohan et al. do
-    /// not force a participant's abort. Here the network may redeliver an old PREPARE after a
-    /// crash, and a node that had forgotten its no vote and gained money since would then vote yes.
+    /// Either record is on disk before the vote is sent. That holds even under presumed abort,
+    /// where Mohan et al. do not force a participant's abort record. The reason is that here the
+    /// network may redeliver an old PREPARE after a crash. A node that had forgotten its no vote,
+    /// and had received money since, would then vote yes.
     fn validate(&self, bank: &mut Bank, tx: Tx, asked: Waiting, io: &mut Context<'_, Self>) {
         let Waiting { change, peers } = asked;
         if bank.balance + change < 0 && io.line(Line::CheckMoney) {
@@ -427,10 +435,11 @@ impl TwoPhaseCommit {
         self.finish(bank, tx, Decision::Commit, why, io);
     }
 
-    /// Handles a commit for a transaction that is not prepared here. Sends no acknowledgment if the
-    /// record is not yet durable, if the node decided otherwise, or if the transaction is unknown,
-    /// which requires a disabled rule. Without an acknowledgment the coordinator keeps the
-    /// transaction open.
+    /// Handles a COMMIT message for a transaction that is not in `held`, usually a duplicate.
+    ///
+    /// Sends no acknowledgment in three cases: the COMMIT record is not durable yet, the node has
+    /// aborted the transaction, or the node does not know the transaction (possible only with a
+    /// rule disabled). Without an acknowledgment, the coordinator keeps the transaction open.
     fn commit_again(&self, bank: &mut Bank, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
         let decision = Decision::Commit;
         if bank.done.get(&tx) != Some(&decision) {
@@ -495,8 +504,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Answers the peers' pending decision requests. The record is durable, so no peer learns a
-    /// decision that a crash could erase.
+    /// Sends the decision on `tx` to the peers that have asked for it. Called once the decision's
+    /// record is durable, so that no peer learns a decision that a crash could erase.
     fn answer_waiting_peers(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(decision) = bank.done.get(&tx).copied() else { return };
         let asked: Vec<NodeId> = bank.asked.iter().filter(|(t, _)| *t == tx).map(|a| a.1).collect();

@@ -1,5 +1,5 @@
-//! The pseudocode of every commit protocol. It shows one transfer; each transfer has its own votes,
-//! acknowledgments and timers.
+//! The pseudocode that the page shows for each commit protocol. It describes a single transfer. In
+//! the engine, each transfer has its own votes, acknowledgments and timers.
 
 use super::algorithm::{Line, RULES, switched_off};
 use super::{TwoPhaseCommit, Variant};
@@ -7,7 +7,7 @@ use crate::lesson::Algorithm;
 use crate::lesson::algorithm::Pseudocode;
 use crate::sim::Lines;
 
-/// Returns the listing under these settings.
+/// Builds the pseudocode listing for the given settings.
 pub(super) fn listing(lesson: &TwoPhaseCommit) -> Algorithm {
     let text = match lesson.variant {
         Variant::None => NO_PROTOCOL,
@@ -53,7 +53,8 @@ fn add_third_phase(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
 fn replicate(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
     let ask = "    send it to the backups, too # ~never-guess";
     code.replace_handler(Line::AllVotes, PROPOSE_COMMIT);
-    // A decision that is missing from one log may be in the others.
+    // A replicated coordinator must not presume abort: a decision that is missing from its own log
+    // may be in the logs of the backups.
     code.remove(Line::PresumeAbort);
     if lesson.variant != Variant::PresumedAbort {
         code.replace_handler(Line::ReadLog, RESEND_DECISIONS);
@@ -62,7 +63,8 @@ fn replicate(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
     code.append(BACKUP);
 }
 
-/// Returns the condition under which a participant in doubt asks others than the coordinator.
+/// Returns the pseudocode line with the condition under which a participant in doubt also asks its
+/// peers or the backups, and not only the coordinator.
 fn if_asked_before(lesson: &TwoPhaseCommit) -> &'static str {
     if lesson.retry > lesson.vote_timeout {
         "  if I first asked {retry} ago:"
@@ -154,7 +156,7 @@ on restart:
     lock the account                        # lock-again
     send DecisionRequest(me)                # ^never-guess";
 
-// Presumed abort.
+// Replacement handlers for presumed abort.
 
 const LAZY_ABORT: &str = "
 on Vote(node, no), or vote timeout:         # vote-timeout
@@ -179,7 +181,7 @@ on Commit or Abort:                         # on-decision
   log.fsync()                               # log-then-ack
   send Ack(me)";
 
-// Cooperative termination and three-phase commit.
+// Handlers for cooperative termination and three-phase commit.
 
 const ANSWER_PEERS: &str = "
 on DecisionRequest(peer):                   # answer-peers
@@ -236,7 +238,7 @@ after silence:                              # take-over
   else:                                     # none-precommitted
     abort; send Abort to all                # +none-precommitted";
 
-// Replicated coordinators.
+// Handlers for a replicated coordinator.
 
 const PROPOSE_COMMIT: &str = "
 on Vote(node, yes):
@@ -281,7 +283,7 @@ on DecisionRequest(node):
   wait until a majority accepted
   send d to node and the others";
 
-// Without two-phase commit.
+// Complete listings for the two protocols without votes: `protocol=none` and the saga.
 
 const NO_PROTOCOL: &str = "
 ## Coordinator: has no log

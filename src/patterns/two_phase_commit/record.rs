@@ -1,13 +1,13 @@
-//! Log records, and a write-ahead log in which forced records are durable and the tail is only in
-//! memory.
+//! Log records, and the write-ahead log. The log has a durable part on disk and a tail that is only
+//! in memory. A *forced* write (fsync) makes its record and all earlier ones durable.
 //!
 //! ```text
 //!   BEGIN T1   COMMIT T1 │ END T1        a crash loses everything right of the bar;
 //!   └── durable ─────────┘└ in memory    a forced write moves the bar past its record
 //! ```
 //!
-//! The coordinator removes a transaction's records once its END is durable. Participants keep
-//! theirs, because the balance is derived from them.
+//! The coordinator removes a transaction's records once its END record is durable. Participants
+//! keep all their records, because they derive the balance from them.
 
 use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 use crate::sim::{Context, NodeId, Protocol};
@@ -34,7 +34,7 @@ pub type Changes = SortedMap<NodeId, i64>;
 pub enum Task {
     /// Moves money.
     Transfer,
-    /// Changes nothing, and sums the balances that the votes carry.
+    /// Adds up all balances and changes nothing. Each participant reports its balance in its reply.
     Audit,
 }
 
@@ -65,7 +65,8 @@ pub enum Record {
     Prepared { tx: Tx, change: i64, peers: Vec<NodeId> },
     /// Participant: has refused to prepare and aborts unilaterally.
     Refused { tx: Tx },
-    /// Three-phase: every node has voted yes. All nodes are notified of that before any commits.
+    /// Three-phase: every node has voted yes. This is announced to all nodes before any of them
+    /// commits.
     Precommit { tx: Tx },
     /// Committed. At the coordinator: the commit point.
     Commit { tx: Tx },
@@ -73,8 +74,8 @@ pub enum Record {
     Abort { tx: Tx },
     /// Coordinator: every node has acknowledged; nothing is left to do.
     End { tx: Tx },
-    /// Without a protocol and in a saga: a debit or a credit is done, or the balance was read for
-    /// an audit.
+    /// With `protocol=none` and in a saga: a debit or a credit is applied. A `change` of 0 means
+    /// that the balance was read for an audit.
     Moved { tx: Tx, change: i64 },
     /// Saga: the step is undone by `change`. If `change` is 0, the step was never done here and
     /// never will be.
@@ -178,8 +179,9 @@ pub struct Line {
 pub struct Log {
     pub(super) lines: Vec<(u32, Line)>,
     pub(super) durable: u32,
-    /// Records that the latest forced writes made obsolete. They are no longer part of the log, and
-    /// are kept briefly only so that those writes can be described.
+    /// Records that `forget` has just removed. They are no longer part of the log. They are kept
+    /// until `drop_removed` only so that `brought` can still list the records that the latest
+    /// forced writes made durable.
     pub(super) removed: Vec<(u32, Line)>,
 }
 
@@ -196,15 +198,15 @@ impl Log {
         self.append(record, Writing::Lazy);
     }
 
-    /// Appends `record` and forces it to disk, along with all earlier records. The write's token is
-    /// the record's number, which is unique.
+    /// Appends `record` and starts an fsync, which also covers all earlier records. The record's
+    /// number, which is unique, is the token that identifies the write when it completes.
     pub fn force<P: Protocol>(&mut self, record: Record, io: &mut Context<'_, P>) {
         let number = self.append(record, Writing::Forced);
         io.force(u64::from(number));
     }
 
-    /// Marks the write `token` and all earlier records as durable. Returns the forced records that
-    /// have just become durable.
+    /// Handles the completion of the write `token`: marks its record and all earlier ones as
+    /// durable. Returns the newly durable records that were appended with `force`.
     pub fn forced(&mut self, token: u64) -> Vec<Record> {
         let upto = u32::try_from(token).expect("a log of fewer than 2^32 records");
         let before = self.durable;
@@ -233,8 +235,8 @@ impl Log {
     }
 
     /// Returns the records that the forced write `token` made durable, or `None` if it has not
-    /// completed. These are its own record and the lazy ones directly before it, including any that
-    /// it made obsolete.
+    /// completed. These are its own record and the lazily written ones directly before it,
+    /// including any that `forget` has just removed.
     pub fn brought(&self, token: u64) -> Option<Vec<Record>> {
         let mut all: Vec<&(u32, Line)> = self.lines.iter().chain(&self.removed).collect();
         sort_by_key(&mut all, |(number, _)| *number);
@@ -243,7 +245,8 @@ impl Log {
         let mut first = *number;
         let mut written = vec![last.record.clone()];
         while let Some((number, line)) = all.pop() {
-            // A gap in the numbers is a removed record, which was already durable.
+            // Stop at the previous forced record, or at a gap in the numbers. A gap is a record
+            // that was removed earlier, so it was already durable before this write.
             if line.writing == Writing::Forced || number + 1 != first {
                 break;
             }

@@ -1,5 +1,5 @@
-//! The reason for a participant's refusal, reconstructed from its log: the balance may have changed
-//! by the time the story reports it.
+//! Determines why a participant refused a transaction, for the story. The balance may have changed
+//! since the refusal, so the reason is reconstructed from the participant's log.
 
 use super::TwoPhaseCommit;
 use super::message::Message;
@@ -13,7 +13,8 @@ use crate::sim::{Event, NodeId};
 pub(super) enum Refusal {
     /// The balance was too low.
     Balance,
-    /// The balance was high enough, but this much of it was pending.
+    /// Saga: the balance was high enough, but this many dollars of it were pending credits, which
+    /// cannot be spent yet.
     Pending(i64),
     /// Another node asked for the decision before this one had voted.
     Asked,
@@ -28,16 +29,16 @@ pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
         })
     };
     match now.step.event {
-        // The refusal has just become durable. If the step that started this write was a decision
-        // request, that request is the reason.
+        // The REFUSED record has just become durable. If the step that started this write was the
+        // arrival of a decision request, that request is the reason.
         Some(Event::Forced { node, .. }) if node == who => {
             let answers_question = asked_at(&|step| Some(step) == now.step.cause);
             if answers_question {
                 return Some(Refusal::Asked);
             }
         }
-        // The no vote is a repeat. If the node was ever asked for the decision, the reason could be
-        // that request or the balance, so report neither.
+        // The node reports an earlier refusal again. If it was ever asked for the decision, the
+        // reason could be either that request or its balance, so report no reason.
         _ if asked_at(&|_| true) => return None,
         _ => {}
     }

@@ -1,7 +1,9 @@
-//! The story: the scripted interventions, the trigger of each story part, and the questions.
+//! The story: the scripted transfers, the conditions under which each story part is shown, and the
+//! questions that ask the learner to predict what happens next.
 //!
-//! A part depends only on the events of the run, so it can narrate any run. Its wording is in
-//! `text`.
+//! A part is a function that returns its narration if it applies to the current step, and otherwise
+//! `None`. It depends only on the events of the run, so it can narrate any run. The wording is in
+//! the `text` module.
 
 use super::algorithm::{Line, missed, switched_off};
 use super::guarantees::{is_committed, opening, view};
@@ -84,8 +86,8 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
     all.into_iter().filter_map(|(can_come, part)| can_come.then_some(part)).collect()
 }
 
-/// For each question, runs in which another answer is correct, opened at the moment of the
-/// question.
+/// Runs in which a question has a different correct answer than in the story. Each gives the story
+/// part that asks, the index of the correct option, and a link that opens at the question.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("order", 1, "protocol=none&at=1"),
     when("order", 2, "protocol=none&amount=3000&at=1"),
@@ -100,7 +102,7 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("crash", 2, "protocol=three-phase&latency=constant&do=50ms.crash.C&at=9"),
 ];
 
-/// The rules that bind every node to a decision once it is made.
+/// The rules without which a node could end up contradicting the coordinator's decision.
 const BINDING: [Line; 6] = [
     Line::AllVotes,
     Line::ReadLog,
@@ -147,13 +149,13 @@ fn deed<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m Deed> {
     now.world.history().deed(tx)
 }
 
-/// Participants that have prepared and do not know the decision.
+/// Returns the participants that have voted yes and do not know the decision.
 fn in_doubt(now: &Now) -> Vec<NodeId> {
     let is_it = |id: &NodeId| view(now.protocol, now.world, *id).held.values().any(Hold::in_doubt);
     now.protocol.banks().filter(is_it).collect()
 }
 
-// The normal course of a transfer.
+// Story parts for the normal course of a transfer.
 
 fn accounts(now: &Now) -> Option<String> {
     let text = || text::accounts(now.protocol.participants, now.protocol.balance);
@@ -269,7 +271,8 @@ fn vote_ended(now: &Now) -> Option<usize> {
     })
 }
 
-/// Returns the transaction whose last yes has just reached the coordinator.
+/// Returns the transaction for which a yes vote has just reached the coordinator, if the
+/// coordinator now has a yes from every participant.
 fn last_yes(now: &Now) -> Option<Tx> {
     let (_, to, message) = now.arrived()?;
     let Message::Yes { tx, .. } = message else { return None };
@@ -323,8 +326,8 @@ fn commit_point(now: &Now) -> Option<String> {
     narrated.or_else(|| finished_in_crash(now).map(|tx| text::commits_in_crash(&name(now, tx))))
 }
 
-/// Returns the transaction whose deciding record the disk finished writing as the coordinator
-/// crashed.
+/// If the coordinator crashed in this step and its disk still finished writing COMMIT, returns the
+/// transaction that is thereby committed.
 fn finished_in_crash(now: &Now) -> Option<Tx> {
     crashed(now).filter(|who| *who == COORDINATOR)?;
     let mut all = now.world.history().deeds();
@@ -334,7 +337,8 @@ fn finished_in_crash(now: &Now) -> Option<Tx> {
     all.find(is_it).map(|(tx, _)| tx)
 }
 
-/// Returns where `tx` is committed, for the narration of an abort.
+/// Returns the place, if any, where `tx` is already committed. The narration of an abort uses it to
+/// point out a conflicting commit.
 pub(super) fn commits(now: &Now, tx: Tx) -> Commits {
     let Some(deed) = deed(now, tx) else { return Commits::None };
     let mut all = deed.decisions.iter();
@@ -391,8 +395,9 @@ fn carried_out(now: &Now) -> Option<String> {
     })
 }
 
-/// Returns the participants that have not yet applied a transfer that another node has committed.
-/// Empty unless all of them are bound to commit and keep their accounts locked until then.
+/// Returns the participants that have yet to apply the committed transfer `tx`. Their locks keep an
+/// audit from seeing half of the transfer. The result is empty if the story cannot promise that: if
+/// one of them does not hold the lock for `tx`, or could still abort.
 fn locked_until_applied(now: &Now, tx: Tx) -> Vec<NodeId> {
     let is_final = now.protocol.variant != Variant::ThreePhase && binds(now.protocol);
     let transfer = deed(now, tx).filter(|deed| is_final && deed.task == Task::Transfer);
@@ -431,9 +436,9 @@ fn audit(now: &Now) -> Option<String> {
     })
 }
 
-// Silent, slow or crashed nodes.
+// Story parts for disabled rules and for silent, slow or crashed nodes.
 
-/// Narrates an event that reaches a disabled line and continues without it.
+/// Narrates a step in which a node skips a line of the algorithm because that line is disabled.
 fn broken_rule(now: &Now) -> Option<String> {
     let line = missed(now.protocol, now.step.applied.lines)?;
     let who = match &now.step.event {
@@ -480,7 +485,8 @@ fn done_in_doubt(now: &Now) -> Option<usize> {
 fn doubt(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::InDoubt { tx, peers } => {
-            // A crash can come between the record and the vote.
+            // A node can be in doubt without having voted: it may have crashed after PREPARED
+            // reached the disk but before it sent its vote.
             let has_voted = deed(now, *tx)?.votes.contains_key(&who);
             let is_locked = now.world.node(who).bank()?.lock.is_some();
             Some(text::doubt(who, &name(now, *tx), has_voted, *peers, is_locked))
@@ -528,7 +534,8 @@ fn all_in_doubt(now: &Now) -> Option<String> {
     })
 }
 
-/// Three-phase: narrates a restarted participant that is blocked. The others may still take over.
+/// Three-phase: narrates a restarted participant that learns that all its peers are in doubt too.
+/// It may not take over itself, but the peers still may.
 fn back_in_doubt(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Blocked { tx } => Some(text::back_in_doubt(who, &name(now, *tx))),
@@ -584,8 +591,9 @@ fn restart(now: &Now) -> Option<String> {
     })
 }
 
-/// Returns the caption for a step that the generic caption does not fit: a customer's request, a
-/// timer, or a forced write, which is described by its records instead of its number.
+/// Returns a custom caption for three kinds of step: a customer's request, a timer, and a completed
+/// fsync. The generic caption would show only the number of the write, whereas this one names its
+/// records. Returns `None` for other steps.
 pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some((_, command)) = now.command() {
         return (now.step.applied.outcome == Outcome::Done).then(|| text::asked(command));

@@ -1,6 +1,7 @@
-//! The termination protocols for a participant in doubt: one that is prepared and has not learned
-//! the decision. It asks the coordinator first. If the protocol allows it and the vote timeout has
-//! passed, it also asks its peers, and acts on the states of those that reply:
+//! The termination protocols, with which a participant in doubt finds the outcome. It is in doubt
+//! if it is prepared and has not learned the decision. It asks the coordinator first. In the
+//! cooperative and three-phase protocols it also asks its peers once the vote timeout has passed,
+//! and acts on the states of those that reply:
 //!
 //! ```text
 //!  a peer has committed             → commit
@@ -10,9 +11,9 @@
 //!  three-phase: one is precommitted → precommit all, then commit
 //! ```
 //!
-//! The last two rules treat silence as a crash. If the cause is a partition, the other side may
-//! decide differently (Skeen 1981; the termination protocol of Bernstein, Hadzilacos and Goodman
-//! 1987).
+//! The two three-phase rules treat a node that does not reply as crashed. If it is only cut off by
+//! a partition, the other side may decide differently (Skeen 1981; the termination protocol of
+//! Bernstein, Hadzilacos and Goodman 1987).
 
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
@@ -28,8 +29,8 @@ use crate::sim::{Context, NodeId, Span};
 pub struct Tally {
     /// The stage of each peer that replied.
     pub heard: SortedMap<NodeId, Stage>,
-    /// The peers that were sent PRECOMMIT and have not replied READY. `None` while their states are
-    /// still being collected.
+    /// The peers that were sent PRECOMMIT and have not replied READY yet. `None` while this
+    /// participant is still collecting the stages of its peers.
     pub readying: Option<SortedSet<NodeId>>,
 }
 
@@ -46,7 +47,7 @@ impl Hold {
 
 impl TwoPhaseCommit {
     /// Requests the decision and arms a timer to retry. A prepared participant never decides on a
-    /// timeout.
+    /// timeout, unless the `never-guess` rule is disabled.
     pub(super) fn request_decision(&self, bank: &mut Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let me = io.me();
         if bank.held.contains_key(&tx) && !io.line(Line::NeverGuess) {
@@ -74,11 +75,12 @@ impl TwoPhaseCommit {
                 io.send(backup, Message::Ask { tx });
             }
         }
-        // A peer that is asked before it has voted aborts. Wait out the vote timeout first, so that
-        // a transfer queued for that peer's lock is not aborted prematurely.
+        // A peer that is asked before it has voted aborts the transfer. It may only be waiting for
+        // its lock, so let the vote timeout pass before asking the peers for the first time.
         let wait = match (self.variant, peers) {
             (Variant::Cooperative, false) => self.vote_timeout.max(self.retry),
-            // Likewise, do not replace a coordinator that may still be waiting for votes.
+            // Likewise, wait before asking the backups. One of them would take over, although the
+            // coordinator may still be waiting for votes.
             _ if self.is_replicated() && !asks_backups => self.vote_timeout.max(self.retry),
             _ => self.retry,
         };
@@ -101,7 +103,8 @@ impl TwoPhaseCommit {
         if let Some(hold) = bank.held.get_mut(&tx) {
             match hold.stage {
                 Stage::Precommitted if ready => io.send(from, Message::Ready { tx }),
-                // Do not report a state that is not durable. The peer will retry.
+                // The PRECOMMIT record is not on disk yet, so do not report it. The peer will
+                // retry.
                 Stage::Precommitted => return,
                 Stage::Prepared => io.send(from, Message::Uncertain { tx }),
                 // The vote is about to be sent. The peer will retry.
@@ -215,8 +218,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Three-phase: arms the timeout for a silent coordinator. It is staggered, so that
-    /// participants take over in list order.
+    /// Three-phase: arms the timer after which this participant takes over from a silent
+    /// coordinator. Each participant waits longer than the one before it in `Hold::peers`, so they
+    /// take over one at a time.
     pub(super) fn arm_silence_timer(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(hold) = bank.held.get(&tx) else { return };
         let rank = hold.peers.iter().position(|peer| *peer == io.me()).unwrap_or(0) as u64;
@@ -241,7 +245,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Three-phase: applies the termination rule to the peers that replied.
+    /// Three-phase: decides from the stages of this participant and the peers that replied. If none
+    /// is precommitted, aborts. Otherwise sends PRECOMMIT to the peers that lack it, and commits
+    /// once they are ready or the wait for them times out.
     pub(super) fn apply_termination_rule(
         &self,
         bank: &mut Bank,

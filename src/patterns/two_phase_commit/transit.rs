@@ -1,5 +1,6 @@
-//! Accounting for money in flight. Money that a message carries counts as missing only once the
-//! message is lost, even if the coordinator has forgotten the transfer.
+//! Accounting for money in flight. Money in an undelivered message still counts toward the bank's
+//! total, even if the coordinator has forgotten the transfer. It goes missing only if the message
+//! is lost.
 
 use super::guarantees::{audited, open_sagas, opening, view};
 use super::message::Message;
@@ -12,8 +13,10 @@ use crate::sim::{NodeId, Status, World};
 
 type Flights<'f> = &'f [Envelope<TwoPhaseCommit>];
 
-/// Returns the transaction and the balance change that `to` has yet to apply for `message`. Returns
-/// `None` unless the message completes or undoes a transfer that has already changed a balance.
+/// Returns the transaction of `message` and the balance change that its delivery would cause at
+/// `to`. Only the missing half of a transfer that is already under way counts: a credit that is not
+/// applied yet, a compensation of a completed step, or a PREPARE for a transfer that another node
+/// has committed. Returns `None` for any other message.
 fn payload(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
@@ -39,7 +42,9 @@ fn payload(
     }
 }
 
-/// Whether [`audited`] counts the open steps of `tx` because the coordinator knows of them.
+/// Whether the coordinator still knows the outstanding changes of `tx`, from its log in a saga or
+/// from its memory with `protocol=none`. If so, [`audited`] already counts them, and the messages
+/// that carry them must not be counted again.
 fn is_tracked(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
     let slot = world.slot(COORDINATOR);
     match lesson.variant {
@@ -107,7 +112,7 @@ pub(super) fn total(
     total_with(lesson, world, &in_flight(flights))
 }
 
-/// Like [`total`], for messages in flight that are given with their receivers.
+/// Like [`total`], but takes the messages in flight as pairs of receiver and message.
 pub(super) fn total_with(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,

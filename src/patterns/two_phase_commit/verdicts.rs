@@ -1,4 +1,4 @@
-//! Plain-language statements about a run's guarantees and events, for verdicts and exercises.
+//! Plain-language statements about a run's guarantees and metrics, for verdicts and exercises.
 
 use crate::lesson::statement::Unit::{Count, Dollars, Millis};
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};

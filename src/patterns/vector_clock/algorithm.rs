@@ -33,8 +33,8 @@ lines! {
     }
 }
 
-/// The event handlers of the listing. They follow the state variables, which depend on the merge
-/// rule.
+/// The event handlers of the listing. `algorithm` prepends the state variables that depend on the
+/// merge rule, which is why the text starts in the middle of the state section.
 const HANDLERS: &str = "
   revision = 0
   upToDate[each neighbor] = true
@@ -116,7 +116,8 @@ const ON_RESTART: &str = "
 on Restart:  // the disk is lost            # +new-entry
   my own entry = a new entry                # new-entry";
 
-/// Replacement lines for the merge rules that do not use a PN-Counter.
+/// The pseudocode for the like count under a merge rule other than `per-slot-max`. It replaces the
+/// PN-Counter lines of the default listing.
 struct Likes {
     state: &'static str,
     like: &'static str,
@@ -225,7 +226,8 @@ const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake"];
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off. The order gives the bits of `off`, so it never changes.
+/// Every line that can be switched off. A rule's position is its bit in the value of `off`, so the
+/// order must never change.
 pub(super) static RULES: [Rule; 10] = [
     WHY.rule("merge-clock", ORDERED, "skip=all&do=10ms.like.S1.B~20ms.sync.S1"),
     WHY.rule("count-events", ORDERED, "skip=all&do=10ms.like.S1.B~12ms.like.S1.C"),

@@ -1,4 +1,4 @@
-//! A server's state, prepared for the stage and the inspector.
+//! A server's state, prepared for display as its card, its badge and its bars on the diagram.
 
 use super::crdt::GCounter;
 use super::guarantees::expected_likes;
@@ -12,8 +12,8 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::vector::row;
 use crate::sim::{NodeId, Status, VectorClock, World};
 
-/// Returns `Warn` if the server has not seen every like yet, and otherwise `Good` or `Bad` for a
-/// right or wrong count.
+/// Returns the tone of a server's like count. It is `Warn` if the server has not seen every like
+/// and unlike yet. Otherwise it is `Good` if the count is right, and `Bad` if it is wrong.
 fn tone(lesson: &VectorClocks, world: &World<VectorClocks>, node: NodeId) -> Tone {
     let post = &world.node(node).feed.post;
     let heard = post.clock.counts().covers(world.history().given());
@@ -52,7 +52,7 @@ fn entries(version: &PostClock, own: Slot, keep: Durability) -> Vec<Cell> {
         |slot: Slot, count: u64| words::entry(slot, count, slot == own, slot.server == own.server);
     let mut slots = version.slots();
     if slots.iter().all(|(slot, _)| *slot != own) {
-        // Show a new entry even while its count is still 0.
+        // After losing its disk, a server counts in a new entry. Show it even while its count is 0.
         slots.push((own, 0));
         sort_by_key(&mut slots, |slot| *slot);
     }
@@ -64,7 +64,8 @@ fn list<T: ToString>(all: impl IntoIterator<Item = T>) -> String {
     if all.is_empty() { words::NOBODY.to_string() } else { all.join(", ") }
 }
 
-/// Constructor for a row of on-disk state.
+/// Constructor for a row of state that the server keeps on disk. The row is marked as volatile if a
+/// crash loses the disk.
 type DiskRow = fn(&str, String) -> Row;
 
 /// Returns the row that shows the data behind the like count, which depends on the merge rule.
@@ -76,7 +77,8 @@ fn likes_detail(likes: &Likes, version: &PostClock, disk: DiskRow) -> Option<Row
                 if all.is_empty() { words::NONE.to_string() } else { all.join(", ") }
             };
             let text = match counter.down().value() {
-                // The row would only repeat the version vector.
+                // There are no unlikes and the likes per slot equal the version vector, so the row
+                // would only repeat that vector.
                 0 if counter.up().slots().eq(version.counts().entries()) => return None,
                 0 => slots(counter.up()),
                 _ => words::taken_back(&slots(counter.up()), &slots(counter.down())),
@@ -139,8 +141,8 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
         _ if count_tone == Tone::Good => Tone::Plain,
         _ => count_tone,
     };
-    // The card's `cells` hold the event clock, which the diagram shows on request. The stage shows
-    // the version vector instead, which comes from `badge`.
+    // A server has two vectors. The card's `cells` hold the event clock, which the diagram shows on
+    // request. The version vector, which the stage shows, comes from `badge`.
     let (line, cells, picture) = match lost {
         true => (words::DISK_LOST.to_string(), Vec::new(), None),
         false => (likes(count), clock, Some(Picture::Likes { count: count as i64 })),
@@ -148,7 +150,8 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
     Card { line, tone, rows, cells, picture, ..Card::default() }
 }
 
-/// Returns a bar for each comment that is held back.
+/// Returns a bar on the diagram for each comment that the server holds back until its dependencies
+/// arrive.
 pub(super) fn lasting(world: &World<VectorClocks>, node: NodeId) -> Vec<Lasting> {
     match world.slot(node).status {
         Status::Down => Vec::new(),

@@ -1,6 +1,7 @@
-//! State-based CRDTs: the G-Counter, the PN-Counter and the observed-remove set (OR-Set). Their
-//! merge is the least upper bound, written ⊔ (Shapiro and others 2011). A *dot* is the unique id of
-//! one update.
+//! State-based CRDTs (conflict-free replicated data types): the G-Counter, the PN-Counter and the
+//! observed-remove set (OR-Set). Their merge is the least upper bound, written ⊔ (Shapiro and
+//! others 2011). A *slot* is one replica's count, and a *dot* is the unique id of one update: a
+//! replica and a sequence number.
 //!
 //! ```text
 //! G-counter   {S1:7, S2:10} ⊔ {S1:4, S2:6} = {S1:7, S2:10}       one slot per replica, larger wins
@@ -8,8 +9,9 @@
 //! OR-set      users with the dots of their likes; an unlike removes the dots it has seen
 //! ```
 //!
-//! Replicas that have seen the same events have the same value, regardless of the order and number
-//! of merges. The types are generic over the replica id, for which this pattern uses its slots.
+//! Replicas that have seen the same updates have the same value, regardless of the order and number
+//! of merges. The types are generic over the replica id `K`. This pattern uses `Slot`, which
+//! identifies one incarnation of a server.
 
 pub use crate::sim::Dot;
 use crate::sim::sorted::{SortedMap, SortedSet};
@@ -108,8 +110,8 @@ impl<K: Ord + Copy> PNCounter<K> {
         self.down.increment(who);
     }
 
-    /// Subtracts 1 from the increments of replica `who`. This is deliberately wrong: a merge undoes
-    /// it.
+    /// Subtracts 1 from the increments of replica `who`. This is a deliberately wrong way to
+    /// decrement: a merge with an older copy takes the maximum, which restores the higher count.
     pub(super) fn lower(&mut self, who: K) {
         self.up.lower(who);
     }
@@ -164,8 +166,8 @@ impl<K: Ord + Copy> Default for PNCounter<K> {
 /// An observed-remove set. An element can be added and removed repeatedly, and an add wins over a
 /// concurrent remove.
 ///
-/// It needs no tombstones: a dot that `seen` covers but no element carries has been removed
-/// (Bieniusa and others 2012).
+/// It needs no tombstones. `seen` records every addition that this replica has observed, so a dot
+/// that is in `seen` but belongs to no element must have been removed (Bieniusa and others 2012).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OrSet<T: Ord, K: Ord> {
     pub(super) dots: SortedMap<T, SortedSet<Dot<K>>>,

@@ -27,7 +27,7 @@ pub enum Found {
     Older,
     /// The received version is newer.
     Newer,
-    /// Neither version dominates the other.
+    /// Each version has an update that the other lacks.
     Concurrent,
 }
 
@@ -98,8 +98,8 @@ pub struct Comment {
 }
 
 impl Comment {
-    /// Returns the wire size in bytes: 12 per dot, 16 for the author, 12 per clock entry, and the
-    /// text.
+    /// Returns the wire size in bytes: 12 per dot, 16 for the author, 12 per entry of `after`, and
+    /// the length of the text.
     pub fn bytes(&self) -> u64 {
         let answers = if self.answers.is_some() { 12 } else { 0 };
         12 + 16 + self.text.len() as u64 + answers + 12 * self.after.0.len() as u64
@@ -144,8 +144,8 @@ impl Thread {
         self.shown.keys().map(|dot| (dot.who, dot.count)).collect()
     }
 
-    /// Returns the comment that a new one replies to: one that no shown comment depends on. Ties go
-    /// to the comment with the most dependencies, then to the highest dot.
+    /// Returns the comment that a new one replies to: one that no other shown comment depends on.
+    /// If there are several, picks the one with the most dependencies, and then the highest dot.
     pub fn newest(&self) -> Option<&Comment> {
         let follows = |dot: &Dot<Slot>, other: &Comment| other.after.0.get(dot.who) >= dot.count;
         let last = |comment: &&Comment| !self.comments().any(|other| follows(&comment.dot, other));
@@ -159,7 +159,7 @@ impl Thread {
         self.clock().covers(&comment.after.0)
     }
 
-    /// Returns the next missing dependency of `comment` for each slot that has one.
+    /// Returns the first missing dependency of `comment` from each slot in which one is missing.
     pub fn lacks(&self, comment: &Comment) -> impl Iterator<Item = Dot<Slot>> {
         let shown = self.clock();
         comment.after.0.entries().filter_map(move |(who, count)| {

@@ -1,6 +1,8 @@
-//! The fields of node state that link digests hash.
+//! The fields of a node's state that are hashed into a run's digest, which links use to check that
+//! a run is reproduced.
 //!
-//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+//! The digests in existing links depend on these lists. To keep them valid, do not list a new
+//! field, and list a new enum variant last.
 
 use super::crdt::{GCounter, OrSet, PNCounter};
 use super::feed::{Comment, Feed, Post, Thread};

@@ -13,7 +13,8 @@ use crate::sim::{NodeId, Property, World};
 
 /// No entry of a version vector ever decreases.
 pub const GROWS: &str = "grows";
-/// No server is ahead of an entry's owner, so a larger count is always a newer one.
+/// Only an entry's owner increments it: no server has a higher count in the entry than its owner. A
+/// larger count is therefore always a newer one.
 pub const OWNER: &str = "owner";
 /// No like is counted twice.
 pub const NO_MORE: &str = "no_more";
@@ -41,7 +42,8 @@ pub(super) fn all() -> Vec<Property<VectorClocks>> {
         guarantee(NO_MORE, Always, no_more).given(no_sums),
         guarantee(SAME, Always, same).given(no_sums),
         guarantee(COMPLETE, Always, complete).given(nothing_lost),
-        // Posts only change in steps that emit a note.
+        // This check reads the servers' posts, but `of_history` runs it only when the history
+        // changes. That suffices, because every step that changes a post emits a note.
         guarantee(LAWS, Always, laws::check_merge_laws).of_history().given(no_sums),
         guarantee(CAUSAL, Always, causal_order).given(causal),
         guarantee(ORDERED, Always, ordered).of_history(),
@@ -88,7 +90,8 @@ fn can_be_exact(lesson: &VectorClocks) -> Result<(), String> {
     }
 }
 
-/// Returns the correct like count: distinct users for a set, and net clicks for a counter.
+/// Returns the correct like count: the number of users who like the post if the likes are a set,
+/// and otherwise the number of likes minus the number of unlikes.
 pub(super) fn expected_likes(lesson: &VectorClocks, world: &World<VectorClocks>) -> i128 {
     match lesson.merge {
         Merge::SetOfUsers => world.history().users(),
@@ -232,9 +235,12 @@ const BETWEEN: &[&str] = &["like.S1.B", "sync.S1", "like.S2.C", "like.S1.D", "sy
 const UNLIKE: &[&str] = &["like.S1.B", "sync.S1", "unlike.S2.B", "sync.S2", "like.S1.B", "sync.S1"];
 const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "sync.S2"];
 
-/// The model checks: exhaustive proofs, and shortest counterexamples where a guarantee does not
-/// apply. Gossip is off so that runs terminate. Commands keep their order, but each may happen at
-/// any time. The messages of a sync may arrive in any order, before or after later commands.
+/// The model checks. `holds` proves a guarantee by exhaustive search, and ends with the expected
+/// number of states. `breaks` finds a shortest counterexample, and ends with its expected number of
+/// steps.
+///
+/// Gossip is off so that runs terminate. Commands keep their order, but each may happen at any
+/// time. The messages of a sync may arrive in any order, before or after later commands.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("complete"), "gossip=off", LIKES, BOTH, COMPLETE, 245),
     holds(check("complete-between"), "gossip=off&users=4", BETWEEN, BOTH, COMPLETE, 376),

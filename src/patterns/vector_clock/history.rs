@@ -9,8 +9,8 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{NodeId, Time, VectorClock};
 use std::cmp::Ordering;
 
-/// A violation of the clock condition: the server, the event's clock, and the clock of a cause that
-/// is not smaller.
+/// A violation of the clock condition, which says that a cause has a smaller clock than its effect.
+/// The elements are the server, the event's clock, and the clock of the offending cause.
 type OrderViolation = (NodeId, VectorClock, VectorClock);
 
 /// The acknowledged likes, and each server's latest version vector and event clock.
@@ -27,7 +27,8 @@ pub struct History {
     held_back: u64,
     liked: Option<Time>,
     changed: Option<Time>,
-    /// Each server's last reported event clock. It duplicates state that the server also holds.
+    /// The time and the event clock of each server's last reported event. The server holds the same
+    /// clock, so `Shown` leaves this copy out when histories are compared.
     clocks: Shown<SortedMap<NodeId, (Time, VectorClock)>>,
     disorder: Option<OrderViolation>,
 }
@@ -57,7 +58,8 @@ impl History {
                 self.record_version(now, who, clock);
             }
             Note::Booted { clock, disk: Disk::Lost, .. } => {
-                // A server that lost its disk starts over, which does not count as a regression.
+                // A server that lost its disk starts over with an empty version vector. Store it
+                // directly, so that `record_version` does not report it as having gone backward.
                 self.views.insert(who, clock.clone());
             }
             Note::Shown { early: Early::Yes, .. } => self.early += 1,
@@ -66,8 +68,9 @@ impl History {
         }
     }
 
-    /// Checks that an event's vector clock is greater than those of its causes: the send of the
-    /// received message, and the server's previous event. Two notes of one event share a clock.
+    /// Checks that an event's vector clock, `events`, is greater than those of its causes: the send
+    /// of the received message (`sent`), and the server's previous event. A previous note with the
+    /// same timestamp is skipped, because two notes of one event share a clock.
     fn check_clock_order(
         &mut self,
         now: Time,
@@ -147,8 +150,8 @@ impl History {
         self.disorder.as_ref()
     }
 
-    /// Returns the first two servers whose versions became concurrent through a like, with their
-    /// versions at that time.
+    /// Returns the first two servers whose version vectors became concurrent through a like or an
+    /// unlike, each with its version vector at that time.
     pub fn apart(&self) -> Option<&[(NodeId, PostClock); 2]> {
         self.apart.as_ref()
     }
@@ -158,7 +161,7 @@ impl History {
         self.early
     }
 
-    /// Returns the number of times that a comment was held back.
+    /// Returns the number of times that a comment was held back to wait for its dependencies.
     pub fn held_back(&self) -> u64 {
         self.held_back
     }

@@ -27,8 +27,8 @@ pub(super) fn check_merge_laws(
             if ab != ba {
                 return Err(broken::order(a, b, &ab, &ba));
             }
-            // Merge each operand again, on either side. This checks both idempotence and
-            // associativity.
+            // Merging `a` or `b` into their merge again, in either order, must change nothing. This
+            // checks idempotence, and also associativity for triples with a repeated post.
             for again in [a, b] {
                 if merged(again, &ab) != ab || merged(&ab, again) != ab {
                     let (once, twice) = (ab.likes.count(), merged(again, &ab).likes.count());

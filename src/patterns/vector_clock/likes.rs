@@ -17,7 +17,8 @@ use super::slot::{Slot, likes};
 use crate::sim::LocalTime;
 use crate::sim::sorted::SortedSet;
 
-/// A last-writer-wins register: a count with the time and origin of its write.
+/// A last-writer-wins register: a count with the time and origin of its write. The derived ordering
+/// compares the fields from top to bottom, and the greater register wins.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Register {
     /// The timestamp, from the writing server's local clock.
@@ -44,7 +45,8 @@ pub enum Likes {
     Sum(i128),
 }
 
-/// The effect of a like or an unlike on the dots of a set of users. It is empty for counters.
+/// The effect of a like or an unlike on the dots (unique ids of likes) in `Likes::Users`. It is
+/// empty for the other merge rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Change {
     /// The dot that was added.
@@ -90,7 +92,9 @@ impl Likes {
         }
     }
 
-    /// Records a like by `user` as change number `ordinal` of `slot`, at the local time `now`.
+    /// Records a like by `user` at the server that owns `slot`. Only a last-writer-wins register
+    /// uses `ordinal`, the sequence number of this change in the slot, and `now`, the server's
+    /// local time.
     pub fn like(&mut self, user: &str, slot: Slot, ordinal: u64, now: LocalTime) -> Change {
         match self {
             Likes::PerSlot(counter) => counter.increment(slot),
@@ -104,8 +108,8 @@ impl Likes {
         Change::default()
     }
 
-    /// Records an unlike by `user`. Returns `None` if this server knows of no like to remove. A
-    /// counter does not track users, so it accepts every unlike.
+    /// Records an unlike by `user`. A set of users returns `None` if it has no like by `user` to
+    /// remove. The other representations do not track users, so they accept every unlike.
     pub fn unlike(
         &mut self,
         user: &str,
@@ -124,7 +128,8 @@ impl Likes {
         Some(Change::default())
     }
 
-    /// Records an unlike with the `count-apart` rule off, by decrementing the slot's like count.
+    /// Records an unlike when the `count-apart` rule is disabled: decrements the slot's like count
+    /// instead of counting the unlike separately.
     pub(super) fn lower(&mut self, slot: Slot) -> Change {
         if let Likes::PerSlot(counter) = self {
             counter.lower(slot);
@@ -136,8 +141,8 @@ impl Likes {
         let count = self.count() + step;
         match self {
             Likes::Register(register) => {
-                // A slow clock can give even a local write an older timestamp, and then the write
-                // loses.
+                // If this server's clock is behind, even its own new write can have an older
+                // timestamp than the stored one. The new write then loses.
                 *register = (*register).max(Some(Register { written, by, ordinal, count }));
             }
             Likes::Sum(sum) => *sum = count,

@@ -1,4 +1,5 @@
-//! The metrics of a run, and a sweep of vector size over the number of servers.
+//! The metrics of a run, and a sweep that measures how the size of the clocks in messages grows
+//! with the number of servers.
 
 use super::guarantees::expected_likes;
 use super::{VectorClocks, text};
@@ -46,7 +47,8 @@ pub(super) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// The sweep that measures vector size over many seeds.
+/// The only sweep. It measures clock bytes per message and convergence time for 2 to 6 servers in
+/// each topology.
 pub(super) const SWEEPS: &[Sweep] = &[Sweep {
     name: "clock-size",
     title: said_of("clock-size", text::SWEEPS).title,

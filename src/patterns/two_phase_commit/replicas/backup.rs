@@ -1,5 +1,7 @@
-//! A backup coordinator: stores decisions as a Paxos acceptor. When a participant in doubt asks it,
-//! it takes over as proposer, finds any decision that may have been chosen, and completes it.
+//! A backup coordinator. Normally it is a Paxos acceptor that stores the coordinator's decisions.
+//! When a participant in doubt asks it for a decision that it does not know, it becomes a proposer:
+//! it finds any decision that a majority may have accepted, and gets that decision (or else ABORT)
+//! accepted by a majority.
 
 use super::{Backup, Lead};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -20,8 +22,8 @@ impl TwoPhaseCommit {
             Input::Boot if backup.boot == Boot::Again => io.note(Note::Recovered { open: 0 }),
             Input::Boot | Input::Command(_) => {}
             Input::Message { from, message } => self.backup_receive(backup, from, message, io),
-            // The previous attempt has stalled: other nodes may have crashed, or a higher ballot
-            // won.
+            // `Silence`: it is this backup's turn to take over. `Resend`: its previous attempt has
+            // stalled, because other nodes have crashed or a higher ballot won.
             Input::Timer(Timer::Silence(tx) | Timer::Resend(tx)) => self.take_lead(backup, tx, io),
             Input::Timer(_) => {}
             Input::Forced(token) => {
@@ -60,8 +62,9 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Handles a decision request that the coordinator has not answered. The backups take over at
-    /// staggered times, to avoid dueling proposers.
+    /// Handles a decision request from a participant that got no answer from the coordinator. If
+    /// the decision is not known here, the first backup takes over at once and each further one
+    /// waits longer, so that they do not keep outbidding each other (dueling proposers).
     fn on_decision_request(
         &self,
         backup: &mut Backup,
@@ -106,7 +109,8 @@ impl TwoPhaseCommit {
         backup.log.force(Record::Promised { tx, ballot }, io);
     }
 
-    /// The timeout for a ballot: longer than two round trips with a forced write each.
+    /// Returns the time after which a backup retries with a higher ballot. It is longer than the
+    /// two Paxos phases, each of which takes a round trip and an fsync.
     fn ballot_timeout(&self) -> Span {
         Span(self.retry.0 * 2)
     }
@@ -130,8 +134,8 @@ impl TwoPhaseCommit {
         lead.promised.insert(from);
         lead.found = lead.found.max(had);
         if lead.promised.len() >= self.majority() {
-            // Majorities intersect, so the promises include any decision that a majority may have
-            // accepted.
+            // Any two majorities share a node. So if a majority has accepted a decision, at least
+            // one of these promises reports it. If none reports a decision, it is safe to abort.
             let choice = lead.found.map_or(Decision::Abort, |(_, decision)| decision);
             self.propose(backup, tx, choice, io);
         }
@@ -183,8 +187,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Logs the final decision and sends it to the participants that asked. The record is not
-    /// forced, because the decision can be determined again.
+    /// Logs the final decision and sends it to the participants that asked. The record needs no
+    /// fsync: if a crash loses it, another ballot finds the same decision.
     fn finish_lead(
         &self,
         backup: &mut Backup,

@@ -1,5 +1,5 @@
-//! The coordinator's role when its decision is replicated: it proposes COMMIT with the lowest
-//! ballot, and notifies the participants once a majority has accepted.
+//! The coordinator's part of Paxos when its decision is replicated. It proposes COMMIT with ballot
+//! 0, and notifies the participants once a majority of the coordinators has accepted that proposal.
 
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::Line;
@@ -9,7 +9,8 @@ use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Log, Record, Tx};
 use crate::sim::{Context, NodeId};
 
-/// The ballot of the coordinator. It is the lowest, so nothing can have been accepted before it.
+/// The coordinator's ballot. It is the lowest, so nothing can have been accepted under an earlier
+/// ballot, and the coordinator can skip Paxos phase 1.
 const FIRST_BALLOT: u16 = 0;
 
 impl TwoPhaseCommit {
@@ -54,8 +55,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Commits once a majority has accepted, so that any node that takes over will find COMMIT. The
-    /// COMMIT record is not forced, because it only saves asking the backups again.
+    /// Commits. A majority has accepted COMMIT by now, so any node that takes over will find it.
+    /// The COMMIT record therefore needs no fsync: it only saves asking the backups again.
     fn commit_chosen(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         desk.log.write(Record::Commit { tx });
         self.send_decision(desk, tx, Decision::Commit, io);
@@ -81,8 +82,8 @@ impl TwoPhaseCommit {
         true
     }
 
-    /// Replies to the owner of a ballot, once the promise or acceptance is durable and can be
-    /// relied on.
+    /// Sends the reply for a PROMISED or ACCEPTED record to the node that owns the ballot. Called
+    /// once the record is durable, so that the proposer can rely on the reply.
     pub(crate) fn reply_to_proposer(&self, log: &Log, record: &Record, io: &mut Context<'_, Self>) {
         match record {
             Record::Promised { tx, ballot } => self.send_promise(log, *tx, *ballot, io),

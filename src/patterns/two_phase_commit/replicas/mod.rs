@@ -1,5 +1,6 @@
-//! A replicated coordinator, whose decision is final once a majority of the coordinators has it on
-//! disk. A backup can therefore find any decision that may have been made, and complete it.
+//! A replicated coordinator: the coordinator and its backups agree on each decision with Paxos. A
+//! decision is final once a majority of them has it on disk. If the coordinator fails, a backup can
+//! therefore find any decision that may have been made, and announce it.
 //!
 //! `C` is the coordinator, and `N3` and `N4` are backups. The last three lines show a takeover:
 //!
@@ -12,11 +13,13 @@
 //!  N3 ──ACCEPT …──▶ C N4         the decision of the highest ballot among them, or else ABORT
 //! ```
 //!
-//! Each transfer is one instance of Paxos (Lamport 1998). Only the coordinator can propose COMMIT,
-//! and only after every participant has voted yes. Before proposing, it may abort on its own,
-//! because no other node can find a COMMIT. After a restart it does not know whether it has
-//! proposed, so it leaves open transactions to the backups. Paxos Commit (Gray and Lamport 2006)
-//! saves the first round trip by sending the votes directly to all acceptors.
+//! Each transfer is one instance of Paxos (Lamport 1998). Only the coordinator can be the first to
+//! propose COMMIT, and only after every participant has voted yes. Until it has done so, it may
+//! abort without asking the backups, because none of them can find a COMMIT. After a restart it
+//! does not know whether it had proposed, so it leaves its open transactions to the backups.
+//!
+//! Paxos Commit (Gray and Lamport 2006), which is not modeled here, is faster: the participants
+//! send their votes directly to all acceptors.
 
 mod backup;
 mod coordinator;
@@ -38,7 +41,8 @@ pub struct Backup {
     pub boot: Boot,
     /// The write-ahead log.
     pub log: Log,
-    /// The transactions whose decision was requested but is not known yet. Volatile.
+    /// The proposer state for each transaction whose decision a participant has requested and this
+    /// backup does not know yet. It is only in memory.
     pub leads: SortedMap<Tx, Lead>,
 }
 
@@ -51,9 +55,9 @@ pub struct Lead {
     pub ballot: u16,
     /// The acceptors that have promised to ignore lower ballots.
     pub promised: SortedSet<NodeId>,
-    /// The accepted proposal with the highest ballot among the promises received.
+    /// The ballot and decision of the highest proposal that the promises so far have reported.
     pub found: Option<(u16, Decision)>,
-    /// The proposed decision.
+    /// The decision that this backup has proposed. `None` while it is still collecting promises.
     pub choice: Option<Decision>,
     /// The acceptors that have accepted the proposal.
     pub accepted: SortedSet<NodeId>,
@@ -150,8 +154,9 @@ impl TwoPhaseCommit {
     }
 
     fn send_promise(&self, log: &Log, tx: Tx, ballot: u16, io: &mut Context<'_, Self>) {
-        // A higher ballot may have been accepted while the promise was being written. It must not
-        // hide an earlier proposal, which may be chosen.
+        // Report the last proposal below `ballot`, not simply the last one. This node may have
+        // accepted a higher ballot while the promise was being written. The earlier proposal must
+        // still be reported, because a majority may have accepted it.
         let had = log.proposals(tx).filter(|(before, _)| *before < ballot).last();
         io.send(self.owner(ballot), Message::Promise { tx, ballot, had });
     }

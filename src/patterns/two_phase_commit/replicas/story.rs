@@ -26,7 +26,8 @@ pub(crate) fn proposal(now: &Now) -> Option<String> {
 /// Narrates the commit point: the first event after which a majority has COMMIT on disk. The nodes
 /// learn of it only later.
 pub(crate) fn commit_point(now: &Now) -> Option<String> {
-    // A disk may also finish a write when its node crashes.
+    // Only a completed write or a crash can be the commit point. A crash counts because the disk
+    // may finish a write in progress as its node goes down.
     if !matches!(now.step.event, Some(Event::Forced { .. })) && crashed(now).is_none() {
         return None;
     }

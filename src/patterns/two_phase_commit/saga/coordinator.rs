@@ -26,9 +26,9 @@ impl Deal {
 }
 
 impl Desk {
-    /// Returns the steps of `tx` to compensate, in reverse order: all that were requested and not
-    /// rejected. If `tx` began before the last crash (its id is at most `before`), the coordinator
-    /// does not know how far it got, so it compensates every step.
+    /// Returns the steps of `tx` to compensate, last step first: all that were requested and not
+    /// rejected. If `tx` began before the coordinator's last crash (its id is at most
+    /// `self.before`), the coordinator does not know how far it got, so every step is returned.
     fn steps_to_compensate(&self, tx: Tx) -> Vec<(NodeId, i64)> {
         let Some(deal) = self.deals.get(&tx) else { return Vec::new() };
         let mut steps = deal.steps();
@@ -43,8 +43,8 @@ impl Desk {
 }
 
 impl TwoPhaseCommit {
-    /// Forces the list of steps to disk before the first one starts, because only the log records
-    /// where money in transit belongs.
+    /// Writes the BEGIN record, which lists all steps, and starts the first step only once it is on
+    /// disk. After a debit, only this record says which account the money belongs to.
     pub(crate) fn plan_steps(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
         io.line(Line::Plan);
@@ -123,8 +123,8 @@ impl TwoPhaseCommit {
         self.close_saga(desk, tx, Decision::Abort, io);
     }
 
-    /// Forces the outcome to disk before any node learns it. Otherwise a restart could compensate a
-    /// saga that is complete.
+    /// Writes the outcome to the log. No node learns it until the record is on disk. Otherwise, the
+    /// coordinator could forget a commit in a crash and then compensate a saga that is complete.
     fn write_outcome(
         &self,
         desk: &mut Desk,
@@ -231,11 +231,12 @@ impl TwoPhaseCommit {
         to_send.collect()
     }
 
-    /// Handles a retry or continues a saga: sends the current step's request, the unacknowledged
-    /// releases, or the unacknowledged compensations.
+    /// Sends the messages that the saga is waiting on, for the first time or as a retry: the
+    /// current step's request, the unacknowledged releases, or the unacknowledged compensations.
     ///
-    /// Each call adds one more compensation to those already sent, even if they are unanswered, so
-    /// a node that is down does not block the others.
+    /// Compensations are started one at a time. Each call repeats the unanswered ones and also
+    /// starts the next one, so a node that is down does not block the compensations at the other
+    /// nodes.
     pub(crate) fn resend_saga(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
         let open = self.unacknowledged(desk, tx);
         let Some(deal) = desk.deals.get_mut(&tx) else { return };
@@ -280,7 +281,8 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Ends a saga that has no work left. END is not forced, since no node waits for it.
+    /// Ends a saga that has no work left. END is written without an fsync, since no node waits for
+    /// it.
     fn close_saga(&self, desk: &mut Desk, tx: Tx, decision: Decision, io: &mut Context<'_, Self>) {
         desk.log.write(Record::End { tx });
         desk.deals.remove(&tx);

@@ -1,8 +1,8 @@
 //! A saga (Garcia-Molina and Salem 1987), which has no votes and no locks. Every node commits its
 //! step immediately. If a later step fails, compensations undo the completed ones.
 //!
-//! `C` is the coordinator, `N1` pays `N2`, and `═▶ log` is a forced write. The lower branch shows a
-//! failed credit:
+//! `C` is the coordinator, `N1` pays `N2`, and `═▶ log` is a write that waits for the disk (fsync).
+//! The lower branch shows a failed credit:
 //!
 //! ```text
 //!  BEGIN ═▶ log   C ──DEBIT──▶ N1 ──DONE──▶ C ──CREDIT──▶ N2 ──DONE──▶ C    COMMIT ═▶ log
@@ -12,9 +12,9 @@
 //! ```
 //!
 //! Debits come before credits, so no money is credited that has not been paid. A credit stays
-//! pending as long as it may be compensated: other transactions see it, but cannot spend it. This
-//! semantic lock (Frank and Zahle 1998) ensures that a compensation never fails, and that the other
-//! nodes need not wait for a node that is down.
+//! *pending* as long as it may be compensated: other transactions see it, but cannot spend it. This
+//! is a semantic lock (Frank and Zahle 1998). The money is still there if it has to be taken back,
+//! so a compensation never fails, and the other nodes need not wait for a node that is down.
 //!
 //! The BEGIN record lists all steps. Steps are idempotent, so a restarted coordinator simply starts
 //! again from the first one.
@@ -26,7 +26,7 @@ pub(super) mod story;
 use super::{TwoPhaseCommit, Variant};
 
 impl TwoPhaseCommit {
-    /// Whether nodes vote before they change anything.
+    /// Whether the protocol has a voting phase. All do, except `protocol=none` and the saga.
     pub(super) fn votes(&self) -> bool {
         !matches!(self.variant, Variant::None | Variant::Saga)
     }

@@ -21,8 +21,8 @@ pub(crate) fn step(now: &Now) -> Option<String> {
     })
 }
 
-/// Describes the money that a coordinator crash leaves in transit. Empty if all money is in
-/// accounts.
+/// Describes the money that is debited but not yet credited when the coordinator crashes. Returns
+/// an empty string if there is none.
 pub(crate) fn left_by_crash(now: &Now) -> String {
     let all = on_its_way(now.protocol, now.world);
     let left = all.iter().find(|(_, amount)| *amount > 0);

@@ -8,7 +8,7 @@ use crate::patterns::two_phase_commit::participant::{Bank, Stage};
 use crate::patterns::two_phase_commit::record::{account, money, node, signed};
 use crate::sim::{NodeId, Status};
 
-/// Number of banknotes that represent all money in the bank.
+/// Number of banknote icons that together stand for the initial total of all accounts.
 const NOTES: i64 = 10;
 
 /// Returns the color of a participant.
@@ -16,7 +16,8 @@ pub(super) fn color(id: NodeId) -> Color {
     Color::Id(id.0 - 1)
 }
 
-/// Returns an amount in full, or in thousands or millions if it would not fit into `room`.
+/// Returns `full`, the formatted `amount`, if it fits into the width `room`. Otherwise rounds it to
+/// thousands or millions, such as "$12k", and keeps its sign and a trailing "?".
 pub(super) fn amount_within(full: String, amount: i64, room: f64) -> String {
     let sign: String = full.chars().take_while(|c| *c != '$').collect();
     let rounded = match amount.abs() {
@@ -27,7 +28,8 @@ pub(super) fn amount_within(full: String, amount: i64, room: f64) -> String {
     format!("{sign}${rounded}{}", if full.ends_with('?') { "?" } else { "" })
 }
 
-/// Returns the state of a participant in wordings from long to short, with its color and sign.
+/// Returns a participant's state as alternative labels, longest first, with a color and an icon.
+/// Returns `None` if there is nothing to point out.
 pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
     let plain = |words: &[&str]| words.iter().map(ToString::to_string).collect::<Vec<_>>();
     if let Some((word, color, sign)) = things::outage(ctx.shot.status(id)) {
@@ -51,7 +53,8 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
     waits.then(|| (plain(&["another waits", "queue"]), Color::Warn, Sign::Wait))
 }
 
-/// Returns the change that is prepared, or in a saga the money that cannot be spent yet.
+/// Returns a label of at most the width `room` for the net balance change that is prepared but
+/// undecided, such as "+$1,000?". In a saga, the label shows the pending credits instead.
 fn open_change(ctx: &SceneContext<'_>, bank: &Bank, room: f64) -> Option<String> {
     let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
     let pending: i64 = ctx.lesson.pending(bank).values().sum();
@@ -68,7 +71,9 @@ pub(super) fn bank(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     item.node(id)
 }
 
-/// Draws the roof with the name, the hall and the base. Returns the hall and the base, too.
+/// Draws the building: the roof with the node's name, the hall with two pillars, and the base.
+/// `heights` are those of the roof and the base. Returns the item, the area between the pillars,
+/// and the area of the base.
 fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) {
     let (frame, [roof, base]) = (ctx.layout.node(id), heights);
     let outage = things::outage(ctx.shot.status(id));
@@ -130,8 +135,8 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
         .children(chip)
 }
 
-/// Returns the banknotes of an account. Those that will leave are amber; those that will arrive are
-/// dashed.
+/// Returns the banknotes of an account. Those that a prepared transfer would take away are amber,
+/// and those that it would add are dashed.
 fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     let total = opening(ctx.lesson).max(1);
     let count = |amount: i64| ((2 * amount * NOTES + total) / (2 * total)).clamp(0, NOTES);
@@ -154,7 +159,7 @@ fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     (0..now.max(then)).map(note).collect()
 }
 
-/// Draws a bank without banknotes, which can be as narrow as 66 units.
+/// Draws the compact form of a bank, which has no banknotes and can be as narrow as 66 scene units.
 fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let (heights, size) = match ctx.layout.room {
         Room::Wide => ([32.0, 52.0], 26.0),

@@ -1,4 +1,4 @@
-//! The coordinator with its tally of votes, and the backups that keep its decisions.
+//! Draws the coordinator, with the replies that it has collected, and the backup coordinators.
 
 use super::{DEPENDS, GOAL, SceneContext, log};
 use crate::draw::text::{self, MIN_SIZE};
@@ -39,7 +39,8 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
     item.children(children).node(COORDINATOR)
 }
 
-/// Returns the first account that never got its credit, when no protocol is used.
+/// With `protocol=none`, if money is missing: returns the first node that has not received its
+/// credit from the latest transaction.
 fn uncredited(ctx: &SceneContext<'_>) -> Option<NodeId> {
     if ctx.lesson.variant != Variant::None || ctx.missing() <= 0 {
         return None;
@@ -49,7 +50,8 @@ fn uncredited(ctx: &SceneContext<'_>) -> Option<NodeId> {
     deed.changes.iter().find(|(id, change)| **change > 0 && !is_done(**id)).map(|(id, _)| *id)
 }
 
-/// Returns a label on the track that the forgotten credit should have taken.
+/// Returns the label "No CREDIT arrived" on the track to the node that was never credited. It is
+/// shown only while the coordinator is down, and only in the two-bank layout.
 pub(super) fn missing_credit(ctx: &SceneContext<'_>) -> Option<Item> {
     let is_down = ctx.shot.status(COORDINATOR) == Status::Down;
     let to = uncredited(ctx).filter(|_| is_down && ctx.layout.is_spacious())?;
@@ -67,7 +69,8 @@ pub(super) fn dependence(ctx: &SceneContext<'_>) -> Item {
     things::chip("dependence", center, "Both nodes depend on it", Color::Warn, Some(Sign::Alert))
 }
 
-/// Returns a line about a coordinator that has no open transaction in memory.
+/// Returns the status text that replaces the tally when the coordinator is down or has no open
+/// transaction.
 fn remark(ctx: &SceneContext<'_>, row: Rect) -> Item {
     let (lesson, world) = (ctx.lesson, ctx.shot.world);
     let in_doubt = |id| view(lesson, world, id).held.values().any(|hold| hold.in_doubt());
@@ -95,7 +98,8 @@ fn remark(ctx: &SceneContext<'_>, row: Rect) -> Item {
     Item::of_text(words.clone(), Shape::label(row.center(), words, 14.5).fill(color))
 }
 
-/// Returns whether the coordinator's latest answer was ABORT although its log has no decision.
+/// Whether the last delivered message from the coordinator is an ABORT for which its log has no
+/// decision, that is, a presumed abort.
 fn has_presumed_abort(ctx: &SceneContext<'_>) -> bool {
     let mut delivered = ctx.shot.deliveries().map(|(_, sent)| sent);
     let latest = delivered.rfind(|sent| sent.from == COORDINATOR).map(|sent| sent.message);
@@ -103,7 +107,8 @@ fn has_presumed_abort(ctx: &SceneContext<'_>) -> bool {
     matches!(latest, Some(Message::Abort { tx }) if log.decided(*tx).is_none())
 }
 
-/// Returns the title of the coordinator's tally, and each node's answer: yes, no or none yet.
+/// Returns the title of the coordinator's tally, and each participant's answer: `Some(true)` for a
+/// yes or an acknowledgment, `Some(false)` for a no, and `None` for no answer yet.
 fn answers(deal: &Deal) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
     let has_votes = !deal.yes.is_empty() || !deal.no.is_empty();
     let title = match deal.phase {

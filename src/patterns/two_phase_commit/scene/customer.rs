@@ -1,4 +1,4 @@
-//! The customer, whose speech bubble reacts to the latest transfer.
+//! Draws the customer, whose speech bubble comments on the latest transfer.
 
 use super::{DEPENDS, SceneContext};
 use crate::draw::things::{self, Mood, Outfit, Tail};

@@ -1,4 +1,4 @@
-//! Positions: the coordinator on top, and every other node in one row below it.
+//! The layout of the scene: the coordinator on top, and every other node in one row below it.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -12,7 +12,7 @@ const PRESENTING_MAX: u16 = 10;
 
 pub(super) struct Layout {
     pub(super) room: Room,
-    /// The number of nodes in the row.
+    /// Number of banks and backups, which share the row below the coordinator.
     count: u16,
 }
 
@@ -27,7 +27,8 @@ impl Layout {
         (count <= most).then_some(Layout { room, count })
     }
 
-    /// Returns whether there are just two banks, drawn at full size.
+    /// Whether the row has just two banks and the room is not narrow, so that they are drawn at
+    /// full size.
     pub(super) fn is_spacious(&self) -> bool {
         self.room != Room::Narrow && self.count == 2
     }
@@ -48,7 +49,8 @@ impl Layout {
         }
     }
 
-    /// Returns the frame of the notice: between two banks, or on a phone in place of the speech.
+    /// Returns the frame of the card that names the protocol's current step. It is between the two
+    /// banks or, on a phone, in place of the customer's speech bubble.
     pub(super) fn notice(&self) -> Rect {
         match self.room {
             Room::Wide => Rect::new(390.0, 368.0, 260.0, 52.0),
@@ -99,7 +101,8 @@ impl Layout {
             let bend = Point::new(start.x + side * 20.0, end.y);
             return Track::from(start).curve_to(start.offset(0.0, 100.0), bend, end);
         }
-        // The track ends in a straight drop, so that the capsules for all nodes rest side by side.
+        // The track ends with a vertical segment, on which messages in flight are drawn. The
+        // messages to the different nodes then line up side by side.
         let end = self.roof(node);
         let knee = Point::new(end.x, start.y + (end.y - start.y) * 0.5);
         let bend = (knee.y - start.y) * 0.7;
@@ -108,20 +111,23 @@ impl Layout {
         curve.line_to(end).resting_before_end(30.0)
     }
 
-    /// Returns a curve that bulges down (`side` 1) or up (−1).
+    /// Returns a curve from `from` to `to` that bulges downward if `side` is 1, and upward if it is
+    /// −1.
     fn arc(&self, from: Point, to: Point, side: f64) -> Track {
         let bulge = side * if self.room == Room::Narrow { 50.0 } else { 76.0 };
         Track::from(from).curve_to(from.offset(0.0, bulge), to.offset(0.0, bulge), to)
     }
 
-    /// Returns a point on the lower edge of the coordinator, from left (0) to right (1).
+    /// Returns the point on the coordinator's lower edge at which a track starts. `share` ranges
+    /// from 0 for the leftmost track to 1 for the rightmost.
     fn port(&self, share: f64) -> Point {
         let frame = self.coordinator();
         let spread = if self.is_spacious() { 150.0 } else { frame.width * 0.6 };
         frame.at(frame.width / 2.0 + spread * (share - 0.5), frame.height)
     }
 
-    /// Returns a point on the inner wall of one of two banks, from its top (0) down.
+    /// In the two-bank layout, returns a point on the wall that faces the other bank. `share`
+    /// ranges from 0 at the top of the bank to 1 at its bottom.
     fn wall(&self, node: NodeId, share: f64) -> Point {
         let frame = self.node(node);
         frame.at(if node.0 == 1 { frame.width } else { 0.0 }, frame.height * share)

@@ -1,5 +1,5 @@
-//! The tail of a node's log. Records that are only in memory are dashed, and a label shows whether
-//! the newest one is on disk.
+//! Draws the newest records of a node's log. Records that are only in memory are dashed, and a
+//! label shows whether the newest one is on disk.
 
 use super::SceneContext;
 use crate::draw::text::MIN_SIZE;
@@ -20,7 +20,7 @@ fn look(record: &Record) -> (String, Color) {
     (record.to_string().split(' ').next().unwrap_or_default().to_string(), color)
 }
 
-/// Returns a disk sign and as many of the newest records as fit into one row of `slot`.
+/// Returns a disk icon and as many of the newest records as fit into one row of `slot`.
 pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item> {
     let is_down = ctx.shot.status(node) == Status::Down;
     let lines = ctx.shot.world.node(node).journal().lines();

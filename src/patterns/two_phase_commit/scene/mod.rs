@@ -26,7 +26,7 @@ pub(super) use poster::poster;
 pub(super) const GOAL: &str = "goal";
 /// Cue: show that both nodes depend on the one coordinator.
 pub(super) const DEPENDS: &str = "depends";
-/// Cue: show the two ways to avoid blocking in place of the money.
+/// Cue: replace the inset that adds up the money with one that shows two ways to avoid blocking.
 pub(super) const REMEDIES: &str = "remedies";
 
 /// The inputs for drawing one moment: the run's state and the layout.
@@ -34,7 +34,7 @@ struct SceneContext<'s> {
     lesson: &'s TwoPhaseCommit,
     shot: &'s Shot<'s, TwoPhaseCommit>,
     layout: Layout,
-    /// All money in the bank, including money that messages carry.
+    /// The total of all accounts in dollars, including money that is in transit between them.
     total: i64,
 }
 
@@ -70,7 +70,8 @@ pub(super) fn draw(
 }
 
 impl SceneContext<'_> {
-    /// Returns how much money is missing from the bank; negative if there is too much.
+    /// Returns the initial total minus the current total, in dollars. It is negative if money was
+    /// created.
     fn missing(&self) -> i64 {
         opening(self.lesson) - self.total
     }

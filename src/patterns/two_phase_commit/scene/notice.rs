@@ -1,5 +1,5 @@
-//! A card that names the current step of the protocol. A chapter shows it with one of the cues
-//! below.
+//! Draws a card that names the current step of the protocol, such as "Phase 1: prepare". It appears
+//! only when a part of a chapter gives the scene one of the cues below.
 
 use super::SceneContext;
 use crate::draw::text::{MIN_SIZE, first_fitting};
@@ -35,7 +35,8 @@ pub(super) fn card(ctx: &SceneContext<'_>) -> Option<Item> {
     ]))
 }
 
-/// Returns the heading, the second line in wordings from long to short, and the color.
+/// Returns the card's heading, alternative texts for its second line (longest first), and its
+/// color. Returns `None` if no cue asks for a card.
 fn content(ctx: &SceneContext<'_>) -> Option<(String, Vec<String>, Color)> {
     let (lesson, shot) = (ctx.lesson, ctx.shot);
     let say = |heading: &str, wordings: &[&str], color| {

@@ -1,4 +1,4 @@
-//! The card on the home page: a bank with missing banknotes.
+//! The pattern's picture on the home page: a bank with missing banknotes.
 
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
@@ -7,7 +7,7 @@ use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{audited, opening};
 use crate::patterns::two_phase_commit::record::money;
 
-/// The number of banknotes that one account holds at the start.
+/// Number of banknotes in the picture. Together they stand for one account's initial balance.
 const NOTES: i64 = 5;
 /// The top left corners of the banknotes. The last ones go missing first.
 const STACK: [(f64, f64); 5] =

@@ -1,4 +1,4 @@
-//! The inset with the two ways to avoid blocking.
+//! Draws the inset that names two ways to avoid blocking: backup coordinators, and a saga.
 
 use super::SceneContext;
 use crate::draw::text::MIN_SIZE;

@@ -1,4 +1,5 @@
-//! The inset that adds up all money in the bank. It turns red only when the sum is wrong.
+//! Draws the inset that adds up all money in the bank. It turns red only if the sum differs from
+//! the initial total.
 
 use super::SceneContext;
 use super::bank::{amount_within, color};
@@ -7,10 +8,11 @@ use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::two_phase_commit::guarantees::{opening, view};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
 
-/// The width available for the verdict in the smaller of the two full-size insets.
+/// The width available for the text of `verdict` in the presenting room. The wide room has more,
+/// and the narrow room shows only the sum.
 const VERDICT_WIDTH: f64 = 228.0;
 
-/// One segment of the bar.
+/// One segment of the stacked bar that shows where the money is.
 struct Segment {
     label: String,
     amount: i64,
@@ -18,7 +20,8 @@ struct Segment {
     dash: Dash,
 }
 
-/// Returns the sum, and how it compares with the start.
+/// Returns the current total as text, and how it compares with the initial total, such as "$5,000,
+/// as before" or "$4,000: $1,000 is gone".
 pub(super) fn verdict(ctx: &SceneContext<'_>) -> String {
     let sum = money(opening(ctx.lesson) - ctx.missing());
     let balances = ctx.lesson.banks().map(|id| view(ctx.lesson, ctx.shot.world, id).balance);
@@ -57,8 +60,9 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     item.children(bar(ctx, frame.part(12.0, 36.0, frame.width - 24.0, 24.0)))
 }
 
-/// Returns the bar's segments: the accounts, the money in transit and the lost money. A change that
-/// is committed at one node counts as applied at the others, where it is drawn dashed.
+/// Returns the bar's segments: one per account, then the money in transit, then the lost money.
+/// Once one node has committed a transfer, the accounts that have only prepared it are drawn with
+/// their change already applied, and with a dashed outline.
 fn segments(ctx: &SceneContext<'_>) -> Vec<Segment> {
     let (lesson, world) = (ctx.lesson, ctx.shot.world);
     let banks: Vec<_> = lesson.banks().map(|id| (id, view(lesson, world, id))).collect();

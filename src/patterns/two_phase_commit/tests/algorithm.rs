@@ -51,7 +51,8 @@ fn a_mistake_is_equivalent_to_a_disabled_line() {
     );
 }
 
-/// Returns the lines that ran at the first event at time `us`, and the highlighted one.
+/// Returns the ids of the pseudocode lines that ran in the first event at the time `us`, in
+/// microseconds, and the id of the highlighted line.
 fn at(trace: &Trace, us: u64) -> (Vec<&str>, &str) {
     let at = trace.records.partition_point(|record| record.time.0 < us) as u32;
     assert_eq!(trace.record(at).time.0, us);

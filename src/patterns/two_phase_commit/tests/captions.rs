@@ -1,5 +1,6 @@
-//! Regression tests for captions: the commit point of several coordinators, and the reason for a
-//! refusal. `tests/runs/denials` checks for the same errors in random runs.
+//! Regression tests for story captions, such as the moment of the commit point with a replicated
+//! coordinator, and the reason given for a refusal. `tests/runs/denials` checks for the same errors
+//! in random runs.
 
 use super::{N1, N2, SECOND, TRANSFER, part_text, run};
 use crate::patterns::testing::{metric, standing};
@@ -40,7 +41,8 @@ fn a_rejected_step_is_explained_by_the_account_as_it_was() {
     for (rest, refusal) in [
         ("3000", Refusal::Pending(1_000)),
         ("4000", Refusal::Balance),
-        // The money is released before the coordinator hears of the refusal.
+        // The pending credit is released before the coordinator hears of the refusal. The caption
+        // must still name it as the reason.
         ("3000~0.delay.N2-C.2.200ms~0.drop.N2-C.4", Refusal::Pending(1_000)),
     ] {
         let expected = text::saga::rejected(SECOND, N2, Some(refusal), 0);

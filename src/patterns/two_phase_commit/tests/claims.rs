@@ -1,4 +1,5 @@
-//! Tests of claims 1 to 10 and 12, with and without failures.
+//! Tests of the pattern's numbered claims 1 to 10 and 12. The other claims are tested in `costs.rs`
+//! (11), `saga.rs` (13 and 14) and `replicas.rs` (15).
 
 use super::{
     N1, N2, T1, T2, TRANSFER, announced, applied, commit_point, link, run, time_of, verdicts,
@@ -15,7 +16,7 @@ use crate::run::Trace;
 use crate::run::trace::Message;
 use crate::sim::End;
 
-/// The badges of the participants at the end.
+/// Returns the participants' final balances, as their badges show them.
 fn balances(trace: &Trace) -> Vec<String> {
     badges(trace).split_off(1)
 }
@@ -214,7 +215,7 @@ fn claim_10_three_phase() {
             }
         }
     }
-    // So does a participant crash at any time, whether temporary or permanent.
+    // The same holds for a participant crash at any time, whether temporary or permanent.
     for after_us in (1..30).map(|step| step * 4_000) {
         for (nodes, who) in [(2, "N1"), (2, "N2"), (3, "N2")] {
             let query = "protocol=three-phase&latency=constant";

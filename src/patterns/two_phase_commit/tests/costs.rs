@@ -1,13 +1,13 @@
 //! Claim 11: the cost of a transfer, measured in runs and compared with the literature.
 //!
 //! According to Mohan, Lindsay and Obermarck (1986), a commit with n writing participants takes 4n
-//! messages, one forced write at the coordinator and two at each participant, in both basic and
-//! presumed-abort two-phase commit. In the basic protocol an abort is forced wherever a commit is,
-//! including at a no voter, and the yes voters acknowledge it. With presumed abort it is neither
-//! forced nor acknowledged.
+//! messages, one forced write (fsync) at the coordinator and two at each participant. That holds
+//! for both basic and presumed-abort two-phase commit. In the basic protocol, an abort also takes
+//! an fsync at every node, including one that votes no, and the nodes that voted yes acknowledge
+//! it. With presumed abort, an abort needs neither an fsync nor an acknowledgment.
 //!
-//! One difference is deliberate: here a no vote is forced under presumed abort too, which adds one
-//! forced write. `a_no_survives_a_crash` in `rules` shows why.
+//! One difference is deliberate: here a node fsyncs its no vote under presumed abort too, which
+//! adds one forced write. The test `a_no_survives_a_crash` in `rules.rs` shows why.
 
 use super::{link, run};
 use crate::lesson::Costs;
@@ -27,7 +27,8 @@ fn costs(protocol: &str, participants: u64, more: &str) -> Costs {
 #[test]
 fn claim_11_a_commit_costs_what_the_literature_says() {
     for n in 2..=6_u64 {
-        // Messages, forced writes, and message delays until every node has acknowledged.
+        // The expected counts for n participants: messages, forced writes, and one-way message
+        // delays until every node has acknowledged.
         for (protocol, messages, forced, delays) in [
             ("none", 2 * n, n, 4),
             ("basic", 4 * n, 1 + 2 * n, 4),
@@ -48,12 +49,13 @@ fn claim_11_a_commit_costs_what_the_literature_says() {
     assert_eq!(run(link("three-phase-cost")).costs.messages, 12);
 }
 
-/// Node 1 has insufficient funds: PREPARE to n, n votes, then ABORT to the n − 1 that voted yes.
+/// Node 1 has insufficient funds. With n participants, the messages are n PREPARE, n votes, and
+/// ABORT to the n − 1 that voted yes. In the basic protocol, those also acknowledge.
 #[test]
 fn claim_11_an_abort_is_cheap_with_presumed_abort() {
     for n in 2..=6_u64 {
-        // Forced writes: n − 1 PREPARED and the no vote. The basic protocol adds ABORT at the
-        // coordinator and at n − 1 participants.
+        // Both protocols fsync n − 1 PREPARED records and one REFUSED. The basic protocol also
+        // fsyncs ABORT at the coordinator and at the n − 1 participants that voted yes.
         for (protocol, messages, forced, delays) in [
             ("basic", 2 * n + 2 * (n - 1), n + 1 + (n - 1), 4),
             ("presumed-abort", 2 * n + (n - 1), n, 2),
@@ -68,7 +70,7 @@ fn claim_11_an_abort_is_cheap_with_presumed_abort() {
     assert_eq!((cheap.costs.messages, cheap.costs.forced_writes), (5, 2));
 }
 
-/// Without a protocol, a refusal ends the transfer after one debit and one reply.
+/// With `protocol=none`, a refusal ends the transfer after two messages: the debit and its reply.
 #[test]
 fn a_refused_debit_is_an_operation() {
     let costs = costs("none", 2, "&amount=3000");
@@ -95,8 +97,8 @@ fn wait_metrics_of_an_empty_run_are_positive_zero() {
     }
 }
 
-/// The commit point comes after one round trip and two forced writes, for any n. When delays vary,
-/// the slowest of the n round trips determines it.
+/// The commit point comes after one round trip and two forced writes, for any number of
+/// participants. When delays vary, the slowest participant's round trip determines it.
 #[test]
 fn claim_11_time_is_two_forced_writes_and_the_slowest_round_trip() {
     for force in [0_u32, 10, 50] {
@@ -135,12 +137,13 @@ fn five_protocols_on_the_same_seed() {
     }
 }
 
-/// Checks `slowest_uniform` against random samples, and against the closed form for n = 2.
+/// Checks `slowest_uniform`, the expected maximum of n round-trip times, against random samples and
+/// against the closed form for n = 2.
 #[test]
 fn the_slowest_of_several_round_trips() {
     assert_eq!(slowest_uniform(1), 2.0);
-    // The expected maximum of two triangular delays is E|X − Y| / 2 above the mean, and E|X − Y| =
-    // 7/15.
+    // Let X and Y be two round-trip times, each with a triangular distribution and a mean of 2.
+    // Their expected maximum is 2 + E|X − Y| / 2, and E|X − Y| = 7/15.
     assert!((slowest_uniform(2) - (2.0 + 7.0 / 30.0)).abs() < 1e-12);
     let mut rng = Random::stream(0, Tag::Test, [0; 3]);
     let mut leg = || 0.5 + below(&mut rng, 1 << 30) as f64 / f64::from(1 << 30);

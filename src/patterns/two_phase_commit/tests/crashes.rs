@@ -34,8 +34,9 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
     let row = card.rows.iter().find(|row| row.name == words::LOG).expect("just read");
     let expected = if says.is_empty() { words::EMPTY.to_string() } else { says.join(", ") };
     assert_eq!(row.value, expected, "{link}: in words as in cells");
-    // Durable records survive, unless the disk also finished their END. A volatile record survives
-    // only if it was being forced, or precedes one that was.
+    // A durable record survives, unless the disk also finished writing the END of its transaction,
+    // which lets the coordinator remove it. A volatile record can survive only if an fsync was in
+    // progress for it or for a later record (`Tone::Active`).
     let mut finished = 0;
     for (at, (number, what, keep, _)) in before.iter().enumerate() {
         let kept = left.iter().any(|(label, ..)| label == number);
@@ -59,7 +60,7 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
     finished
 }
 
-/// A transfer is requested, all nodes vote, and the coordinator crashes while forcing COMMIT.
+/// A transfer is requested, all nodes vote, and the coordinator crashes during the fsync of COMMIT.
 #[test]
 fn a_commit_that_was_never_forced_is_gone_at_the_crash() {
     let (mut lost, mut finished) = (0, 0);

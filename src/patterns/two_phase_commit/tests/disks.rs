@@ -1,5 +1,5 @@
-//! Tests of disk speed overrides, against an independent calculation of when each forced write is
-//! durable.
+//! Tests of the `disk` intervention, which overrides how long a node's forced writes (fsyncs) take.
+//! Each completion time in a run is compared with an independent calculation.
 
 use super::run;
 use crate::run::Trace;
@@ -10,7 +10,8 @@ use crate::sim::{NodeId, Time};
 /// The duration of a forced write without an override.
 const DEFAULT_FORCE_US: u64 = 10_000;
 
-/// Parses the disk overrides, in order: time, node, and the new duration of a forced write.
+/// Parses the `disk` interventions in `acts`, in order. Returns the time, the node, and the new
+/// duration of a forced write for each, with times in microseconds.
 fn settings(acts: &str) -> Vec<(u64, NodeId, u64)> {
     let one = |act: &str| {
         let parts: Vec<&str> = act.split('.').collect();
@@ -22,7 +23,8 @@ fn settings(acts: &str) -> Vec<(u64, NodeId, u64)> {
     acts.split('~').filter_map(one).collect()
 }
 
-/// Returns the time at which a write that `node` requested at `asked` is durable.
+/// Returns the time at which a write that `node` requested at `asked` is durable, in microseconds.
+/// An override during the write changes its total duration, but cannot move its end into the past.
 fn durable(asked: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
     let mine = settings.iter().filter(|(_, of, _)| *of == node);
     let before = mine.clone().rfind(|(time, ..)| *time < asked);

@@ -51,7 +51,7 @@ fn an_abort_with_a_valid_reason_is_accepted() {
         vec![no(N1), aborts(N1, Why::OwnWill)],
         vec![yes(N1), verdict(Abort, late), aborts(N1, Why::Told(COORDINATOR))],
         vec![yes(N1), back(COORDINATOR), verdict(Abort, Why::Recovered)],
-        // The coordinator presumes abort without reporting a decision.
+        // The restarted coordinator presumes abort, for which it emits no `Verdict` note.
         vec![yes(N1), back(COORDINATOR), aborts(N1, Why::Told(COORDINATOR))],
         vec![verdict(Abort, late), back(COORDINATOR), verdict(Abort, Why::Logged)],
         // Node 1 crashed with its refusal on disk but not yet reported.
@@ -79,7 +79,7 @@ fn an_abort_without_a_valid_reason_is_reported() {
         ),
         (vec![yes(N1), yes(N2), verdict(Abort, in_time)], COORDINATOR, Lack::AllInTime),
         (vec![yes(N1), yes(N2), verdict(Abort, Why::Recovered)], COORDINATOR, Lack::NoCrash),
-        // The coordinator had decided before it crashed.
+        // Recovery is no reason to abort, because the coordinator had committed before it crashed.
         (
             vec![verdict(Commit, Why::AllYes), back(COORDINATOR), verdict(Abort, Why::Recovered)],
             COORDINATOR,

@@ -1,5 +1,5 @@
-//! Tests that the coordinator forgets a transaction once its END is on disk, when no node can be in
-//! doubt.
+//! Tests of log truncation. The coordinator forgets a transaction once its END record is on disk,
+//! because no node can be in doubt about it by then.
 
 use super::{T1, applied, money::chaos_query, run};
 use crate::patterns::testing::{holds, metric, moments, standing};
@@ -54,14 +54,15 @@ fn records_are_removed_once_end_is_durable() {
         assert!(after.iter().all(|cell| cell.ends_with("T2")), "{protocol}: {after:?}");
         assert!(before.ends_with(&after), "records keep their numbers: {after:?}");
     }
-    // A presumed abort needs no END.
+    // With presumed abort, an aborted transaction is forgotten without an END record.
     let acts = "200ms.transfer.C.N2.N1.5";
     let query = format!("protocol=presumed-abort&latency=constant&amount=3000&do={acts}");
     let trace = run(&query);
     assert!(log(&trace, trace.last()).iter().all(|cell| cell.ends_with("T2")), "{query}");
 }
 
-/// Runs sequential transfers, so that every END reaches the disk, with one crash of any node.
+/// Runs several transfers in a row, with one crash of any node. END is written without an fsync, so
+/// it takes the next transfer to bring it to disk and cause the truncation.
 #[test]
 fn forgetting_transactions_preserves_agreement() {
     for protocol in ["basic", "presumed-abort", "cooperative", "three-phase"] {
@@ -103,8 +104,8 @@ fn is_reached(trace: &Trace) -> bool {
     matches!(standing(trace, PROGRESS), Standing::Reached(_))
 }
 
-/// The metric and the guarantee agree that a transfer is committed once COMMIT is on the
-/// coordinator's disk.
+/// The `committed` metric and the `progress` guarantee agree that a transfer is committed once
+/// COMMIT is on the coordinator's disk.
 #[test]
 fn the_commit_metric_agrees_with_the_progress_guarantee() {
     let split = run("protocol=three-phase&latency=constant&do=50ms.split.C,N1.N2");
@@ -114,7 +115,7 @@ fn the_commit_metric_agrees_with_the_progress_guarantee() {
         let protocols = ["none", "basic", "presumed-abort", "cooperative", "three-phase"];
         let query = match number % 4 {
             0 => format!("amount=3000&{}", chaos_query(protocols[number as usize % 5], number)),
-            // The coordinator crashes while it forces COMMIT, and stays down.
+            // The coordinator crashes during the fsync of COMMIT, and stays down.
             1 => format!("seed={number}&latency=constant&do=38ms.crash.C"),
             2 => format!("protocol=three-phase&seed={number}&do={}ms.crash.C", 20 + number % 60),
             _ => chaos_query(protocols[number as usize % 5], number),

@@ -1,4 +1,5 @@
-//! Tests of the records that survive a crash, and that cards show their durability beforehand.
+//! Tests that the right log records survive a crash, and that a node's card shows beforehand which
+//! records are durable.
 
 use super::{link, run};
 use crate::lesson::{Durability, Tone};
@@ -109,8 +110,8 @@ fn the_decision_is_resent_if_end_is_lost() {
     holds(&trace, TERMINATION);
 }
 
-/// The in-doubt state is drawn as a bar that lasts from the vote to the decision, even amid other
-/// transfers.
+/// The diagram draws the in-doubt state as a bar from the vote to the decision, and labels it with
+/// its transfer when there are several.
 #[test]
 fn in_doubt_is_a_bar_under_the_lane() {
     let trace = run(link("waits-in-doubt"));

@@ -1,4 +1,5 @@
-//! Tests that every broken rule violates a guarantee, and that the same run with the rule does not.
+//! Tests of the `mistake` setting: each mistake violates a guarantee, and the same run without the
+//! mistake does not.
 
 use super::{link, run};
 use crate::lesson::{Choice, Lesson};

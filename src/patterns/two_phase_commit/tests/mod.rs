@@ -1,5 +1,6 @@
-//! One test per claim: each runs the claim's experiment and asserts the expected result.
-//! Statistical claims are asserted over many seeds.
+//! The pattern's tests and their shared helpers. Each of the pattern's numbered claims has a test
+//! that runs the claim's experiment and asserts the result. Statistical claims are asserted over
+//! many seeds.
 
 mod algorithm;
 mod captions;
@@ -30,7 +31,7 @@ use crate::sim::{NodeId, Time};
 
 const T1: Tx = Tx(1);
 const T2: Tx = Tx(2);
-/// The names of the only transfer of a run, and of the second of several.
+/// The story's name for a run's only transfer. `SECOND` is its name for the second of several.
 const TRANSFER: &str = "the transfer";
 const SECOND: &str = "Transfer 2";
 const N1: NodeId = NodeId(1);

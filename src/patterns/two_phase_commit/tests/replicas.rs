@@ -1,4 +1,5 @@
-//! Claim 15: if the decision is replicated, a backup takes over and completes it.
+//! Tests of claim 15: if the coordinator's decision is replicated, a backup can take over and
+//! finish the transfer.
 
 use super::money::chaos_query;
 use super::{N1, N2, T1, applied, link, run, time_of};
@@ -40,7 +41,8 @@ fn claim_15_cost_of_replication() {
         let trace = run(&query);
         let found = (trace.costs.messages, trace.costs.forced_writes);
         assert_eq!(found, (8 + 2 * copies, 5 + copies), "{query}");
-        // ACCEPT, a forced write and ACCEPTED take the place of one forced write.
+        // Replication adds 20 ms: instead of one fsync, the decision takes an ACCEPT message, an
+        // fsync at the backup, and an ACCEPTED message, at 10 ms each.
         let commit = if copies == 0 { 40.0 } else { 60.0 };
         assert_eq!(metric(&trace, "commit_ms"), Some(commit), "{query}");
     }

@@ -51,7 +51,7 @@ impl Harness {
         self.step(Input::Message { from, message })
     }
 
-    /// Completes the oldest pending forced write.
+    /// Completes the oldest pending fsync and returns the messages that the node then sends.
     fn forced(&mut self) -> Vec<Message> {
         let token = self.forcing.remove(0);
         self.step(Input::Forced(token))
@@ -108,7 +108,8 @@ fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
     }
 }
 
-/// The coordinator has ended T1, and the next forced write makes END durable.
+/// The coordinator remembers the committed T1 as long as its END record is only in memory. The
+/// fsync for T2 makes END durable, and from then on a request about T1 is answered with ABORT.
 #[test]
 fn a_forgotten_transaction_is_presumed_aborted() {
     let transfer = || Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 });
@@ -133,9 +134,9 @@ fn a_forgotten_transaction_is_presumed_aborted() {
     }
 }
 
-/// Three-phase: a participant that commits on its own announces the commit before it is durable.
-/// That must not count as an acknowledgment, or the coordinator could forget a decision that is
-/// still needed.
+/// Three-phase: a participant that commits on its own sends COMMIT before its own record is
+/// durable. The coordinator must not count that message as an acknowledgment, or it could forget a
+/// decision that the participant still needs after a crash.
 #[test]
 fn a_commit_message_does_not_count_as_an_ack() {
     let mut desk = Harness::new("three-phase", COORDINATOR);
@@ -231,8 +232,9 @@ fn a_late_yes_on_a_forgotten_transaction_is_answered() {
     }
 }
 
-/// T2 is prepared at Node 1 and queued behind T1 at Node 2, where the decision on T1 is delayed.
-/// The coordinator is up, so Node 1 must not cause Node 2 to abort T2 prematurely.
+/// T2 is prepared at Node 1. At Node 2 it is queued behind T1, whose decision is delayed. If Node 1
+/// asked Node 2 about T2 now, Node 2 would abort it. The coordinator is up and still waiting for
+/// votes, so Node 1 must not ask yet.
 #[test]
 fn a_peer_does_not_abort_a_queued_transfer_early() {
     let trace = run("protocol=cooperative&latency=constant&concurrent=2&vote_timeout=400ms&\
@@ -243,7 +245,8 @@ fn a_peer_does_not_abort_a_queued_transfer_early() {
     assert_eq!(trace.letters.iter().filter(asked).count(), 0);
 }
 
-/// Returns the start and end time of Node 1's bar with this label.
+/// Returns the start and end of Node 1's bar with this label on the diagram, in microseconds. The
+/// end is `None` if the bar lasts until the end of the run.
 fn bar(trace: &Trace, words: &str) -> Option<(u64, Option<u64>)> {
     let time = |event: u32| trace.records[event as usize].time.0;
     let mut bars = trace.bars.iter().filter(|bar| bar.node == N1);
@@ -251,8 +254,8 @@ fn bar(trace: &Trace, words: &str) -> Option<(u64, Option<u64>)> {
     Some((time(bar.from), bar.to.map(time)))
 }
 
-/// Three-phase: uncertainty lasts from the vote to PRECOMMIT (Skeen 1981), both on the diagram and
-/// in the metrics. The lock is held longer.
+/// Three-phase: a participant is in doubt only from its vote until PRECOMMIT arrives (Skeen 1981),
+/// both on the diagram and in the metrics. It keeps its lock beyond that, until the decision.
 #[test]
 fn a_precommitted_node_is_not_in_doubt() {
     let trace = run("protocol=three-phase&latency=constant");
@@ -286,7 +289,7 @@ fn a_card_says_which_rows_a_crash_would_lose() {
     let (durable, volatile) = (Durability::Durable, Durability::Volatile);
     for (us, name, value, keep) in [
         (5_000_u64, "account A", "$2,500", durable),
-        // PREPARED is being forced.
+        // PREPARED is written, but not on disk yet.
         (15_000, "account A", "$2,500", durable),
         (15_000, "available", "$1,500", volatile),
         (15_000, "locked", "$1,000 for T1", volatile),
@@ -294,7 +297,7 @@ fn a_card_says_which_rows_a_crash_would_lose() {
         (25_000, "available", "$1,500", durable),
         (25_000, "locked", "$1,000 for T1", durable),
         (25_000, "T1", "voted yes, in doubt", durable),
-        // COMMIT is being forced.
+        // COMMIT is written, but not on disk yet.
         (55_000, "account A", "$1,500", volatile),
         (55_000, "available", "$1,500", volatile),
         (55_000, "locked", "no", volatile),

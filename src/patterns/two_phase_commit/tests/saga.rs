@@ -1,4 +1,5 @@
-//! Claims 13 and 14: a saga takes no locks, ends with all steps or none, and gives up isolation.
+//! Tests of claims 13 and 14: a saga takes no locks, ends with all steps done or none, and gives up
+//! isolation.
 
 use super::money::chaos_query;
 use super::{N1, N2, SECOND, T1, T2, TRANSFER, announced, link, part_text, run, time_of};
@@ -34,7 +35,8 @@ fn row(trace: &Trace, node: NodeId, name: &str) -> Option<String> {
 fn a_saga_needs_no_vote_and_no_lock() {
     let trace = run("protocol=saga&latency=constant");
     assert_eq!(balances(&trace), ["$1,500", "$3,500"]);
-    // BEGIN, two steps of a round trip and a forced write each, and COMMIT; then RELEASE.
+    // The commit takes 80 ms: 10 to fsync BEGIN, 30 for each of the two steps (a round trip and an
+    // fsync), and 10 to fsync COMMIT. RELEASE arrives 10 ms later.
     assert_eq!(metric(&trace, "commit_ms"), Some(80.0));
     assert_eq!(metric(&trace, "everywhere_ms"), Some(90.0));
     assert_eq!(metric(&trace, "in_doubt_ms"), Some(0.0));
@@ -121,8 +123,8 @@ fn a_saga_that_stays_half_done_says_so() {
     }
 }
 
-/// The first step is compensated before the last one, whose node is now down, so the money
-/// temporarily exists twice.
+/// Node 2 applies its credit, but its reply is lost and it crashes. Node 1's debit is compensated
+/// without waiting for Node 2, so the money is in both accounts until Node 2 is back.
 #[test]
 fn a_compensation_does_not_wait_for_another() {
     let trace = run("protocol=saga&latency=constant&do=0.drop.N2-C.1~70ms.crash.N2");
@@ -149,7 +151,8 @@ fn only_the_end_of_a_transfer_is_narrated() {
     for protocol in ["basic", "none", "saga"] {
         let audit = run(&format!("protocol={protocol}&skip=all&do=5ms.audit.C"));
         assert_eq!(part_text(&audit, "end"), None, "{protocol}");
-        // The sum comes first, so that it is visible in a narrow list.
+        // The note's text starts with the sum, so that the sum stays visible in a narrow event
+        // list.
         let mut notes = audit.records.iter().flat_map(|record| &record.notes);
         let sum = notes.find(|note| note.fact == "adds-up").expect("a sum");
         assert!(sum.text.starts_with("$5,000"), "{}", sum.text);

@@ -120,8 +120,8 @@ fn the_story_names_the_account_that_stays_locked() {
     assert!(!words(link("one-no")).contains(stays_locked), "it is aborted");
 }
 
-/// A node that guesses never requests the decision, so the question about the reply to that request
-/// must not be asked.
+/// With `never-guess` disabled, a node in doubt aborts instead of requesting the decision. The
+/// story must then not ask the learner who will respond to that request.
 #[test]
 fn a_node_that_decides_alone_is_narrated_without_asking_who_responds() {
     let trace = run("latency=constant&off=never-guess&do=0.drop.C-N1.2");
@@ -157,8 +157,9 @@ fn the_response_to_a_node_in_doubt_is_named() {
     }
 }
 
-/// Votes that were sent but not received are not called missing: both nodes voted yes, and the
-/// coordinator was down.
+/// Both nodes vote yes, but the coordinator is down and never receives the votes. The hint for the
+/// part "votes" must therefore say that the votes have to come before the coordinator decides, and
+/// not claim that a node failed to vote.
 #[test]
 fn votes_that_were_not_heard_are_not_called_missing() {
     let trace = run(link("blocked"));
@@ -224,7 +225,8 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The relevant events of a run, each with its index and transaction.
+/// The events of a run that the story's predictions are checked against. Each tuple starts with the
+/// event's index and the transaction.
 #[derive(Default)]
 struct Observed {
     /// Decisions that participants applied.

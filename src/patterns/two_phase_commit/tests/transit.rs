@@ -1,4 +1,5 @@
-//! Tests that money carried by a message counts as missing only once that message is lost.
+//! Tests that money in an undelivered message still counts toward the bank's total, and goes
+//! missing only if the message is lost.
 
 use super::{TRANSFER, part_text, run};
 use crate::patterns::testing::{badges, breaks, holds, measure, metric, standing};
@@ -11,7 +12,8 @@ use crate::run::trace::{RecordKind, Standing};
 
 const SAGA: &str = "protocol=saga&latency=constant";
 
-/// Runs in which one message is the only record of $1,000: the link and the name of that message.
+/// Runs in which one message is the only record of $1,000. Each pair is the run's query and the
+/// name of that message in a link.
 const ONLY_RECORD: [(&str, &str); 4] = [
     ("protocol=saga&off=repeat-undo&do=5ms.crash.N2", "C-N1.2"),
     ("protocol=saga&off=log-then-step&do=40ms.crash.C", "C-N2.1"),

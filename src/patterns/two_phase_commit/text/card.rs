@@ -33,7 +33,7 @@ pub const PROPOSING: &str = "a majority is to keep COMMIT";
 pub const TAKES_OVER: &str = "is finding out what was decided";
 pub const KEEPS: &str = "Keeps decisions";
 
-// The coordinator's view of a participant.
+// A participant's state, as far as the coordinator knows it.
 pub const VOTED_NO: &str = "voted no";
 pub const VOTED_YES: &str = "voted yes";
 pub const KNOWS: &str = "has the decision";
@@ -77,7 +77,7 @@ pub fn on_its_way(amount: i64) -> String {
     format!("{} on its way", money(amount))
 }
 
-/// Returns the outcome of the last transfer, based on its record.
+/// Returns the label for the outcome of a participant's last transaction, from its log record.
 pub fn done(record: &Record) -> String {
     match record {
         Record::Moved { change: 0, .. } => "read".to_string(),

@@ -26,7 +26,8 @@ pub fn flag(note: &Note) -> Option<String> {
 
 // Names.
 
-/// The name of the coordinator on the stage.
+/// The coordinator's name as a label or at the start of a sentence. `node` returns the form for use
+/// inside a sentence.
 pub const COORDINATOR: &str = "Coordinator";
 
 /// Returns a node's name: "the coordinator" or "Node 1".
@@ -55,14 +56,15 @@ pub fn signed(dollars: i64) -> String {
 
 // Events.
 
-/// Describes a completed forced write that made `records` durable at `who`.
+/// Describes a completed fsync that made `records` durable at the node `who`.
 pub fn on_disk(who: NodeId, records: &[Record], names: Names<'_>) -> String {
     let says: Vec<String> = records.iter().map(|record| names.record(record)).collect();
     let are = if records.len() == 1 { "is" } else { "are" };
     format!("{} {are} on {}'s disk.", listed(&says), node(who))
 }
 
-/// The released labels, which exports and the model checker use. The page shows `Names::message`.
+/// The message labels that exports and the model checker use, unchanged since their release. The
+/// page shows `Names::message` instead.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -98,7 +98,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
     ("resolved", "Every transfer is completed or undone in the end (termination)"),
 ];
 
-/// Reasons why a guarantee does not apply under the current settings.
+/// Reasons why a guarantee is not promised under the current settings.
 pub mod unless {
     pub const NO_VOTES: &str = "without a protocol, no node votes or decides";
     pub const NOTHING_TIES: &str = "without a protocol, nothing ties the debit to the credit";
@@ -125,7 +125,8 @@ pub mod open {
         format!("{tx} is half done when the run ends")
     }
 
-    /// Describes money in transit. `amount` is negative if there is more money than at the start.
+    /// Describes money in transit. `amount` is negative if a debit was compensated before its
+    /// credit, so that the accounts hold more than at the start.
     pub fn on_its_way(tx: &str, amount: i64) -> String {
         match amount < 0 {
             true => {

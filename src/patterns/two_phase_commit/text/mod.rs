@@ -1,7 +1,9 @@
-//! All learner-facing text of this pattern.
+//! The pattern's texts for settings, experiments, rules, checks and metrics. The submodules have
+//! the texts for cards, events, guarantees and the story.
 //!
-//! Fixed texts are in tables, under stable ids, so their wording can change. Texts that depend on a
-//! run are functions of facts: nothing here decides when a text is shown.
+//! Fixed texts are in tables under stable ids, so their wording can change without breaking links
+//! or tests. Texts that depend on a run are functions that take the facts as arguments. The callers
+//! decide when a text is shown.
 
 pub(super) mod card;
 mod events;
@@ -339,7 +341,7 @@ pub(super) const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-/// Headings among the experiments, each with the id of its first one.
+/// The headings that group the experiments. Each has the id of the first experiment in its group.
 pub(super) const TOPICS: &[Phrase] = &[
     phrase("both-yes", "All or nothing", "A transfer changes every account or none."),
     phrase("node-crashes", "Crashes", "The logs decide what happens after a crash at any step."),
@@ -572,7 +574,7 @@ pub(super) const fn check(id: &str) -> &'static str {
 
 // Metrics.
 
-/// The metrics of a run: export name and label.
+/// The metrics of a run, as pairs of the name in exports and the label on the page.
 pub(super) const METRICS: &[(&str, &str)] = &[
     ("committed", "Transfers committed"),
     ("aborted", "Transfers aborted"),

@@ -13,7 +13,8 @@ use crate::sim::World;
 pub enum Names<'r> {
     /// "T1", as in exported labels and the model checker's paths.
     Codes,
-    /// "the transfer", or "Transfer 1" if the run has several so far.
+    /// "the transfer", or "Transfer 1" if the run has had several transfers so far or its script
+    /// starts several.
     Words(&'r TwoPhaseCommit, &'r History),
 }
 
@@ -49,8 +50,9 @@ impl Names<'_> {
         format!("{task} {}", tx.0)
     }
 
-    /// Returns "in doubt", or "Transfer 2: in doubt", for a bar or a chip of the diagram. The words
-    /// do not change when a later transfer begins, because that would split the bar.
+    /// Returns `state` as a label for a bar or a chip of the diagram, such as "in doubt" or
+    /// "Transfer 2: in doubt". The label of the first transfer stays the same when a second one
+    /// begins, because a change of label would split its bar in two.
     pub fn state(self, tx: Tx, state: &str) -> String {
         let is_alone = matches!(self, Names::Words(lesson, _) if lesson.concurrent == 1);
         if is_alone && tx == Tx(1) && self.task(tx) == Task::Transfer {
@@ -84,7 +86,8 @@ impl Names<'_> {
         }
     }
 
-    /// Returns "PREPARE", for a capsule that has no room for the full name.
+    /// Returns a short label such as "PREPARE", for a message in the scene that has no room for its
+    /// full label.
     pub fn short_message(self, message: &Message) -> String {
         match message {
             Message::Ask { .. } => "Decision?".to_string(),

@@ -23,8 +23,8 @@ pub fn step(who: NodeId, tx: &str, amount: i64, is_alone: bool) -> String {
     )
 }
 
-/// Describes the `amount` that a coordinator crash leaves in no account. Messages in flight carry
-/// `carried` of it.
+/// Describes the `amount` that is debited but not yet credited when the coordinator crashes.
+/// `carried` is the part of it that messages in flight will still credit.
 pub fn on_its_way(tx: &str, amount: i64, carried: i64) -> String {
     let then = match carried {
         0 => "The coordinator's log says where it belongs, and no message carries it.".to_string(),
@@ -100,7 +100,8 @@ pub enum Closes {
     GivingUp,
 }
 
-/// Narrates the end of a saga. Messages in flight carry `carried` of the `sum`.
+/// Narrates the end of a saga. `sum` is the bank's current total, `opening` is its initial total,
+/// and `carried` is the part of `sum` that is in messages in flight.
 pub fn end(tx: &str, closes: Closes, (sum, opening): (i64, i64), carried: i64) -> String {
     let closes = match closes {
         Closes::Finished => format!(

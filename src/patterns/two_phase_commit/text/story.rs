@@ -11,8 +11,8 @@ use crate::patterns::two_phase_commit::record::{Decision, money};
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::{NodeId, Span};
 
-// Story parts: a title, and a hint shown if the part did not occur. A part without a hint is listed
-// only in runs in which it occurs.
+// Story parts: an id, a title, and a hint that is shown if the part did not occur in the run. A
+// part with an empty hint is listed only if it occurs.
 
 pub const PARTS: &[Phrase] = &[
     phrase("accounts", "Every node keeps an account", ""),
@@ -101,13 +101,13 @@ pub fn accounts(nodes: u16, balance: i64) -> String {
 pub enum Begins {
     /// Asks the nodes to prepare.
     Asks,
-    /// Without a protocol: sends the debit.
+    /// With `protocol=none`: sends the debit.
     Debits,
     /// Saga: logs all steps.
     Plans,
     /// Saga: sends the first step without waiting for the disk, because a rule is disabled.
     Hurries,
-    /// Crashes before sending every message.
+    /// Crashes before it has sent a message to every node concerned.
     Crashes,
 }
 
@@ -130,7 +130,7 @@ pub fn order(command: &Command, begins: Begins) -> String {
     format!("The coordinator gets an order: {command}. {then}")
 }
 
-/// Narrates a debit without a protocol. `is_known` is whether the coordinator remembers the
+/// Narrates a debit with `protocol=none`. `is_known` is whether the coordinator still remembers the
 /// transfer.
 pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
     let where_to = match is_known {
@@ -151,7 +151,7 @@ pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
 pub enum Can {
     /// Pays, with sufficient funds.
     Pay,
-    /// Pays without sufficient funds, because the balance is not checked.
+    /// Pays without sufficient funds, because the rule that checks the balance is disabled.
     Overdraw,
     /// Receives money.
     Receive,
@@ -190,7 +190,8 @@ pub enum Waits {
     ForDecision,
     /// Three-phase: the nodes may decide among themselves.
     ForOthers,
-    /// Three-phase without the rule that lets the nodes abort among themselves.
+    /// Three-phase: stays in doubt, because the rule that lets the nodes abort among themselves is
+    /// disabled.
     InDoubt,
     /// Gives up after a timeout, because a rule is disabled.
     NotForLong,
@@ -255,7 +256,7 @@ pub fn votes(tx: &str) -> String {
     format!("Every node has voted yes on {tx}, but it has not changed any balance yet.")
 }
 
-/// The finality of the coordinator's commit.
+/// The degree to which the coordinator's commit is final.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Point {
     /// The commit is final.
@@ -264,7 +265,8 @@ pub enum Point {
     TooEarly,
     /// Three-phase: a node that is cut off may decide otherwise.
     PerhapsSplit,
-    /// Another rule that makes the decision final is disabled.
+    /// A node may still decide otherwise, because some other rule that makes the decision final is
+    /// disabled.
     RuleOff,
 }
 
@@ -309,12 +311,12 @@ pub fn commits_in_crash(tx: &str) -> String {
     )
 }
 
-/// The place, if any, where a transaction that one node aborts is committed.
+/// The place, if any, where a transaction is already committed when a node aborts it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Commits {
     /// Nowhere.
     None,
-    /// At this node.
+    /// At the given node.
     Node(NodeId),
     /// On the coordinator's disk.
     Disk,
@@ -337,7 +339,8 @@ pub fn aborted(tx: &str, why: Why, commits: Commits) -> String {
     format!("{} is aborted, because {why}. {}", capital(tx), but(tx, commits))
 }
 
-/// Narrates a participant's abort. `is_presumed` is whether the coordinator's log has no decision.
+/// Narrates a participant's abort. `is_presumed` is whether the coordinator answered ABORT only
+/// because its log has no decision.
 pub fn aborts(who: NodeId, tx: &str, why: Why, is_presumed: bool, commits: Commits) -> String {
     let does = match is_presumed {
         true => {
@@ -348,7 +351,7 @@ pub fn aborts(who: NodeId, tx: &str, why: Why, is_presumed: bool, commits: Commi
     format!("{} {does}. {}", capital(&node(who)), but(tx, commits))
 }
 
-/// Narrates an event that reaches a disabled rule.
+/// Narrates that the node `who` skips `line` of the algorithm, because that rule is disabled.
 pub fn without(line: Line, who: NodeId) -> String {
     let (node, account) = (node(who), account(who));
     match line {
@@ -546,8 +549,8 @@ pub fn restart(who: NodeId, says: &[String]) -> String {
 pub const RESTARTS_UNREAD: &str =
     "The coordinator restarts, but it does not read its log. It begins with an empty one.";
 
-/// Narrates an applied decision. `hides` lists the nodes whose accounts do not show the transfer
-/// yet and stay locked until they do.
+/// Narrates that a participant applies a decision. `hides` lists the other participants that have
+/// yet to apply the transfer, and whose accounts stay locked until they do.
 pub fn carried_out(
     who: NodeId,
     tx: &str,
@@ -582,13 +585,14 @@ pub fn carried_out(
 /// The way in which the coordinator closes a transfer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Ends {
-    /// Without a protocol: every node has answered.
+    /// With `protocol=none`: every node has answered.
     Answered,
     /// All rules that make the decision final are enabled.
     Final,
     /// A rule that makes the decision final is disabled.
     RuleOff,
-    /// Replicated: the decision stays in the log.
+    /// Replicated coordinator: it keeps the decision in its log, because a backup may still ask for
+    /// it.
     Kept,
 }
 
@@ -614,8 +618,8 @@ pub fn end(tx: &str, ends: Ends, (sum, opening): (i64, i64)) -> String {
 }
 
 pub fn audit(sum: i64, opening: i64) -> String {
-    // A differing sum is not described as lost money: without a protocol, some may have been in
-    // transit during the audit.
+    // A sum that differs is not described as lost money: with `protocol=none`, some money may just
+    // have been in transit during the audit.
     let then = match sum == opening {
         true => "as much as the bank had at the start".to_string(),
         false => format!("but the bank had {} at the start", money(opening)),
@@ -632,7 +636,8 @@ pub(super) fn in_all(sum: i64, opening: i64) -> String {
     }
 }
 
-// Questions. The order of the options matters: `story.rs` identifies the correct one by index.
+// Questions. The order of the options matters: `two_phase_commit/story.rs` identifies the correct
+// one by its index.
 
 pub const WHAT_FIRST: Asked = (
     "A node is asked to take part. What will it write to its log first?",

@@ -1,4 +1,5 @@
-//! Lazily computed, memoized properties of a trace.
+//! Values derived from a trace, such as the maximum of a chart. Each is computed on first use and
+//! then cached.
 
 use super::trace::Trace;
 use crate::lesson::inspect::Card;
@@ -59,7 +60,8 @@ impl Trace {
         Some(row(self.counts(at)?))
     }
 
-    /// Returns each node's longest badge in this run, in order of ids.
+    /// Returns each node's longest badge in this run, in node id order. A badge is the short text
+    /// that sums up a node's state.
     pub fn longest_badges(&self) -> &[String] {
         self.cache.longest_badges.get_or_init(|| {
             let first = self.stage.glances(0).into_iter().map(|card| card.badge);
@@ -75,15 +77,15 @@ impl Trace {
         })
     }
 
-    /// Returns every node's stage card at the start and at the end of the run. Layouts use them to
-    /// reserve space.
+    /// Returns two lists: every node's card as the stage shows it at the start of the run, and the
+    /// same at the end. Layouts use them to reserve space.
     pub fn ends(&self) -> &[Vec<Card>; 2] {
         let cards = |at: u32| self.stage.glances(at);
         self.cache.ends.get_or_init(|| [cards(0), cards(self.last())])
     }
 
-    /// Returns the maximum of all lines of chart number `chart` over the whole run. It is at least
-    /// 0.
+    /// Returns the largest sampled value of any line of the chart with index `chart`, over the
+    /// whole run. The result is at least 0.
     pub fn reach(&self, chart: usize) -> f64 {
         const COLUMNS: u64 = 256;
         let reaches = self.cache.reaches.get_or_init(|| {

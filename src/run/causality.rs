@@ -38,7 +38,8 @@ impl Trace {
         later.filter(|at| future[*at as usize]).collect()
     }
 
-    /// Returns the happened-before relation between `a` and `b`.
+    /// Returns the happened-before relation of event `a` to event `b`: `Before` if `a` happened
+    /// before `b`.
     pub fn relation(&self, a: u32, b: u32) -> Relation {
         let (first, second) = (a.min(b), a.max(b));
         match self.past_mask(second, first)[first.min(self.last()) as usize] {
@@ -70,7 +71,8 @@ impl Trace {
         if a >= b || b > last {
             return None;
         }
-        // Breadth-first search backward from `b`, recording each event's successor on the path.
+        // Search breadth-first, backward from `b`. `next` maps each visited event to the event
+        // after it on the path to `b`.
         let mut next: Vec<Option<u32>> = vec![None; b as usize + 1];
         let mut open = VecDeque::from([b]);
         while let Some(at) = open.pop_front() {
@@ -89,8 +91,8 @@ impl Trace {
     }
 
     /// Returns the direct causal predecessors of `event`: its cause and the previous event at its
-    /// node. Duplicating a message also depends on the original's sending. An imported event may
-    /// depend on several received messages.
+    /// node. An intervention that duplicates a message also depends on the event that sent the
+    /// original. An event imported from a log may depend on several received messages.
     pub fn reasons(&self, event: u32) -> impl Iterator<Item = u32> + use<> {
         let record = self.record(event);
         let copied = self.copied(record).filter(|sent_by| *sent_by < event);
@@ -107,8 +109,8 @@ impl Trace {
         Some(self.letters.get(record.message? as usize)?.sent_by)
     }
 
-    /// Returns, for each event, whether it is in the causal past of `event`. The search stops at
-    /// event `least`.
+    /// Returns, for each event, whether it is in the causal past of `event`. The search goes back
+    /// only to event `least`, so the result is incomplete for earlier events.
     fn past_mask(&self, event: u32, least: u32) -> Vec<bool> {
         let event = event.min(self.last());
         let mut known = vec![false; self.records.len()];

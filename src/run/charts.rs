@@ -1,9 +1,10 @@
 //! Samples a trace's time-series charts.
 //!
 //! A trace stores no samples. To draw a time range, the run is replayed once from the nearest key
-//! frame, and each line is sampled on a grid and on both sides of every discontinuity. At most four
-//! samples are kept per line and grid interval, including the minimum and the maximum, so a long
-//! run draws as fast as a short one.
+//! frame (a snapshot of the cluster). Each line is sampled at a grid of times that the caller
+//! chooses, and just before and after every event at which its value jumps. Between two grid times,
+//! a line keeps at most four samples: the first, last, minimum and maximum. A long run therefore
+//! has no more points to draw than a short one.
 
 use super::trace::Trace;
 use crate::lesson::chart::{Curve, Distribution, Dot, Walk};
@@ -59,8 +60,8 @@ impl Sampler {
 }
 
 impl Trace {
-    /// Samples the lines of chart number `chart` from the first to the last time of `grid`, which
-    /// must be sorted. Returns no curves if the chart does not exist.
+    /// Samples the lines of the chart with index `chart` from the first to the last time of `grid`,
+    /// which must be sorted. Returns one curve per line, or none if the chart does not exist.
     pub fn curves(&self, chart: usize, grid: &[Time]) -> Vec<Curve> {
         let (Some(chart), Some(first)) = (self.charts.get(chart), grid.first()) else {
             return Vec::new();
@@ -103,13 +104,13 @@ impl Trace {
         lines.into_iter().map(|line| line.curve).collect()
     }
 
-    /// Returns the value of every line of chart number `chart` at time `now`, in the state after
-    /// the last event at or before `now`.
+    /// Returns the value of every line of the chart with index `chart` at time `now`, in the state
+    /// after the last event at or before `now`.
     pub fn values(&self, chart: usize, now: Time) -> Vec<Option<f64>> {
         self.values_after(chart, self.event_at(now), now)
     }
 
-    /// Returns the value of every line of chart number `chart` right after event `at`.
+    /// Returns the value of every line of the chart with index `chart` right after event `at`.
     pub fn values_at(&self, chart: usize, at: u32) -> Vec<Option<f64>> {
         self.values_after(chart, at, self.record(at).time)
     }
@@ -121,8 +122,8 @@ impl Trace {
         values
     }
 
-    /// Returns the distribution behind a line of a chart right after event `at`, without non-finite
-    /// values.
+    /// Returns the distribution from which a chart's line gets its value, right after event `at`.
+    /// `chart` and `line` are indexes. Infinite and NaN values are removed.
     pub fn distribution(&self, chart: usize, line: usize, at: u32) -> Option<Distribution> {
         let (name, now) = (self.charts.get(chart)?.name, self.record(at).time);
         let mut it = self.stage.distribution((name, line), at, now)?;

@@ -1,7 +1,7 @@
 //! The history of each node's physical clock: its initial setting and every later change.
 //!
-//! The history is a sequence of intervals. This clock runs at the true rate, and is then set 2 s
-//! ahead and 50% fast:
+//! The history is a sequence of intervals. In this example, a clock first runs at the true rate. It
+//! is then set 2 s ahead and made to run 50% too fast:
 //!
 //! ```text
 //! Node A   ├── 100 % ──┤├────── 150 %, +2 s ──────▶      intervals, each with a constant rate
@@ -9,7 +9,7 @@
 
 use crate::sim::time::{Clock, NodeId, TRUE_RATE_PPM, Time};
 
-/// The setting of a node's clock from one event on.
+/// A change of a node's clock: it is `clock` from event `from` on, which happened at time `since`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Setting {
     node: NodeId,
@@ -42,14 +42,14 @@ impl Piece {
 /// The history of all physical clocks in a run.
 #[derive(Clone, Debug, Default)]
 pub struct Dials {
-    /// The settings, in event order. A node without one has a perfect clock.
+    /// Every change of a clock, in event order. A node without one has a perfect clock.
     settings: Vec<Setting>,
     /// The nodes that measure durations on their own clock.
     keepers: Vec<NodeId>,
 }
 
 impl Dials {
-    /// Records that `node` has this `clock` from event `from` on.
+    /// Records that `node` has this `clock` from event `from` on, which happened at time `since`.
     pub(crate) fn set(&mut self, node: NodeId, (from, since): (u32, Time), clock: &Clock) {
         self.settings.push(Setting { node, from, since, clock: clock.clone() });
     }
@@ -79,8 +79,8 @@ impl Dials {
         set.next_back().map_or_else(Clock::default, |set| set.clock.clone())
     }
 
-    /// Whether the clock of `node` is relevant: the pattern says so, or the clock was set at some
-    /// point.
+    /// Whether the clock of `node` is relevant to the run: the node measures durations on it, or it
+    /// was set at some point.
     pub fn matters(&self, node: NodeId) -> bool {
         self.keepers.contains(&node) || self.settings.iter().any(|set| set.node == node)
     }

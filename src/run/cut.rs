@@ -1,5 +1,5 @@
-//! Cuts of a run, and whether they are consistent. A cut gives the last included event of each
-//! node.
+//! Cuts of a run, and whether they are consistent. A cut divides the events into those inside and
+//! those outside. For each node, it includes the events up to some point, called the frontier.
 //!
 //! Below, dots are events, diagonals are messages, and the vertical line is the cut.
 //!
@@ -14,13 +14,13 @@
 //! cross it are the state of the channels (Chandy & Lamport 1985, "Distributed snapshots:
 //! determining global states of distributed systems").
 //!
-//! A message loss is an event of the network that no node observes, so it never makes a cut
-//! inconsistent. A global event is inside if it precedes the cut at every node.
+//! No node observes the loss of a message, so a loss never makes a cut inconsistent. A global
+//! event, which belongs to no node, is inside if it is at or before the frontier of every node.
 
 use super::trace::{Ending, Message, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
 
-/// A cut: the last included event of each node.
+/// A cut: for each node, the event index up to which that node's events are inside.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cut {
     frontier: Vec<u32>,
@@ -41,7 +41,8 @@ pub struct Judged {
 }
 
 impl Cut {
-    /// Returns the vertical cut right after `event`, which is always consistent.
+    /// Returns the vertical cut right after `event`, in which every node has `event` as its
+    /// frontier. Such a cut is always consistent.
     pub fn at(trace: &Trace, event: u32) -> Cut {
         Cut { frontier: vec![event.min(trace.last()); trace.cast.len()] }
     }
@@ -60,7 +61,8 @@ impl Cut {
         self.frontier.get(node.index()).copied().unwrap_or(0)
     }
 
-    /// Formats the cut for a link: "12" if it is vertical, or else "12,9,12" in order of nodes.
+    /// Formats the cut for a link: "12" if all nodes have the same frontier, or else one frontier
+    /// per node in id order, such as "12,9,12".
     pub fn text(&self) -> String {
         let mut texts: Vec<String> = self.frontier.iter().map(u32::to_string).collect();
         texts.dedup();
@@ -121,8 +123,8 @@ fn is_observed(record: &Record) -> bool {
     record.node.is_some() && record.kind != RecordKind::Lost
 }
 
-/// Returns the event in which a node sent `message`. A duplicate made by an intervention counts as
-/// sent with its original.
+/// Returns the event in which a node sent `message`. For a duplicate that an intervention made,
+/// this is the event that sent the original.
 fn origin(trace: &Trace, message: &Message) -> u32 {
     let by_hand = trace.record(message.sent_by).kind == RecordKind::Fate;
     let original = message.copy_of.filter(|_| by_hand);
@@ -131,9 +133,11 @@ fn origin(trace: &Trace, message: &Message) -> u32 {
         .map_or(message.sent_by, |message| message.sent_by)
 }
 
-/// Returns the events inside that depend on an event outside, other than through an orphan message.
+/// Returns the events inside the cut that depend on an event outside, except the deliveries of
+/// orphan messages.
 fn prompted(trace: &Trace, inside: impl Fn(u32) -> bool, orphans: &[u32]) -> Vec<u32> {
-    // For each event, whether it depends on an event outside the cut.
+    // For each event, whether it depends on a node's event outside the cut, either directly or
+    // through events that no node observes.
     let mut knows = vec![false; trace.records.len()];
     let mut prompted = Vec::new();
     for at in 0..=trace.last() {
@@ -199,8 +203,8 @@ mod tests {
     use super::*;
     use crate::link::Link;
 
-    /// Events: A sends the write (1). B (2), A (3) and C (4) apply it. The acks of C (5), B (6) and
-    /// A (7) arrive.
+    /// Returns a run with these numbered events: A sends a write (1). B (2), A (3) and C (4) apply
+    /// it. The ACKs of C (5), B (6) and A (7) arrive at A.
     fn run() -> Trace {
         let link = Link::parse("quorum?n=3&r=2&w=2&skip=all&do=6ms.write.A.x");
         crate::patterns::catalog().get("quorum").expect("a pattern").run(&link)

@@ -1,16 +1,18 @@
 //! The short digest in a shared link, which verifies that opening the link reproduces the run.
 //!
-//! A digest such as `f24-kD93xQ…` has the number of events, a four-character hash of the whole run,
-//! and one character for each of up to 64 checkpoints. Each checkpoint hashes all events up to it,
-//! so the first mismatch locates the divergence: exactly in runs of up to 64 events, and within a
-//! short range in longer ones. One checkpoint misses a difference with probability 1/64, two in a
-//! row with 1/4,096, and so on.
+//! A digest such as `f24-kD93xQ…` consists of the version prefix `f`, the number of events (24), a
+//! four-character hash of the whole run (`kD93`), and one character for each of up to 64 evenly
+//! spaced checkpoints. A checkpoint's character hashes all events up to it, so the first mismatch
+//! shows where two runs diverge: at the exact event in runs of up to 64 events, and within a short
+//! range in longer ones. One checkpoint misses a difference with probability 1/64, two in a row
+//! with 1/4,096, and so on.
 //!
 //! The digest hashes only `Facts`, never displayed text, so rewording does not invalidate shared
 //! links.
 //!
-//! The first version, `24-kD93xQ…` without a prefix, hashed the captions. A match still proves that
-//! the run is the same. A mismatch proves nothing, because a caption may have been reworded.
+//! Digests in the first format have no prefix (`24-kD93xQ…`) and hash the captions of the events.
+//! If such a digest matches, the run is the same. A mismatch proves nothing, because a caption may
+//! have been reworded.
 
 use super::trace::{Record, RecordKind, Trace};
 use crate::link::spelling::{narrow, plain};
@@ -22,7 +24,7 @@ use crate::sim::time::{NodeId, Time};
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const CHECKPOINTS: u32 = 64;
 const RUN_HASH_LEN: usize = 4;
-/// The prefix of a digest that hashes facts.
+/// The prefix of a digest in the current format, which hashes `Facts`.
 const VERSION_PREFIX: char = 'f';
 
 /// The properties of an event that the digest hashes.
@@ -38,7 +40,7 @@ pub(crate) struct Facts<'m> {
     pub(crate) took_effect: bool,
     pub(crate) fault: Option<&'m Fault>,
     pub(crate) fate: Option<MessageFault>,
-    /// A fingerprint of the nodes that may have changed.
+    /// A hash of the states of the nodes that the event may have changed.
     pub(crate) states: u64,
 }
 
@@ -64,12 +66,14 @@ pub enum Reproduced {
     Differs(u32, u32),
     /// The digest is too truncated to compare.
     Unreadable,
-    /// The digest is from an earlier version: it hashed sentences that have been reworded, or its
-    /// run hit a bug that has been fixed. Holds the number of events of the shared run.
+    /// The digest does not match, but it comes from an earlier release. Either it hashes captions,
+    /// which may have been reworded, or its run hit a bug that has since been fixed. Holds the
+    /// number of events of the shared run.
     Earlier(u32),
 }
 
-/// Returns the last event of each checkpoint in a run of `events` events.
+/// Returns the event index of each checkpoint in a run of `events` events. The checkpoints are
+/// evenly spaced, and the last one is the last event.
 fn checkpoints(events: u32) -> impl Iterator<Item = u32> {
     let count = events.min(CHECKPOINTS);
     (1..=count).map(move |k| (u64::from(events) * u64::from(k) / u64::from(count)) as u32 - 1)
@@ -118,9 +122,11 @@ pub fn compare(shared: &str, trace: &Trace) -> Reproduced {
     }
 }
 
-/// Compares a digest that may have been mangled in transit.
+/// Like `compare_hashes`, for a digest whose characters may have been altered on the way, for
+/// example by a word processor.
 fn compare_mangled(shared: &str, chains: &[u64]) -> Reproduced {
-    // Word processors turn `--` into one dash, so also try the dashes as doubled.
+    // Word processors turn `--` into one long dash. So if the digest does not match as it is, try
+    // again with `--` in place of each such dash.
     let dashes = |c: char| narrow(c) == '-' && c != '-';
     let as_typed = compare_hashes(&plain(shared), chains);
     match as_typed {
@@ -148,7 +154,8 @@ fn compare_hashes(shared: &str, chains: &[u64]) -> Reproduced {
     let last = chains.len() as u32 - 1;
     // Drop characters outside the alphabet, which were inserted in transit.
     let marks: Vec<u8> = marks.bytes().filter(|mark| ALPHABET.contains(mark)).collect();
-    // Ignore case if the digest has only one: it may have been typed or sent in capitals.
+    // Ignore case unless the digest has both uppercase and lowercase letters. It may have been
+    // retyped or converted to capitals.
     let has = |is: fn(&u8) -> bool| marks.iter().any(is);
     let cased = has(u8::is_ascii_lowercase) && has(u8::is_ascii_uppercase);
     let same = |mark: u8, letter: Option<char>| {
@@ -188,18 +195,19 @@ pub(crate) fn extend_chain(before: u64, event: &Facts<'_>) -> u64 {
     fingerprint(&(before, event))
 }
 
-/// Extends the running hash `before` with `text`, using FNV-1a, which is the same on all platforms.
-/// First-version digests use this hash.
+/// Extends the running hash `before` with `text`, using FNV-1a, which gives the same result on all
+/// platforms. Digests in the first format use this hash.
 pub fn chain(before: u64, text: &str) -> u64 {
     let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     let hash = text.bytes().fold(before, step);
     step(hash, b'\n')
 }
 
-/// The initial value of that running hash: the FNV-1a offset basis.
+/// The initial value of the running hash that `chain` extends: the FNV-1a offset basis.
 pub const CHAIN_START: u64 = 0xcbf2_9ce4_8422_2325;
 
-/// Returns the running hashes of the first version, which cover each event's caption and notes.
+/// Returns the running hash after each event as the first digest format computes it: from the
+/// event's time, caption and note texts.
 fn legacy_chains(trace: &Trace) -> Vec<u64> {
     let chained = |before: &mut u64, record: &Record| {
         let mut line = format!("{} {}", record.time.exact(), record.text);

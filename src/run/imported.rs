@@ -33,8 +33,8 @@ pub struct Recorded {
     pub letters: Vec<Message>,
     /// Crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
-    /// Extra causal edges, beyond an event's cause and its predecessor at the same node. Each is
-    /// (event, earlier event), sorted by event.
+    /// Extra causal edges, beyond an event's cause and its predecessor at the same node. Each is a
+    /// pair of an event and an earlier event that it depends on. Sorted by the first of the two.
     pub merges: Vec<(u32, u32)>,
     /// The nodes that have an entry in the vector clocks.
     pub keepers: Vec<NodeId>,
@@ -120,8 +120,9 @@ impl Trace {
         self.recorded.as_ref().is_none_or(|kept| kept.is_timed)
     }
 
-    /// Returns the extra causal edges of `event`, beyond its cause and its predecessor at the same
-    /// node.
+    /// Returns the extra causal edges of `event` in an imported trace, beyond its cause and its
+    /// predecessor at the same node. Each is a pair of `event` and an earlier event that it depends
+    /// on.
     pub fn merged(&self, event: u32) -> &[(u32, u32)] {
         let all = self.recorded.as_ref().map_or(&[][..], |kept| &kept.merges);
         let from = all.partition_point(|(at, _)| *at < event);

@@ -1,4 +1,5 @@
-//! Derives a run incrementally, so that the page stays responsive during long computations.
+//! Simulates and records a run in short time slices, so that the page stays responsive during long
+//! computations.
 //!
 //! The recorder is an async function that yields after each event. The page polls it for a few
 //! milliseconds between frames:
@@ -8,10 +9,13 @@
 //! page         └ 8 ms ┘ frame └ 8 ms ┘ frame                   suspended at every yield point
 //! ```
 //!
-//! Protocol steps, captions and properties are synchronous functions, so they cannot yield. A
-//! function with much work does it [`in_slices`] and memoizes its progress. If it runs out of
-//! budget, its result is discarded and [`retry_until_complete`] calls it again. Below, `▓` is work
-//! done in an attempt, `─` is memoized work, and `░` is work that remains:
+//! Protocol steps, captions and properties are synchronous functions, so they cannot yield. If such
+//! a function has much work to do, it does the work through [`in_slices`] and memoizes its
+//! progress. When its work budget runs out, it returns early. [`retry_until_complete`] then
+//! discards the result, yields, and calls the function again.
+//!
+//! Below, a function computes a join and then a sum, and needs three attempts. `▓` is work done in
+//! an attempt, `─` is memoized work, and `░` is work that remains:
 //!
 //! ```text
 //! attempt 1    join ▓▓▓▓▓░░░                   interrupted
@@ -26,7 +30,8 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 
-/// The work budget of one attempt, in rows or similar units: about one or two milliseconds.
+/// The work budget of the first attempt, in table rows or similar units of work. This much work
+/// takes about one or two milliseconds.
 const ATTEMPT_BUDGET: u64 = 4_000;
 
 /// The remaining work budget of the running function.
@@ -47,8 +52,9 @@ thread_local! {
 /// Runs a long computation in slices. Each call of `go_on` processes about `rows` rows (or similar
 /// units) and returns whether the computation is finished.
 ///
-/// Returns false if the budget ran out. The caller may then return any value, because its result is
-/// discarded and it is called again.
+/// Returns true once the computation is finished, and false if the budget ran out first. After
+/// false, the caller may return any value, because `retry_until_complete` discards that value and
+/// calls it again.
 pub fn in_slices(rows: u64, mut go_on: impl FnMut() -> bool) -> bool {
     loop {
         match BUDGET.get() {
@@ -82,13 +88,13 @@ pub(crate) async fn retry_until_complete<T>(mut work: impl FnMut() -> T) -> T {
     }
 }
 
-/// A run that is being derived incrementally.
+/// A run that is being simulated and recorded in time slices.
 pub struct Deriving {
     run: Pin<Box<dyn Future<Output = Trace>>>,
     share: SharedProgress,
 }
 
-/// The fraction of a run that is derived, from 0 to 1.
+/// The estimated fraction of a run that has been recorded, from 0 to 1.
 pub(crate) type SharedProgress = Rc<Cell<f64>>;
 
 impl Deriving {

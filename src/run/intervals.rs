@@ -1,6 +1,8 @@
-//! Intervals of node states, and overlaps between intervals that should be mutually exclusive.
+//! Intervals during which a node is in some state, such as holding a lease, and overlaps between
+//! intervals that should be mutually exclusive.
 //!
-//! For example, nodes A and B both believe that they hold a lease (tokens 33 and 34):
+//! For example, nodes A and B both believe that they hold the lease, with the fencing tokens 33 and
+//! 34:
 //!
 //! ```text
 //! A   ├──── holds, 33 ────────┤
@@ -20,8 +22,8 @@ pub struct Bar {
     pub from: u32,
     /// The event that closed the interval, or `None` if it is still open at the end of the run.
     ///
-    /// A state can expire between events. This is then the node's first event after the expiry, and
-    /// `Bar::end` gives the exact time.
+    /// A state such as a lease can expire between two events. In that case, `to` is the node's
+    /// first event after the expiry, and `Bar::end` gives the exact time.
     pub to: Option<u32>,
     /// The state, as of the node's last step in the interval.
     pub what: Lasting,
@@ -41,7 +43,7 @@ impl Bar {
 /// An overlap of two intervals that should be mutually exclusive.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Overlap {
-    /// Indexes into [`Trace::bars`], in order of their start.
+    /// The two intervals, as indexes into [`Trace::bars`]. The one that started first comes first.
     pub bars: (u32, u32),
     /// The start of the overlap.
     pub from: Time,

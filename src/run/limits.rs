@@ -1,14 +1,15 @@
-//! The limits of a run.
+//! Upper bounds on a run's events, interventions, messages and simulated time.
 
 use crate::sim::simulation::Limits;
 use crate::sim::time::{Span, Time};
 
 /// Maximum number of events in a run. Reaching the limit is reported.
 pub const EVENTS_MAX: u32 = 20_000;
-/// Maximum number of interventions in a link. Further ones produce a complaint.
+/// Maximum number of interventions in a link. Further ones are ignored and reported to the user.
 pub const ACTS_MAX: usize = 1_000;
 
-/// Returns the simulator's limits for a whole run.
+/// Returns the simulator's limits for a whole run. `settle` is how long the run continues after the
+/// last intervention, once only background events remain.
 pub fn limits(settle: Span) -> Limits {
     limits_within(settle, EVENTS_MAX)
 }

@@ -1,8 +1,8 @@
 //! Tests that seeking to an event restores exactly the state that the run had there.
 //!
-//! A trace stores key frames and replays the events between them. These tests run each link a
-//! second time without a recorder, and compare the live state with the trace's state after every
-//! step.
+//! A trace stores snapshots (key frames) and replays the events between them. These tests run each
+//! link a second time without a recorder, and compare the live state with the trace's state after
+//! every step.
 
 use crate::lesson::intervention;
 use crate::lesson::story::{Cue, Moment};
@@ -14,10 +14,10 @@ use crate::sim::random::{Random, Tag, below};
 use crate::sim::search::hash;
 use crate::sim::simulation::{Priority, Simulation};
 
-/// Number of events compared in most random runs. Each comparison hashes the whole state, which
-/// costs a thousand times as much for 200 nodes as for five.
+/// Number of events to compare in most random runs. It is limited because each comparison hashes
+/// the whole state, which costs a thousand times as much for 200 nodes as for five.
 const EVENTS: u32 = 1_500;
-/// One random run in this many is compared to its end.
+/// One in every `WHOLE` random runs is compared to its end, and not only for `EVENTS` events.
 const WHOLE: u64 = 12;
 
 /// Compares the live and the replayed state after each of the first `events` events of `link`. The
@@ -36,8 +36,8 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
             false => Err(format!("{link}: event {} is not replayed as it was", step - 1)),
         }
     })?;
-    // Also seek forward and backward from cached states. Long runs are only sampled, because each
-    // seek replays from a key frame.
+    // Also jump forward and backward, which tests seeking from cached states. In a long run, only a
+    // sample of the events is tried, because each jump replays from a key frame.
     for at in (0..lived.len()).step_by(1 + lived.len() / 400) {
         let there = at * 5 % lived.len();
         for at in [there, at / 2, there.saturating_sub(1)] {

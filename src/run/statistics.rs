@@ -14,7 +14,7 @@ pub struct Summary {
     pub mean: f64,
     /// The 95% confidence interval of the mean.
     pub band: (f64, f64),
-    /// The 99.9th percentile. For fewer than 1,000 runs, this is the maximum.
+    /// The 99.9th percentile. For up to 1,000 runs, this is the maximum.
     pub tail: f64,
 }
 
@@ -41,7 +41,7 @@ impl Summary {
     }
 
     /// Summarizes a proportion, where each value is 0 or 1. Uses the Wilson (1927) score interval,
-    /// which gives an upper bound even for an outcome that was never observed.
+    /// which gives a nonzero upper bound even for an outcome that was never observed.
     pub fn share(values: &[f64]) -> Option<Summary> {
         let plain = Summary::of(values)?;
         let (p, n) = (plain.mean, f64::from(plain.count));
@@ -62,8 +62,8 @@ impl Summary {
     }
 }
 
-/// Returns the two-sided 95% quantile of Student's t, using the Cornish-Fisher (1937) expansion.
-/// The error is below 0.001 for 9 or more degrees of freedom.
+/// Returns the two-sided 95% quantile of Student's t with `freedom` degrees of freedom, using the
+/// Cornish-Fisher (1937) expansion. The error is below 0.001 for 9 or more degrees of freedom.
 fn student(freedom: f64) -> f64 {
     let (z3, z5) = (Z * Z * Z, Z * Z * Z * Z * Z);
     let first = (z3 + Z) / 4.0;
@@ -91,8 +91,8 @@ mod tests {
         assert_eq!((Summary::of(&[]), Summary::share(&[])), (None, None));
     }
 
-    /// Brown, Cai and DasGupta (2001): 0 of 20 gives at most 16.1%, and 4 of 20 gives 8.1% to
-    /// 41.6%.
+    /// The expected intervals are from Brown, Cai and DasGupta (2001): 0 hits in 20 trials give 0%
+    /// to 16.1%, and 4 hits give 8.1% to 41.6%.
     #[test]
     fn an_unobserved_outcome_has_a_nonzero_upper_bound() {
         let share = |hits: usize| {

@@ -1,4 +1,5 @@
-//! Records the timer that a pattern displays for each node, so that views can show a countdown.
+//! Countdown timers. A pattern can choose one armed timer per node to display, and the trace
+//! records it after each event so that views can show the time that remains.
 
 use super::trace::Trace;
 use crate::sim::time::{NodeId, Time};
@@ -31,7 +32,8 @@ impl Wait {
     }
 }
 
-/// For each node, the changes of its displayed timer, by event.
+/// For each node, every change of its displayed timer: the event, and the timer after that event or
+/// `None` if there is none.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Waits(Vec<Vec<(u32, Option<Wait>)>>);
 

@@ -1,4 +1,5 @@
-//! The `Trace`: a finished, immutable, type-erased run, which is all that views and exports read.
+//! The `Trace` and the types in it. A trace is a finished, immutable run without any
+//! pattern-specific types. Views and exports read nothing else.
 
 use super::cache::Cache;
 use super::clocks::Dials;
@@ -84,15 +85,18 @@ pub struct Record {
     pub text: String,
     /// The event that caused this one, for example by sending the message or arming the timer.
     pub cause: Option<u32>,
-    /// The previous event at the same node. For a global event, the previous global event.
+    /// The previous event at the same node, or the start event if there is none. For a global
+    /// event, the previous global event. `None` for the start and for a message loss.
     pub before: Option<u32>,
-    /// The message that arrived or was lost.
+    /// The message that arrived, was lost or was the target of a message fault, as an index into
+    /// `Trace::letters`.
     pub message: Option<u32>,
-    /// The messages it sent.
+    /// The messages that the event sent, as indexes into `Trace::letters`.
     pub sent: Vec<u32>,
     /// The notes that nodes reported.
     pub notes: Vec<Announcement>,
-    /// The node's new badge, if the event changed it.
+    /// The node's new badge (the short text that sums up its state) and the badge's tone, if the
+    /// event changed the text.
     pub chip: Option<(String, Tone)>,
     /// The node's vector clock after this step. `None` if the pattern has no clocks or no node took
     /// a step.
@@ -121,11 +125,12 @@ pub enum Ending {
 /// A message, or a duplicate of one.
 #[derive(Clone, Debug)]
 pub struct Message {
-    /// The message's name. A duplicate shares it with the original.
+    /// The message's sender, receiver and sequence number. A duplicate shares them with the
+    /// original.
     pub name: MessageName,
     /// The label in exports. The page shows [`Trace::message_title`].
     pub label: String,
-    /// The message's role.
+    /// The message's role (request, answer or question), which determines how it is drawn.
     pub look: Look,
     /// Whether it is routine traffic, such as a heartbeat.
     pub is_routine: bool,
@@ -133,7 +138,7 @@ pub struct Message {
     pub sent_by: u32,
     /// The send time.
     pub sent: Time,
-    /// The time at which an intervention first held it.
+    /// The time at which an intervention first held the message back, if one did.
     pub held: Option<Time>,
     /// For a duplicate, the index of the original in [`Trace::letters`].
     pub copy_of: Option<u32>,
@@ -191,22 +196,22 @@ pub struct Question {
     pub question: &'static str,
     /// The answers to choose from.
     pub options: &'static [&'static str],
-    /// The index of the correct option and the event that reveals it. `None` if the run ended
-    /// first.
+    /// The index of the correct option, and the event that reveals it. `None` while the run has not
+    /// revealed it. The recorder drops a question that is still unanswered at the end.
     pub answer: Option<(usize, u32)>,
-    /// Runs in which another option is correct: the option, and the link without the pattern's
-    /// name.
+    /// Runs in which another option is correct. Each has the index of that option, and the run's
+    /// link without the pattern's name.
     pub elsewhere: Vec<(usize, &'static str)>,
 }
 
 /// The origin of an intervention.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub enum Source {
-    /// The story's script, by line from 1.
+    /// The story's script. Holds the line number, from 1.
     Script(u32),
-    /// The link, by position in `do`, from 0.
+    /// The link. Holds the index in its `do` list, from 0.
     Link(u32),
-    /// The exercise, by position in `given`, from 0.
+    /// The exercise. Holds the index in the link's `given` list, from 0.
     Given(u32),
 }
 
@@ -246,7 +251,8 @@ pub enum Relation {
 pub trait Stage {
     /// Returns every node's card after event `at`, in order of ids.
     fn cards(&self, at: u32) -> Vec<Card>;
-    /// Returns every node's card after event `at` for the stage, which may omit the rows.
+    /// Like `cards`, but the cards may lack their rows. This is faster, and enough for the stage,
+    /// which does not show the rows.
     fn glances(&self, at: u32) -> Vec<Card>;
     /// Returns the card of `node` after event `at`.
     fn card(&self, at: u32, node: NodeId) -> Card;
@@ -267,16 +273,16 @@ pub trait Stage {
     fn cuts(&self, at: u32) -> SortedSet<(NodeId, NodeId)>;
     /// Returns the groups of nodes that are outlined after event `at`.
     fn outlines(&self, at: u32) -> Vec<Outline>;
-    /// Returns a hash of the whole cluster after event `at`, for replay tests.
+    /// Returns a hash of the whole cluster's state after event `at`, for replay tests.
     fn digest(&self, at: u32) -> u64;
     /// Returns the value of every line of `chart` at time `now`, in the state after event `at`.
     fn values(&self, chart: &Chart, at: u32, now: Time) -> Vec<Option<f64>>;
-    /// Returns the distribution behind a line (chart name and line index) at time `now`, in the
-    /// state after event `at`.
+    /// Returns the distribution from which a chart's line gets its value at time `now`, in the
+    /// state after event `at`. `line` holds the chart's name and the line's index.
     fn distribution(&self, line: (&str, usize), at: u32, now: Time) -> Option<Distribution>;
-    /// Returns the tree beside the stage after event `at`.
+    /// Returns the operator tree, such as a query plan, after event `at`.
     fn tree(&self, at: u32) -> Tree;
-    /// Returns the details of an operator in the tree after event `at`, by its index.
+    /// Returns the details of the operator with index `operator` in the tree after event `at`.
     fn operator(&self, at: u32, operator: usize) -> Detail;
     /// Returns a cursor that replays the run forward from event `at`.
     fn walk(&self, at: u32) -> Box<dyn Walk + '_>;
@@ -297,8 +303,9 @@ pub struct Trace {
     pub pattern: &'static str,
     /// The nodes, in order of ids.
     pub cast: Vec<Actor>,
-    /// The connections to draw, each pair once with the lower id first. A small cluster has all
-    /// allowed connections, and a large one only those that carried a message.
+    /// The connections to draw, each pair of nodes once with the lower id first. For a small
+    /// cluster, these are all pairs that may communicate. For a large one, they are only the pairs
+    /// that exchanged a message.
     pub links: Vec<(NodeId, NodeId)>,
     /// Every event; the first is the start.
     pub records: Vec<Record>,
@@ -308,13 +315,14 @@ pub struct Trace {
     pub stretches: Vec<Stretch>,
     /// The history of the nodes' clock settings.
     pub dials: Dials,
-    /// The intervals of node states, in order of their start.
+    /// The intervals during which a node is in some state, such as holding a lease, in order of
+    /// their start.
     pub bars: Vec<Bar>,
     /// The story's parts: those that occurred, in event order, then those that did not.
     pub beats: Vec<NarratedPart>,
     /// The verdict of every property.
     pub verdicts: Vec<Verdict>,
-    /// The script's lines and the link's interventions.
+    /// All interventions: those from the link, followed by the script's lines.
     pub acts: Vec<Planned>,
     /// The invalid parts of the link.
     pub complaints: Vec<Complaint>,
@@ -322,9 +330,10 @@ pub struct Trace {
     pub algorithm: Algorithm,
     /// The time-series charts.
     pub charts: Vec<Chart>,
-    /// The name of the tree beside the stage, if there is one.
+    /// The name of the operator tree shown beside the stage, such as "Plan", if there is one.
     pub tree: Option<&'static str>,
-    /// The metrics by which the tree's alternatives are compared.
+    /// The names of the metrics by which alternative trees, such as other query plans, are
+    /// compared.
     pub estimated: &'static [&'static str],
     /// The run's costs.
     pub costs: Costs,
@@ -334,11 +343,13 @@ pub struct Trace {
     pub end: End,
     /// The event at which the page opens, unless the link selects another.
     pub opening: u32,
-    /// The event from which the story needs each node, in order of ids.
+    /// For each node in id order, the first event at which the story needs it. The stage hides the
+    /// node until then.
     pub(crate) entrances: Vec<u32>,
-    /// The titles that the pattern gives to messages, sorted by name.
+    /// The title of each message that the pattern gives one, sorted by `MessageName`.
     pub(crate) titles: Vec<(MessageName, String)>,
-    /// The first event that a released version [got wrong](crate::lesson::Lesson::is_corrected).
+    /// The first event that an earlier release handled differently, because of a bug that has since
+    /// been [corrected](crate::lesson::Lesson::is_corrected).
     pub(crate) corrected: Option<u32>,
     /// The symbols that the run's badges and flags use.
     pub(crate) symbols: Vec<Symbol>,
@@ -371,12 +382,12 @@ impl Trace {
         &self.cast[node.index()].name
     }
 
-    /// Whether the story needs `node` by event `at`.
+    /// Whether the story needs `node` at event `at`. The stage hides a node until it is needed.
     pub fn is_needed(&self, node: NodeId, at: u32) -> bool {
         self.entrances[node.index()] <= at
     }
 
-    /// Returns the node with this code.
+    /// Returns the node with this code. A code is a node's short name in links, such as "A".
     pub fn node(&self, code: &str) -> Option<NodeId> {
         let at = self.cast.iter().position(|actor| actor.code == code)?;
         u16::try_from(at).ok().map(NodeId)
@@ -394,7 +405,7 @@ impl Trace {
         verdict.map_or(name, |verdict| verdict.title)
     }
 
-    /// Returns the pattern's plain statements for its verdicts.
+    /// Returns the pattern's plain-language statements about its guarantees and metrics.
     pub fn statements(&self) -> Statements {
         self.statements
     }
@@ -425,8 +436,8 @@ impl Trace {
         self.stage.outlines(at.min(self.last()))
     }
 
-    /// Returns the tree right after event `at`. It has no operators if the pattern has no tree, or
-    /// none yet.
+    /// Returns the operator tree, such as a query plan, right after event `at`. It has no operators
+    /// if the pattern has no tree, or has not built it yet.
     pub fn tree(&self, at: u32) -> Tree {
         let mut tree = match self.tree {
             Some(_) => self.stage.tree(at.min(self.last())),

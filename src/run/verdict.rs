@@ -1,15 +1,15 @@
-//! The outcome of a guarantee in a run.
+//! The verdict on a property (called a guarantee in the lab): whether it held in a run.
 
 /// The status of a property at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It held at every event.
+    /// It held: at every event for an "always" property, and at the end for a "finally" property.
     Held,
     /// It was first violated at this event, for this reason.
     Broken(u32, String),
-    /// It was first reached at this event.
+    /// A "sometimes" property was first true at this event.
     Reached(u32),
-    /// It was never reached.
+    /// A "sometimes" property was never true.
     NeverReached,
     /// It could not be evaluated, for this reason.
     Unjudged(String),
@@ -28,9 +28,11 @@ pub struct Verdict {
     pub title: &'static str,
     /// A longer description.
     pub about: &'static str,
-    /// "always", "sometimes" or "finally".
+    /// The time at which the property must hold: "always" (after every event), "sometimes" (at
+    /// least once) or "finally" (at the end of the run).
     pub when: &'static str,
-    /// Whether the settings guarantee the property. The error says why not.
+    /// `Ok` if the pattern promises the property for this run. Otherwise, the reason why it does
+    /// not, such as a setting.
     pub promised: Result<(), String>,
     /// The property's status.
     pub standing: Standing,

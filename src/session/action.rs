@@ -1,4 +1,4 @@
-//! Actions that the user or the player applies to a session.
+//! The actions that change a session. They come from the user or from automatic playback.
 
 use super::notes::Note;
 use crate::link::Link;
@@ -20,14 +20,14 @@ pub enum Kind {
 pub enum Guess {
     /// The option with this index.
     Chose(usize),
-    /// No answer; the run continues.
+    /// The learner skipped the question, and the run continues.
     Skipped,
 }
 
-/// The speeds of the player, in percent.
+/// The playback speeds, in percent.
 pub const SPEEDS: [u16; 7] = [25, 50, 100, 200, 400, 800, 1600];
 
-/// A change to a session, requested by the user or the player.
+/// A change to a session, requested by the user or by automatic playback.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// Go to this event, or to the last one if the run is shorter.
@@ -44,7 +44,7 @@ pub enum Action {
     TogglePlay,
     /// Play until the next story part. If already playing, jump there.
     Onward,
-    /// The player has reached the next event.
+    /// Advance to the next event during playback.
     Tick,
     /// Play at this speed, in percent.
     Speed(u16),
@@ -57,7 +57,8 @@ pub enum Action {
     Compare(Option<u32>),
     /// Select a node, and set or clear the node to compare it with.
     Beside(NodeId, Option<NodeId>),
-    /// Select the event that gave a cell its current value. The fields are node, row and cell.
+    /// Select the event that gave a cell on a node's card its current value. The fields are the
+    /// node, the row's name and the cell's label.
     Origin(NodeId, String, String),
     /// Show or hide the logical clock beside each event.
     ToggleClocks,
@@ -69,7 +70,7 @@ pub enum Action {
     Escape,
     /// Select the next message in flight, or the next node.
     Next(Kind),
-    /// Set or remove the cut through the lanes.
+    /// Set or remove the cut: a line across the diagram's lanes that selects a global state.
     Cut(Option<Cut>),
     /// Place a cut right after the current event, or remove the cut.
     ToggleCut,
@@ -85,28 +86,29 @@ pub enum Action {
     Guess(&'static str, Guess),
     /// Set a parameter, or reset it to its default.
     SetParam(&'static str, Option<String>),
-    /// Switch the algorithm line with this name on or off.
+    /// Switch the pseudocode line with this id on (true) or off (false).
     Switch(&'static str, bool),
     /// Add an intervention at the current time. The text has no time prefix: `crash.E`.
     AddAct(String),
-    /// Set a node's clock at the current time: offset in microseconds, rate in parts per million.
-    /// Setting it again at the same moment replaces the earlier setting.
+    /// Set a node's clock at the current time. The fields are the node, the offset in microseconds,
+    /// and the rate in parts per million. Setting it again at the same time replaces the earlier
+    /// setting.
     SetClock(NodeId, i64, u32),
     /// Add an intervention at the time given in the text: `12ms.crash.E`.
     Insert(String),
     /// Deliver a message (an index into the trace's `letters`) at this time.
     Arrive(u32, Time),
-    /// Replace an intervention of the link, time included.
+    /// Replace the link's intervention at this index with this text, which includes the time.
     EditAct(u32, String),
-    /// Remove an intervention from the link.
+    /// Remove the link's intervention at this index.
     RemoveAct(u32),
-    /// Leave out a line of the script.
+    /// Leave out the line of the story's script with this number, from 1.
     Skip(u32),
-    /// Restore a skipped line of the script.
+    /// Restore the skipped script line with this number.
     Unskip(u32),
     /// Leave the whole script out.
     SkipScript,
-    /// Replace the run's notes with these.
+    /// Replace the run's notes (a teacher's annotations) with these.
     Notes(Vec<Note>),
     /// Reset all parameters and interventions to the defaults, or to the exercise's starting state.
     Reset,

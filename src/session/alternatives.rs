@@ -1,17 +1,19 @@
-//! Alternative plans for the same query. Each is the same experiment with other parameters, so its
-//! cost can be measured by running it with the same seed.
+//! Measures alternative plans for a database query. An alternative is selected by other settings in
+//! the same link, so its actual cost is found by running that link with the same seed.
 
 use crate::lesson::{Alternative, AnyLesson, figure};
 use crate::link::Link;
 use crate::run::Trace;
 
-/// Returns the experiment of `link` with the parameters of `other`.
+/// Returns the link that runs the plan `other`: the parts of `link` that determine the trace, with
+/// the settings of `other` applied.
 pub fn experiment(link: &Link, other: &Alternative) -> Link {
     let pairs = other.params.split('&').filter_map(|pair| pair.split_once('='));
     pairs.fold(link.experiment(), |link, (name, value)| link.with_param(name, Some(value)))
 }
 
-/// Returns the run's formatted values of the metrics that alternatives are compared by, in order.
+/// Returns the formatted value in `trace` of each metric that alternatives are compared by, in the
+/// order of `Trace::estimated`.
 pub fn measured(trace: &Trace) -> Vec<String> {
     let value = |name: &&str| {
         let metric = trace.metrics.iter().find(|metric| metric.name == *name);

@@ -1,4 +1,5 @@
-//! Attribution of a broken guarantee to a rule that is off.
+//! Finds out which switched-off rule is to blame for a broken guarantee. A rule is a line of the
+//! pseudocode that the user can switch off.
 //!
 //! A rule is blamed only if the same run keeps the guarantee with that rule switched on. This takes
 //! one extra run per disabled rule and, if several are disabled, one more with all of them on.
@@ -19,7 +20,7 @@ pub enum Cause {
     OtherRules,
     /// The guarantee breaks even with every rule on.
     NoRule,
-    /// A run is not finished, or cannot judge the guarantee.
+    /// A trial run has not finished, or it has no clear verdict on the guarantee.
     Unknown,
 }
 
@@ -31,7 +32,7 @@ pub struct Blame {
     rules: usize,
 }
 
-/// The experiment with some lines switched on again.
+/// A trial run: the session's link with the pseudocode `lines` switched on again.
 #[derive(Clone, Debug)]
 struct Trial {
     lines: Vec<&'static str>,
@@ -47,7 +48,8 @@ impl Trial {
 }
 
 impl Blame {
-    /// Plans the runs for the lines that are `off` in `session`; none if no guarantee breaks.
+    /// Plans the trial runs for the lines that are `off` in `session`. Plans none if the session's
+    /// run breaks no guarantee.
     pub fn new(lesson: &dyn AnyLesson, session: &Session, off: &[&Line]) -> Blame {
         let is_broken = |verdict: &Verdict| matches!(verdict.standing, Standing::Broken(..));
         if !session.trace.verdicts.iter().any(is_broken) {
@@ -58,7 +60,8 @@ impl Blame {
         let trial = |lines: Vec<&'static str>| {
             let on = |link: Link, id: &&str| session.switched_in(link, id, true);
             let link = lines.iter().fold(session.link.clone(), on).experiment();
-            // The line may stay off if the link disables it through a differently spelled setting.
+            // Drop the trial if its lines are not really on. That can happen if the link disables a
+            // line through a differently spelled setting.
             let algorithm = lesson.algorithm(&lesson.params().resolve(&link.params).0);
             let is_on =
                 |id: &&str| algorithm.line(id).is_none_or(|it| !algorithm.off.meets(it.line));
@@ -68,7 +71,7 @@ impl Blame {
         Blame { trials: singles.chain(all).filter_map(trial).collect(), rules: off.len() }
     }
 
-    /// Returns the pending runs, each with its index.
+    /// Returns the index and link of each trial run that has no outcome yet.
     pub fn open(&self) -> Vec<(usize, Link)> {
         let open = self.trials.iter().enumerate().filter(|(_, trial)| trial.outcome.is_none());
         open.map(|(at, trial)| (at, trial.link.clone())).collect()
@@ -100,9 +103,11 @@ impl Blame {
         singles.find(|trial| trial.cures(verdict)).map(|trial| trial.lines[0])
     }
 
-    /// Returns the broken guarantee to show for `line`: one that the line is to blame for if there
-    /// is one, preferably the one that the rule exists for. If several rules are off, a guarantee
-    /// that has nothing to do with this line is left out.
+    /// Chooses the broken guarantee to show for `line`, and returns it with the line's role in it.
+    ///
+    /// The first choice is a guarantee that holds with this line on. Among equal choices, the
+    /// guarantee that the line's rule protects comes first. If several rules are off, a guarantee
+    /// that is neither of these is never shown.
     pub fn shown<'v>(&self, line: &Line, verdicts: &'v [Verdict]) -> Option<(&'v Verdict, Cause)> {
         let is_its_own = |verdict: &Verdict| line.rule.is_some_and(|it| it.breaks == verdict.name);
         let broken = verdicts.iter().filter(|it| matches!(it.standing, Standing::Broken(..)));
@@ -114,7 +119,8 @@ impl Blame {
 }
 
 impl Cause {
-    /// Returns the text that follows "A doctor saw an outdated chart at event 7".
+    /// Returns the text that completes a report of a violation, such as "A doctor saw an outdated
+    /// chart at event 7". It starts with that sentence's period.
     pub fn words(self, line: &Line) -> String {
         let number = &line.number;
         match self {

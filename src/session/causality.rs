@@ -43,11 +43,12 @@ pub struct Clocks {
 pub enum Accord {
     /// They agree.
     Agrees,
-    /// One event caused the other through a hidden channel that carries no clock.
+    /// One event caused the other, but the clocks cannot show it: the influence passed through a
+    /// person or through a node without a clock.
     Unseen,
     /// An event has no clock.
     Missing,
-    /// They contradict each other, so the clocks are maintained incorrectly.
+    /// They contradict each other, which means that the pattern maintains its clocks incorrectly.
     Differs,
 }
 
@@ -83,7 +84,8 @@ pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
     Related { relation, events: (first, second), words, chain, clocks }
 }
 
-/// Describes the links in `chain`: messages, user actions, or only program order at one node.
+/// Describes how the events in `chain` are connected: by messages, by a person's actions, or only
+/// by their order at one node.
 fn describe_chain(trace: &Trace, chain: &[u32]) -> String {
     let (mut messages, mut people) = (0, 0);
     for pair in chain.windows(2) {
@@ -120,8 +122,8 @@ fn by_a_person(trace: &Trace, before: u32, after: u32) -> bool {
     asked && crosses(trace, before, after)
 }
 
-/// Compares the clocks of two events. `happened_before` is the actual relation of `first` to
-/// `second`.
+/// Compares the clocks of two events. `happened_before` says whether `first` really happened before
+/// `second`, according to the trace.
 fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Clocks {
     let (Some(one), Some(other)) = (trace.counts(first), trace.counts(second)) else {
         return missing(trace, first, second);
@@ -170,8 +172,9 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
     Clocks { columns, verdict, record, accord }
 }
 
-/// Describes the causal path from `first` to `second` if it is a hidden channel. Returns `None` if
-/// some path carries clocks all the way.
+/// Explains why the clocks cannot show that `first` happened before `second`: every causal path
+/// passes through a person or a node without a clock. Returns `None` if some path carries clocks
+/// all the way.
 fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
     let keeps = |at: u32| trace.record(at).node.is_some_and(|node| trace.keeps_clock(node));
     if has_path(trace, first, second, |a, b| !by_a_person(trace, a, b) && keeps(a) && keeps(b)) {

@@ -1,4 +1,8 @@
-//! Chapter navigation: a session's chapter, its current part, and the link to the next chapter.
+//! Navigation through a story that is told in chapters: a session's chapter, its current part, and
+//! the links to the previous and next chapters.
+//!
+//! A chapter is one run with a list of parts, each tied to an event. Several parts can share an
+//! event, and are then shown one after another.
 
 use super::{END, Guess, Session};
 use crate::lesson::Direction;
@@ -23,7 +27,8 @@ impl Session {
         Some((index, &self.storyboard?.chapters[index]))
     }
 
-    /// Returns the link to the last part of the previous chapter, if the first part is showing.
+    /// Returns the link to the last part of the previous chapter, if the current chapter's first
+    /// part is showing.
     pub fn before_chapter(&self) -> Option<Link> {
         let (index, _) = self.chapter().filter(|_| self.follows() && self.parts_shown() == 1)?;
         let previous = self.storyboard?.chapters[index.checked_sub(1)?];
@@ -47,7 +52,8 @@ impl Session {
     /// Returns whether the last part of a chapter is showing.
     pub fn ends_chapter(&self) -> bool {
         let is_last = |(_, chapter): (usize, &Chapter)| self.parts_shown() == chapter.parts.len();
-        // Going to the next chapter opens another link, so this link's notes must be shown first.
+        // Going to the next chapter opens another link, which drops this link's notes. So the
+        // chapter does not end until all of them have been shown.
         self.follows() && self.chapter().is_some_and(is_last) && self.next_note().is_none()
     }
 
@@ -56,7 +62,8 @@ impl Session {
         self.pending_parts > 0
     }
 
-    /// Returns the link to the chapter's part with this id, if a later part shares its event.
+    /// Returns the link to the chapter's part with this id. Returns `None` unless a later part
+    /// shares its event, because the event number alone already selects the last part there.
     pub fn link_to_part(&self, id: &str) -> Option<Link> {
         let parts = self.chapter()?.1.parts;
         let index = parts.iter().position(|part| part.id == id)?;
@@ -66,13 +73,14 @@ impl Session {
         Some(Link { at: Some(format!("{event}.{number}")), ..self.link.clone() })
     }
 
-    /// Returns the story's directions for the scene at this moment.
+    /// Returns the display options (cues and highlights) that the story gives the scene at this
+    /// moment.
     pub fn direction(&self) -> Direction {
         self.direction_at(self.cursor, self.part().map_or("", |part| part.id))
     }
 
-    /// Returns the directions at any event. If that event has several parts, `part` chooses one by
-    /// its id; otherwise the first one applies.
+    /// Returns the scene's display options at `event`. If that event has a part with the id `part`,
+    /// that part applies. Otherwise the event's first part does.
     pub fn direction_at(&self, event: u32, part: &str) -> Direction {
         let Some((_, chapter)) = self.chapter().filter(|_| self.follows()) else {
             return Direction::default();
@@ -85,15 +93,15 @@ impl Session {
         Direction { cues: [chapter.cues, cues].concat(), focus, losses_after }
     }
 
-    /// Returns the number of the current part, counted from 1 through all chapters, and the number
-    /// of parts in all chapters.
+    /// Returns the position of the current part, counted from 1 across all chapters, and the total
+    /// number of parts.
     pub fn place_in_story(&self) -> Option<(usize, usize)> {
         let (index, _) = self.chapter().filter(|_| self.follows())?;
         let counts = self.storyboard?.chapters.iter().map(|chapter| chapter.parts.len());
         Some((counts.clone().take(index).sum::<usize>() + self.parts_shown(), counts.sum()))
     }
 
-    /// Returns, for each question of the chapters that the reader has answered, whether the answer
+    /// Returns, for each question that the reader has answered in any chapter, whether the answer
     /// was right.
     pub fn chapter_answers(&self) -> Vec<bool> {
         let chapters = self.storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
@@ -107,8 +115,8 @@ impl Session {
         chapters.iter().flat_map(|chapter| chapter.parts).filter_map(judge).collect()
     }
 
-    /// Returns the link that follows the last part of a chapter: the next chapter, or after the
-    /// last one the closing page.
+    /// Returns the link that follows the last part of a chapter. It leads to the next chapter or,
+    /// after the last chapter, to the story's closing page.
     pub(super) fn after_chapter(&self) -> Option<Link> {
         if !self.ends_chapter() || self.is_closed() {
             return None;
@@ -133,8 +141,8 @@ impl Session {
         self.with_pending_parts(pending_parts)
     }
 
-    /// Shows the part at the current event that has `pending_parts` more parts after it at that
-    /// event. In a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
+    /// Shows one of the parts at the current event, chosen so that `pending_parts` more follow at
+    /// that event. In a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
     pub(super) fn with_pending_parts(self, pending_parts: usize) -> Session {
         let (cursor, from) = (self.cursor, self.from);
         let mut next = Session { pending_parts, from, ..self.at(cursor) };
@@ -144,7 +152,8 @@ impl Session {
         next
     }
 
-    /// Reads `at=4.1`, and returns the event and the number of parts there that are still to come.
+    /// Parses an `at` value such as `4.1`. Returns the event, and the number of parts at that event
+    /// that come after the selected one.
     pub(super) fn read_part(&self, text: &str) -> Option<(u32, usize)> {
         let (event, number) = split_part(text)?;
         let (_, chapter) = self.chapter()?;
@@ -158,7 +167,7 @@ impl Session {
     }
 }
 
-/// Splits `4.1` into an event and the number of a part there, from 1.
+/// Splits `4.1` into the event (4) and the 1-based position of a part at that event (1).
 pub(super) fn split_part(text: &str) -> Option<(u32, usize)> {
     let (event, number) = text.split_once('.')?;
     Some((event.parse().ok()?, number.parse().ok().filter(|number| *number > 0)?))

@@ -87,8 +87,8 @@ impl Session {
             let (Some(mine), Some(others)) = (&mine, counts(&cards[other.index()].cells)) else {
                 return false;
             };
-            // [S1 1] and [S2 1] share no label, but are comparable if their nodes are of the same
-            // kind.
+            // Nodes of the same kind are comparable even if their cells share no label, as with the
+            // vectors `{S1: 1}` and `{S2: 1}`.
             let shared = mine.iter().any(|(label, _)| others.iter().any(|(it, _)| it == label));
             shared || kind(node) == kind(*other)
         };
@@ -125,8 +125,8 @@ impl Session {
     }
 }
 
-/// Parses a row of cells as counters. Returns `None` if the row is empty or a cell is not an
-/// integer. A cell with a group is a log entry, not a counter.
+/// Parses a row of cells into pairs of label and counter. Returns `None` if the row is empty, if a
+/// cell is not an integer, or if a cell has a `group`, which marks it as a log entry.
 fn counts(cells: &[Cell]) -> Option<Vec<(&str, u64)>> {
     let count = |cell: &'_ Cell| cell.value.parse().ok().filter(|_| cell.group.is_none());
     let all = cells.iter().map(|cell| Some((cell.label.as_str(), count(cell)?)));

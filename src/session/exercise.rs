@@ -13,9 +13,11 @@ use crate::run::trace::{RecordKind, Source};
 pub(super) enum Authorship {
     /// They came with a link, which anyone may have made.
     Opened,
-    /// The learner has changed a run that did not solve the exercise yet.
+    /// They are the learner's own work: the learner started from a run that did not solve the
+    /// exercise.
     Own,
-    /// The learner has changed a solution that came with a link and used this many interventions.
+    /// The learner has edited a solution that came with a link. Holds the number of interventions
+    /// that the original solution used.
     Adapted(u32),
 }
 
@@ -28,8 +30,9 @@ impl Session {
         Some(exercise.judge(&self.link, &self.trace, &words))
     }
 
-    /// Records the exercise in `progress` if the learner has solved it here. Opening a solution
-    /// does not count, and neither does editing one that is better than the learner's own best.
+    /// Records the exercise in `progress` if the learner has solved it in this session. Opening a
+    /// link to a solution does not count. Editing such a solution counts only if the learner has
+    /// already solved the exercise with at most as many interventions as that solution used.
     pub fn record_solution(&self, progress: &mut Progress) {
         let Some((name, used)) = self.progress_name().zip(self.solved_with()) else { return };
         let is_own = match self.authorship {
@@ -42,15 +45,16 @@ impl Session {
         }
     }
 
-    /// Whether the run solves an exercise that the learner has yet to solve without help.
+    /// Whether the run is a solution that came from a link, for an exercise that the learner has
+    /// not yet solved independently.
     pub fn is_borrowed_solution(&self, progress: &Progress) -> bool {
         self.authorship != Authorship::Own
             && self.progress_name().is_some_and(|name| progress.exercise(&name).is_none())
             && self.solved_with().is_some()
     }
 
-    /// Returns the exercise's key in [`Progress`]. An exercise described by a link has none, and a
-    /// student's variant counts as the exercise itself.
+    /// Returns the exercise's key in [`Progress`], or `None` for a custom exercise that a link
+    /// defines. A per-student variant has the same key as the exercise that it was made from.
     fn progress_name(&self) -> Option<String> {
         let exercise = self.exercise.as_ref().filter(|it| !it.is_own())?;
         let id = exercise.id.as_str();
@@ -72,15 +76,17 @@ impl Session {
         }
     }
 
-    /// Returns the value with which the exercise starts, if the run belongs to one. A form resets
-    /// `param` to this value, because the pattern's default is often the answer.
+    /// Returns the value of `param` at the start of the exercise, or `None` outside an exercise. A
+    /// form resets `param` to this value, because the pattern's default often gives away the
+    /// answer.
     pub fn starting_value(&self, param: &Param) -> Option<Value> {
         let (values, _) = self.declared.params.resolve(&self.exercise.as_ref()?.start.params);
         Some(values.get(param.name))
     }
 
-    /// Returns the initial value of a number field in a command's form. In a built-in exercise it
-    /// is `least`, because `usual` may be the answer.
+    /// Returns the initial value of a number field in a command's form. Normally this is `usual`.
+    /// In a built-in exercise it is the field's minimum, `least`, because `usual` may give away the
+    /// answer.
     pub fn suggested_number(&self, least: i64, usual: i64) -> i64 {
         if self.progress_name().is_some() { least } else { usual }
     }
@@ -92,17 +98,17 @@ impl Session {
         self.suggested_number(least, largest.map_or(usual, |it| usual.min(it).max(least)))
     }
 
-    /// Returns the reason why the exercise forbids changing this session into `next`. If the
-    /// current link already breaks the rules, every change is allowed, so that the user can undo
-    /// the violation.
+    /// Returns the reason why the exercise forbids changing this session into `next`, or `None` if
+    /// it allows the change. If the current link already has a change that the exercise forbids,
+    /// every change is allowed, so that the user can undo it.
     pub(super) fn refuses(&self, next: &Session) -> Option<String> {
         let refused = |session: &Session| {
             let attempt = session.attempt()?;
             attempt.spent.refused.into_iter().next()
         };
-        // Check the locked settings of a custom exercise against this session's exercise. The
-        // exercise of `next` starts from the already changed settings, so it would not notice the
-        // change.
+        // A custom exercise takes its starting settings from its own link. The exercise of `next`
+        // would therefore treat a changed setting as its starting value and not notice the change.
+        // So check `next` against this session's exercise instead.
         let changes_lock = || {
             let exercise = self.exercise.as_ref().filter(|it| it.is_own())?;
             let (params, commands) = (&next.declared.params, &next.declared.commands);
@@ -113,7 +119,7 @@ impl Session {
         refused(next).or_else(changes_lock).filter(|_| refused(self).is_none())
     }
 
-    /// Whether to offer an intervention with this verb. An exercise may have locked it.
+    /// Whether the page should offer interventions with this verb. An exercise may forbid them.
     pub fn offers(&self, verb: &str) -> bool {
         self.exercise.as_ref().is_none_or(|exercise| exercise.allows(verb))
     }
@@ -126,7 +132,8 @@ impl Session {
         }
     }
 
-    /// Returns the hand-in link, which holds only the exercise and the learner's changes.
+    /// Returns the link that a student hands in. It holds only the exercise and the student's
+    /// changes.
     pub fn hand_in(&self) -> Link {
         let Link { pattern, exercise, params, given, acts, skips, goal, may, task, .. } =
             self.address();
@@ -151,7 +158,8 @@ impl Session {
         Some(exercise.run(&Link { params, acts, skips, at, goal, ..self.link.clone() }))
     }
 
-    /// Undoes all changes in the exercise, and rewinds to its opening.
+    /// Undoes all of the learner's changes in the exercise, and moves to the event at which the
+    /// exercise opens.
     pub(super) fn restarted(&self, catalog: &Catalog) -> Session {
         let Some(link) = self.starting_link() else { return self.clone() };
         let next = self.rerun(catalog, link);
@@ -161,9 +169,9 @@ impl Session {
 
     /// Returns the event that this link shows if it has no `at`.
     ///
-    /// An unmodified exercise opens after its setup. A hand-in does not skip the setup, so that
-    /// stored hand-ins open where they always did. Nor does a link with notes, which may be at
-    /// earlier events.
+    /// An unmodified exercise opens at the end of its setup (see `end_of_setup`). Two kinds of link
+    /// do not skip the setup: a hand-in, so that stored hand-ins still open where they always did,
+    /// and a link with notes, because a note may be at an event within the setup.
     pub(super) fn opening(&self) -> u32 {
         let is_untouched = |exercise: &&Exercise| {
             self.link.same_experiment(&exercise.start) && self.link.notes.is_empty()
@@ -189,7 +197,8 @@ impl Session {
                 RecordKind::Deliver | RecordKind::Lost | RecordKind::Forced => {
                     record.cause.is_some_and(|cause| setup.binary_search(&cause).is_ok())
                 }
-                // A message fault takes effect later, and shows nothing by itself.
+                // Injecting a message fault shows nothing by itself, so it does not extend the
+                // setup. Its effect comes in a later event.
                 RecordKind::Fate => false,
                 _ => record.act.is_some_and(is_given),
             };

@@ -1,5 +1,5 @@
-//! Experiments (`Preset`): prepared runs that open just before their first intervention, and omit
-//! the story parts that the default run already has.
+//! Experiments (`Preset`), which are a pattern's prepared runs. An experiment opens just before its
+//! first intervention, and omits the story parts that the default run has already told.
 
 use super::Session;
 use crate::lesson::{AnyLesson, Preset};
@@ -7,11 +7,13 @@ use crate::link::Link;
 use crate::run::Trace;
 use crate::run::trace::{NarratedPart, RecordKind, Source, Standing};
 
-/// The value of `at` that stands for the moment when an experiment starts to differ from the story.
+/// The `at` value (`at=setup`) that opens an experiment just before it starts to differ from the
+/// default run.
 pub(super) const SETUP: &str = "setup";
 
 impl Preset {
-    /// Returns the link that opens this experiment at its setup.
+    /// Returns the link that opens this experiment just before it starts to differ from the default
+    /// run.
     pub fn opening(&self, pattern: &str) -> Link {
         let at = (!self.link.is_empty()).then(|| SETUP.to_string());
         let link = Link::parse(&format!("{pattern}?{}", self.link));
@@ -19,7 +21,7 @@ impl Preset {
     }
 }
 
-/// Returns the experiment whose run `link` asks for.
+/// Returns the experiment that has the same run as `link`, if any.
 pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
     let is_asked = |preset: &&Preset| preset.opening(&link.pattern).same_experiment(link);
     lesson.presets().iter().filter(|preset| !preset.link.is_empty()).find(is_asked)
@@ -38,8 +40,8 @@ fn first_break(trace: &Trace) -> Option<u32> {
     (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty())
 }
 
-/// Removes the story parts of `trace` that precede its own interventions, and those that `story`
-/// has with the same text and answer.
+/// Removes story parts from an experiment's `trace`: those before the link's first intervention,
+/// and those that the default run `story` has with the same text and the same correct answer.
 pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     let first = first_own_event(trace).unwrap_or(0);
     trace.beats.retain(|part| part.at.is_none_or(|at| at >= first));
@@ -50,7 +52,8 @@ pub(super) fn drop_repeats(trace: &mut Trace, story: &Trace) {
             (original.name, &original.text, right(original)) == (part.name, &part.text, right(part))
         })
     };
-    // Keep a repeated part if its event decides a question, because its text explains the answer.
+    // Keep a repeated part if its event reveals the answer to another part's question, because its
+    // text explains that answer.
     let own = trace.beats.iter().filter(|part| !is_repeat(part));
     let answers: Vec<u32> = own.filter_map(answer).map(|(_, event)| event).collect();
     trace.beats.retain(|part| !is_repeat(part) || part.at.is_some_and(|at| answers.contains(&at)));
@@ -93,8 +96,9 @@ mod tests {
         Session::open(&catalog(), link).expect("a known pattern")
     }
 
-    /// Checks the parts of an experiment against those of its `whole` run and of the `story`.
-    /// Returns the number of parts that it leaves out.
+    /// Checks that `experiment` keeps the story parts that are new and omits those that repeat the
+    /// default run `story`. `whole` is the experiment's run with all of its parts. Returns the
+    /// number of omitted parts.
     fn assert_tells_what_is_new(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
         let (kept, link) = (&experiment.trace.beats, &experiment.link);
         let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;

@@ -5,8 +5,8 @@ use crate::run::trace::Ending;
 use crate::view::Target;
 
 impl Session {
-    /// Returns a hint about the user's next action. An open question takes priority. The hint is
-    /// empty in an embedded page and while an answer is being played.
+    /// Returns a hint about what the user can do next. If a prediction question is open, the hint
+    /// is about that question. Otherwise, an embedded page gets an empty hint.
     pub fn hint(&self) -> &'static str {
         if self.question().is_some() {
             return "The story asks what comes next: choose an answer, skip it, or play on.";

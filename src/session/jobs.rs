@@ -1,6 +1,6 @@
-//! Long-running jobs as serializable data. A web worker receives a request (`Order`) and sends
-//! progress reports (`News`), both as text. Without a worker, the page runs the same scheduler
-//! (`Desk`) between frames.
+//! Long-running jobs, such as model checks, and the scheduler (`Desk`) that runs them. A web worker
+//! receives a request (`Order`) and sends progress reports (`News`), both serialized as text.
+//! Without a worker, the page runs the same scheduler between frames.
 //!
 //! Each call of `Desk::turn` runs one job for a time slice and returns a report. A job's last
 //! report is its result.
@@ -16,15 +16,17 @@ use crate::run::{Deriving, Trace};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
-/// Number of states to explore between deadline checks.
+/// Number of states that a model check explores before it asks whether its time slice is over.
 const STATES_PER_STEP: u32 = 50;
 
 /// A request for a job.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub enum Order {
-    /// Run the pattern's declared check with this index.
+    /// Run one of a pattern's model checks. The fields are the pattern's name and the check's
+    /// index.
     Check(String, usize),
-    /// Find the shortest run that breaks the guarantee protected by this algorithm line.
+    /// Find the shortest run that breaks the guarantee that a pseudocode line protects. The string
+    /// is the line's id.
     Shortest(Link, String),
     /// Check whether an exercise can be solved with this many interventions.
     Fewer(Link, u32),
@@ -32,9 +34,9 @@ pub enum Order {
     Solve(Link),
     /// Measure the runs for an inclusive range of seeds.
     Measure(Link, (u32, u32)),
-    /// Compute a run's outcome for Compare settings.
+    /// Compute a run's outcome for the "Compare settings" panel.
     Compare(Link),
-    /// Compute a run's cost, to compare alternative plans.
+    /// Compute a run's cost, to compare alternative query plans.
     Cost(Link),
 }
 
@@ -82,7 +84,8 @@ impl Order {
         }
     }
 
-    /// Reduces the request to the work that remains after `news`.
+    /// Reduces the request to the work that remains after `news`. This only affects
+    /// `Order::Measure`, which drops the seeds that have been measured.
     pub fn go_on_after(&mut self, news: &News) {
         if let (Order::Measure(_, seeds), News::Measured(tally)) = (self, news) {
             seeds.0 = tally.seeds.1 + 1;
@@ -197,7 +200,8 @@ impl Job for RunJob {
 /// A round-robin scheduler for jobs. Starting a job does not cancel the others.
 #[derive(Default)]
 pub struct Desk {
-    /// The run queue, with each job's number. The front job runs next.
+    /// The run queue, with each job's number. The front job runs next. A job is `None` if its
+    /// request names something that does not exist.
     jobs: VecDeque<(u32, Option<Box<dyn Job>>)>,
 }
 
@@ -238,7 +242,8 @@ mod tests {
     use crate::session::survey::Survey;
     use crate::session::variants::Variants;
 
-    /// A fake check that holds after a given number of states.
+    /// A fake model check. The fields are the number of states explored so far, and the number
+    /// after which it reports that the guarantee holds.
     struct Holds(u32, u32);
 
     impl Checking for Holds {
@@ -281,7 +286,8 @@ mod tests {
         assert!(desk.is_empty());
     }
 
-    /// Runs `order` and returns its reports, serializing both ways as for a worker.
+    /// Runs `order` and returns its reports. The request and each report pass through JSON, as they
+    /// do on the way to and from a worker.
     fn round_trip(order: &Order, has_time: bool) -> Vec<News> {
         let (catalog, mut desk) = (catalog(), Desk::default());
         let text = serde_json::to_string(order).expect("text");

@@ -16,13 +16,14 @@ impl Session {
         executed.without(self.trace.algorithm.off)
     }
 
-    /// Like [`Session::ran`], but includes lines without an id.
+    /// Like [`Session::ran`], but for highlighting the listing, so it also covers lines without an
+    /// id.
     pub fn lit_so_far(&self) -> Lit {
         let past = self.trace.records.iter().take(self.cursor as usize + 1);
         self.trace.algorithm.lit(past.map(|record| record.lines))
     }
 
-    /// Returns the line to highlight: the most informative one that the current event executes.
+    /// Returns the one line to highlight among those that the current event executes.
     pub fn line_now(&self) -> Option<&Line> {
         self.trace.algorithm.current(self.trace.record(self.cursor).lines)
     }
@@ -36,9 +37,12 @@ impl Session {
         handlers.find(|handler| handler.iter().any(is_now)).unwrap_or_default().to_vec()
     }
 
-    /// Returns the heading of the [running handler](Session::running_handler): "The coordinator
-    /// runs this". A numbered listing names the node instead of the role, because its roles can be
-    /// headings such as "Sync".
+    /// Returns the heading of the [running handler](Session::running_handler), such as "The
+    /// coordinator runs this".
+    ///
+    /// In a numbered listing, where every line has an id, the heading names the node instead of the
+    /// role. The role rows of such a listing can be section titles such as "Sync", which would not
+    /// fit the sentence.
     pub fn running_heading(&self) -> Option<String> {
         let (algorithm, now) = (&self.trace.algorithm, self.line_now()?);
         if !algorithm.is_pseudocode() {
@@ -71,14 +75,15 @@ impl Session {
 
     /// Returns the link with line `id` switched on or off, and no other line changed.
     ///
-    /// A parameter may be an alias for a disabled rule (`read_repair=off`), or enable several
-    /// optional lines at once (`write_back=on`). In either form, switching a line twice restores
-    /// the original link.
+    /// Besides `off=`, other parameters can switch lines. One may be an alias for disabling a rule
+    /// (`read_repair=off`), and one may enable several optional lines at once (`write_back=on`). In
+    /// both cases, switching a line and switching it back restores the original link.
     pub(super) fn switched(&self, id: &str, on: bool) -> Link {
         self.switched_in(self.link.clone(), id, on)
     }
 
-    /// Like `switched`, but starts from `link`: this experiment with other lines already switched.
+    /// Like `switched`, but starts from `link`, which is this session's link with other lines
+    /// already switched.
     pub(super) fn switched_in(&self, mut link: Link, id: &str, on: bool) -> Link {
         let algorithm = &self.trace.algorithm;
         let Some(rule) = algorithm.line(id).and_then(|line| line.rule) else { return link };
@@ -86,7 +91,7 @@ impl Session {
         let is_named = typed.split(SEPARATOR).any(|name| name == id);
         let typed = typed.split(SEPARATOR).filter(|name| !name.is_empty() && *name != "none");
         let mut off: Vec<&str> = typed.filter(|name| *name != id).collect();
-        // The lines that are switched on by the same parameter.
+        // The ids of all optional lines that the same parameter enables, including this one.
         let together = || {
             let all = algorithm.lines().filter(|line| {
                 rule.on.is_some() && line.rule.is_some_and(|other| other.on == rule.on)
@@ -95,7 +100,8 @@ impl Session {
         };
         if on {
             // Remove the alias parameter that disables this line. If `off=` does not name the line,
-            // any value of the alias counts, such as `prune=2` or `prune=3`.
+            // the alias must be what disables it, so remove it whatever its value is, such as
+            // `prune=2` or `prune=3`.
             if let Some((name, value)) = rule.off
                 && (link.param(name) == Some(value) || !is_named && link.param(name).is_some())
             {
@@ -118,7 +124,8 @@ impl Session {
                 off.retain(|name| together().all(|line| line != *name));
             }
         }
-        // Use a fixed order, so that equal experiments have equal links.
+        // List the lines in pseudocode order, so that the same set of lines always gives the same
+        // link.
         let listed = algorithm.lines().map(|line| line.id).filter(|id| off.contains(id));
         let text = listed.collect::<Vec<&str>>().join(&SEPARATOR.to_string());
         link.with_param("off", Some(text.as_str()).filter(|text| !text.is_empty()))

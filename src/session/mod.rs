@@ -1,8 +1,8 @@
 //! The lab's UI state: one immutable value, and a reducer that applies actions to it.
 //!
 //! The value is `Session`, and the reducer is the pure function `Session::update`. A session holds
-//! a link and the trace simulated from it. Only the link's experiment half affects the trace; its
-//! view half holds the cursor and the selection.
+//! a link and the trace simulated from it. One half of the link, its settings and interventions,
+//! determines the trace. The other half holds view state, such as the cursor and the selection.
 
 mod action;
 pub mod alternatives;
@@ -70,7 +70,8 @@ const END: &str = "end";
 /// The route that a link resolves to.
 #[derive(Clone)]
 pub enum Place {
-    /// The catalog, with the link that led here and its error, if any.
+    /// The home page or a page of the guide. Holds the link that led here, and a complaint if that
+    /// link names an unknown pattern.
     Home(Box<Link>, Option<Complaint>),
     /// A pattern.
     Lesson(Rc<Session>),
@@ -86,7 +87,7 @@ pub struct Declared {
     pub presets: &'static [Preset],
     /// Its suggestions for what to compare and measure.
     pub study: Study,
-    /// Its commands under these values.
+    /// Its commands under the parameter values in `values`.
     pub commands: Vec<CommandSpec>,
     /// The effective parameter values.
     pub values: Values,
@@ -95,7 +96,8 @@ pub struct Declared {
 /// The state of the lab: a run, the position in it, the selection and the learner's answers.
 #[derive(Clone)]
 pub struct Session {
-    /// The complete input, in canonical form except for invalid parts, which stay as typed.
+    /// The complete input. It is in canonical form, except that invalid parts stay as the user
+    /// entered them.
     pub link: Link,
     /// The pattern's declarations.
     pub declared: Rc<Declared>,
@@ -107,7 +109,7 @@ pub struct Session {
     from: u32,
     /// The furthest event that the reader has seen.
     seen: u32,
-    /// Whether the player is running.
+    /// Whether playback is running.
     pub playing: bool,
     /// The playback speed, in percent.
     pub speed: u16,
@@ -120,7 +122,7 @@ pub struct Session {
     /// The result of comparing the run with the digest in a shared link.
     pub shared: Option<Reproduced>,
     /// The run before the last change, and the first event at which the current run differs from
-    /// it.
+    /// it, if there is one.
     pub previous: Option<(Rc<Trace>, Option<u32>)>,
     /// Whether the previous run is drawn behind the current one.
     pub ghost: bool,
@@ -128,9 +130,9 @@ pub struct Session {
     pub compared: Option<u32>,
     /// The node that the selected node is compared with.
     pub beside: Option<NodeId>,
-    /// The cut through the lanes.
+    /// The cut: a line across the diagram's lanes that selects a global state.
     pub cut: Option<Cut>,
-    /// The link at which the user left the story for free play.
+    /// During free play, the link at which the user left the story. `None` otherwise.
     pub story: Option<Rc<Link>>,
     /// The exercise that the run belongs to.
     pub exercise: Option<Rc<Exercise>>,
@@ -147,7 +149,7 @@ pub struct Session {
     chapter: Option<usize>,
     /// The index of the chapter that the reader edited to get this run.
     left_chapter: Option<usize>,
-    /// The experiment that this run belongs to.
+    /// The experiment (one of the pattern's prepared runs) that this run belongs to.
     experiment: Option<&'static Preset>,
     /// The number of the chapter's parts at the current event that have not been shown yet.
     pending_parts: usize,
@@ -229,8 +231,8 @@ impl Session {
             }),
             cursor: 0,
             from: 0,
-            // Reveal the whole run if it has the reader's own interventions, so that their outcome
-            // is visible.
+            // If the link has the reader's own interventions, count the whole run as seen, so that
+            // their outcome is visible at once.
             seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
             playing: false,
             speed: pace.speed(&trace),
@@ -446,8 +448,9 @@ impl Session {
         self.trace.beats.iter().rev().filter(past).nth(self.pending_parts)
     }
 
-    /// Returns the story parts in an order that reveals nothing ahead: past parts in event order,
-    /// then the others in declared order, then the parts that are already known not to occur.
+    /// Returns the story parts in an order that does not give away what happens next. Parts that
+    /// have occurred come first, in event order. Those that may still occur follow in the pattern's
+    /// declared order. Parts that are already known not to occur come last.
     pub fn beats_now(&self) -> Vec<&NarratedPart> {
         let mut beats: Vec<&NarratedPart> = self.trace.beats.iter().collect();
         sort_by_key(&mut beats, |part| match part.at {
@@ -458,8 +461,8 @@ impl Session {
         beats
     }
 
-    /// Whether a story part does not occur in this run and the reader may know that: the run is
-    /// over, or the story has reached a later part and no question is open.
+    /// Whether `part` does not occur in this run, and the page may already say so. It may once the
+    /// run is over, or once the story has reached a later part and no question is open.
     pub fn missed(&self, part: &NarratedPart) -> bool {
         let over = self.cursor == self.trace.last();
         let past = |other: &NarratedPart| {

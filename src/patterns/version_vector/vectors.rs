@@ -6,9 +6,9 @@
 //! [2, 1, 0] ≥ both           it descends from both: it replaces them
 //! ```
 //!
-//! Their weakness is that a write increments its coordinator's entry past all earlier writes there.
-//! It therefore appears to descend from every earlier write at that coordinator, even if its writer
-//! had not read them.
+//! Plain vectors have a weakness. A write sets its coordinator's entry higher than that of every
+//! earlier write at the same coordinator. It can therefore appear to descend from those writes even
+//! if its writer had not read them.
 
 use super::version::Version;
 use crate::sim::sorted::sort_by_key;
@@ -38,7 +38,8 @@ pub fn occurred<K: Ord + Copy>(one: &VectorClock<K>, other: &VectorClock<K>) -> 
     }
 }
 
-/// Builds a vector from increments in any order. For example, `1, 1, 2` gives `{1: 2, 2: 1}`.
+/// Builds a vector by incrementing the entry of each key in `increments`, in any order. For
+/// example, the keys `1, 1, 2` give `{1: 2, 2: 1}`.
 pub fn counted<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -> VectorClock<K> {
     let mut vector = VectorClock::new();
     for who in increments {
@@ -47,8 +48,8 @@ pub fn counted<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -> Vector
     vector
 }
 
-/// The pruning policy: the four thresholds of Riak's `vclock:prune`. Dynamo has only one of them
-/// (DeCandia and others 2007).
+/// A policy for pruning (removing old entries from) a vector, with the four thresholds of Riak's
+/// `vclock:prune`. Dynamo limits only the number of entries (DeCandia and others 2007).
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Pruning {
     /// A vector with at most this many entries is not pruned.
@@ -70,9 +71,10 @@ impl Pruning {
 
 /// Removes the oldest entries of `vector` by `rule` and returns their keys, oldest first.
 ///
-/// `ages` holds the time of each entry's last update, which is compared with `now`. An entry
-/// without a time counts as the oldest. Ties go to the lower key first, so that all replicas prune
-/// the same entries. Entries for which `keep` returns true are never removed.
+/// `ages` holds the time of each entry's last update, and an entry's age is the time from then to
+/// `now`. An entry without a time counts as the oldest. Of two equally old entries, the one with
+/// the lower key is removed first, so that all replicas prune the same entries. Entries for which
+/// `keep` returns true are never removed.
 pub fn prune<K: Ord + Copy>(
     vector: &mut VectorClock<K>,
     (ages, now): (&SortedMap<K, LocalTime>, LocalTime),
@@ -105,7 +107,8 @@ pub struct Sibling {
 /// A function that compares two vectors. The correct one is [`occurred`].
 pub type Compare<K = NodeId> = fn(&VectorClock<K>, &VectorClock<K>) -> Occurred;
 
-/// The broken comparison for when `by-entry` is off. It compares sums, which are never concurrent.
+/// The broken comparison that is used if the rule `by-entry` is off. It compares the sums of the
+/// entries, so it never finds two vectors concurrent.
 pub(super) fn by_sum(one: &VectorClock, other: &VectorClock) -> Occurred {
     let sum = |vector: &VectorClock| vector.entries().map(|(_, count)| count).sum::<u64>();
     match sum(one).cmp(&sum(other)) {
@@ -122,8 +125,9 @@ pub fn join(siblings: &[Sibling]) -> VectorClock {
     all
 }
 
-/// Stores a write that `version.dot.who` coordinates. The new vector is `context` with the
-/// coordinator's entry advanced, and the write replaces every version that this vector covers.
+/// Stores a write that the warehouse `version.dot.who` coordinates. Its vector is `context` (the
+/// vector that its writer had read), with the coordinator's entry set to the count in the write's
+/// dot. The write replaces every sibling whose vector is less than or equal to the new one.
 pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorClock) {
     let Dot { who, count } = version.dot;
     let mut vector = context.clone();
@@ -132,9 +136,9 @@ pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorCloc
     put(siblings, Sibling { vector: Listed(vector), version });
 }
 
-/// Returns the versions from which no other descends, in their original order. Of several versions
-/// with equal vectors, only the first is kept. This is the result of a read that finds all of them
-/// (DeCandia and others 2007).
+/// Returns the versions in `all` from which no other descends, in their original order. Of several
+/// versions with equal vectors, only the first is kept. In Dynamo, a read that finds the versions
+/// `all` returns this list (DeCandia and others 2007).
 pub fn newest<K: Ord + Copy, T: Clone>(
     all: &[T],
     vector: impl Fn(&T) -> &VectorClock<K>,

@@ -5,7 +5,8 @@ use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statem
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Ordered by how directly a user would notice the violation.
+/// For each guarantee: its id, the statement if it is violated (for `met`, reached), and the
+/// statement if it is not. The violations that a user would notice most directly come first.
 const GUARANTEES: &[Statement] = &[
     statement(
         "not_oversold",

@@ -1,7 +1,9 @@
-//! A version of the record: its stock, the movements behind that stock, and its writer.
+//! The types for one version of the stock record (its stock, movements and writer) and for version
+//! vectors, with helpers that format them. A movement is a delivery or a shipment.
 //!
-//! A dot identifies every write: `A.2` is the second write that Warehouse A coordinated. The
-//! write's movement has the same id, so a movement that two versions share is counted only once.
+//! Every write has an id called a dot: `A.2` is the second write that Warehouse A coordinated. A
+//! movement is stored under the dot of the write that recorded it, so a merge can count a movement
+//! only once even if two versions contain it.
 
 use crate::patterns::kit::names;
 pub use crate::patterns::kit::words::listed;
@@ -31,7 +33,7 @@ pub enum Writer {
 /// A version of the record.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// The id of the write: the coordinating warehouse and its sequence number there.
+    /// The id of the write: the coordinating warehouse, and the write's sequence number there.
     pub dot: Dot,
     /// The writer.
     pub by: Writer,
@@ -90,8 +92,8 @@ impl Vector {
         short_row(&self.entries())
     }
 
-    /// Returns the wire size in bytes. Each nonzero entry takes 4 for its warehouse and 8 for its
-    /// count.
+    /// Returns the wire size in bytes. Each nonzero entry takes 4 for the warehouse id and 8 for
+    /// the counter.
     pub fn bytes(&self) -> u64 {
         12 * self.counts.0.len() as u64
     }

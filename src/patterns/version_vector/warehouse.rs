@@ -1,8 +1,9 @@
 //! The warehouse, a replica that keeps one item's stock record and syncs it with the others.
 //!
 //! A warehouse sends its record on a `Sync` command, and periodically until every other warehouse
-//! has acknowledged it (Parker and others 1983, Demers and others 1987). The receiver merges the
-//! record and replies with its own if the sender is behind. The write path is in `writes.rs`.
+//! has acknowledged it (Parker and others 1983, Demers and others 1987). The receiver merges that
+//! record into its own. If the result differs from what it received, it sends the result back. The
+//! write path is in `writes.rs`.
 
 use super::algorithm::{Line, switched_off};
 use super::clerk::Clerk;
@@ -37,15 +38,18 @@ pub struct Warehouse {
     pub record: Record,
     /// Number of writes that this warehouse has coordinated. Stored on disk.
     pub counted: u64,
-    /// Number of writes that its own users have requested. Stored on disk.
+    /// Number of writes requested at this warehouse itself, not through a clerk. It provides their
+    /// operation ids. Stored on disk.
     pub asked: u32,
-    /// The clerks' writes that it has stored, for deduplication. Stored on disk.
+    /// The dot of each clerk's write that this warehouse has stored, by request id. Used to
+    /// recognize duplicate requests. Stored on disk.
     pub done: SortedMap<OpId, Dot>,
     /// Number of restarts. Stored on disk.
     pub boots: u16,
     /// Number of changes to the record since the last boot. Volatile.
     pub changes: u32,
-    /// The revision of this record that each other warehouse is known to have. Volatile.
+    /// For each other warehouse, the latest revision of this warehouse's record that it is known to
+    /// have. Volatile.
     pub known: SortedMap<NodeId, Revision>,
     /// Whether the sync timer is armed.
     pub round: Round,
@@ -54,7 +58,8 @@ pub struct Warehouse {
 /// Whether a sync round is scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Round {
-    /// Every other warehouse is known to have the current record.
+    /// No round is scheduled. If periodic syncs are on, every other warehouse is known to have the
+    /// current record.
     Idle,
     /// At least one warehouse may lack the current record and will be sent it.
     Armed,
@@ -162,7 +167,8 @@ impl VersionVectors {
         }
     }
 
-    /// Returns the sync period, or `None` if retransmission is off.
+    /// Returns the interval between periodic syncs, or `None` if the `sync` setting or the rule
+    /// `send-again` is off.
     pub(super) fn sync_period(&self) -> Option<Span> {
         self.sync.filter(|_| self.is_enabled(Line::SendAgain))
     }
@@ -311,7 +317,8 @@ impl VersionVectors {
         }
     }
 
-    /// Returns the basis on which two records are compared under the current scheme.
+    /// Returns how the current scheme compares two records, and highlights the pseudocode line that
+    /// does so.
     fn comparison_basis(&self, io: &mut Context<'_, Self>) -> By {
         match self.scheme {
             Scheme::LastWriterWins => {
@@ -354,7 +361,8 @@ impl VersionVectors {
         }
     }
 
-    /// Resolves `versions` at warehouse `me`, or returns `None` if they need manual resolution.
+    /// Resolves `versions` into the one value that warehouse `me` shows. Returns `None` if they
+    /// need manual resolution.
     pub fn value(&self, me: NodeId, versions: &[&Version]) -> Option<Value> {
         if versions.len() > 1 && !self.is_enabled(Line::MovementsOnce) {
             return Some(sum_stocks(self.opening, versions));
@@ -422,7 +430,7 @@ fn compared(theirs: &Record, mine: &Record, by: By) -> Occurred {
 }
 
 impl By {
-    /// Returns the function that compares two vectors.
+    /// Returns the function that compares two vectors on this basis.
     fn order(self) -> Compare {
         match self {
             By::Time | By::Vector => occurred,
@@ -432,7 +440,7 @@ impl By {
 }
 
 impl Warehouse {
-    /// Returns the revision of the current state.
+    /// Returns the revision that identifies the current state of the record in syncs and ACKs.
     pub fn revision(&self) -> Revision {
         Revision { boots: self.boots, changes: self.changes }
     }

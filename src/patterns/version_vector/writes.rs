@@ -1,8 +1,9 @@
-//! A warehouse's write path: movements by its own workers and by clerks, manual conflict
-//! resolution, and stock counts.
+//! A warehouse's write path: movements (deliveries and shipments) that its own workers or clerks
+//! enter, manual conflict resolution, and counts of the items on the shelves.
 //!
 //! A warehouse accepts a movement immediately and without coordination. The new version gets the
-//! warehouse's next dot and replaces the versions that its writer had read.
+//! warehouse's next dot (its write id, such as `A.2`) and replaces the versions that its writer had
+//! read.
 
 use super::algorithm::Line;
 use super::message::{Booking, Message, Note, Read, Shows, What};
@@ -15,7 +16,8 @@ use super::{Scheme, VersionVectors};
 use crate::lesson::Moment;
 use crate::sim::{Context, Dot, NodeId, OpId, VectorClock};
 
-/// Maximum number of vector entries if `keep-entries` is off and `prune` is not set.
+/// Maximum number of vector entries if the rule `keep-entries` is off and the `prune` setting gives
+/// no limit.
 const DEFAULT_MAX_ENTRIES: u16 = 2;
 
 /// A write that has not been assigned a dot yet.
@@ -42,7 +44,9 @@ impl VersionVectors {
             true => self.value(io.me(), &versions),
             false => None,
         };
-        // A movement cannot claim to replace siblings that await manual resolution.
+        // `seen` is `None` if the siblings await manual resolution, or if `say-what-you-read` is
+        // off. The movement is then a blind write: it starts from the opening stock and does not
+        // claim to have read any version.
         let (read, base) = match seen {
             Some(value) => (Read::Here(it.record.dots()), value),
             None => (Read::Nothing, Value::opening(self.opening)),
@@ -83,8 +87,8 @@ impl VersionVectors {
         self.store(it, What::Merged, Read::Here(it.record.dots()), base, io);
     }
 
-    /// Records a physical count as a movement: its difference from the stock that the movements
-    /// give.
+    /// Records that a person counted `stock` items on the shelves. The count is stored as one more
+    /// movement: the difference between `stock` and the result of merging all known movements.
     pub(super) fn count(&self, it: &mut Warehouse, stock: i64, io: &mut Context<'_, Self>) {
         let versions = it.record.versions();
         let base = merge_movements(self.opening, &versions);
@@ -143,7 +147,8 @@ impl VersionVectors {
         let Draft { op, what, by, read, context, base } = draft;
         let by_times = self.scheme == Scheme::LastWriterWins;
         io.line(if by_times { Line::StampWrite } else { Line::CountWrite });
-        // Whether the counter is persisted only matters after a crash.
+        // Only highlight the line here. Switching it off takes effect in `boot`, which then resets
+        // the write counter after a crash.
         io.line(Line::NumberOnce);
         it.counted += 1;
         let dot = Dot { who: io.me(), count: it.counted };
@@ -155,7 +160,8 @@ impl VersionVectors {
         let version = Version { dot, by, value };
         let context = match io.line(Line::ReplaceWhatWasRead) {
             true => context,
-            // Treat every existing version as read.
+            // The rule is off, so treat every existing version as read. The write replaces them
+            // all.
             false => Some(it.record.context().counts.0),
         };
         it.record.write(Write { version, context, at: io.now() });
@@ -174,6 +180,8 @@ impl VersionVectors {
     }
 
     /// Prunes the vectors if pruning is enabled. Returns a note if any entries were removed.
+    /// `counted` is the warehouse that has just written, if any. Its entry is marked as updated
+    /// now.
     pub(super) fn prune_vectors(
         &self,
         it: &mut Warehouse,
@@ -196,7 +204,8 @@ impl VersionVectors {
     }
 }
 
-/// Rejects a shipment of more items than `base` has. A delivery is never rejected.
+/// Returns the note that rejects a shipment (a negative `delta`) of more items than `base` has, or
+/// `None` if the movement may proceed. A delivery is never rejected.
 pub(super) fn reject_shortage(
     base: &Value,
     delta: i64,
@@ -207,8 +216,9 @@ pub(super) fn reject_shortage(
     is_rejected.then_some(Note::TooFew { asked: -delta, known: base.stock })
 }
 
-/// Whether this step accepts a delivery that leaves the stock below zero. Released versions
-/// rejected such a delivery as if it were a shipment.
+/// Whether this step accepts a delivery that leaves the stock below zero. Earlier releases had a
+/// bug that rejected such a delivery as if it were a shipment, so their shared runs differ from
+/// this step on (see `Lesson::is_corrected`).
 pub(super) fn delivers_into_deficit(now: &Moment<'_, VersionVectors>) -> bool {
     let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize].message);
     let by_clerk = sent.any(|message| {

@@ -1,4 +1,5 @@
-//! Records the intervals of node states as they begin and end.
+//! Records the intervals during which a node is in some state, such as holding a lease, as they
+//! begin and end.
 
 use crate::lesson::inspect::Lasting;
 use crate::run::trace::Bar;
@@ -14,8 +15,8 @@ pub(super) struct Bars {
 }
 
 impl Bars {
-    /// Updates `node` to the states `now` after event `at`: opens an interval for each new state,
-    /// and closes those of states that are gone.
+    /// Records that `node` is in the states `now` after event `at`, which happened at `time`. Opens
+    /// an interval for each new state, and closes the intervals of states that have ended.
     pub(super) fn update(&mut self, now: Vec<Lasting>, node: NodeId, (at, time): (u32, Time)) {
         if now.is_empty() && !self.open.contains_key(&node) {
             return;

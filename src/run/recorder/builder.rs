@@ -1,4 +1,5 @@
-//! Accumulates the type-erased records of a run and builds its trace.
+//! The half of the recorder that does not depend on the pattern's types. It collects the events of
+//! a run and builds the `Trace`.
 
 use super::bars::Bars;
 use super::links;
@@ -30,7 +31,7 @@ pub(super) struct TraceBuilder {
     pub(super) cast: Vec<Actor>,
     pub(super) records: Vec<Record>,
     pub(super) acts: Vec<Planned>,
-    /// One entry for each part of the story.
+    /// The parts of the story in declared order, whether or not they have occurred yet.
     pub(super) parts: Vec<NarratedPart>,
     pub(super) stretches: Vec<Stretch>,
     pub(super) dials: Dials,
@@ -52,7 +53,7 @@ pub(super) struct StepDetails {
     pub(super) notes: Vec<Announcement>,
     pub(super) chip: Option<(String, Tone)>,
     pub(super) clock: Option<VectorClock>,
-    /// A fingerprint of the nodes that may have changed.
+    /// A hash of the states of the nodes that the step may have changed.
     pub(super) states: u64,
 }
 
@@ -74,7 +75,7 @@ pub(super) struct FinalDetails {
     pub(super) keepers: Vec<NodeId>,
     /// For each node, whether the story can begin without it.
     pub(super) later: Vec<bool>,
-    /// Whether the page opens at the first part of the story.
+    /// Whether the page opens at the first part of the story instead of at event 0.
     pub(super) with_story: bool,
     pub(super) statements: Statements,
 }
@@ -112,14 +113,14 @@ impl TraceBuilder {
         self.acts.len() as u32 - 1
     }
 
-    /// Adds an intervention that cannot be parsed, with the reason.
+    /// Adds an intervention whose `text` cannot be parsed, and a complaint that says `why`.
     pub(super) fn add_invalid(&mut self, source: Source, text: &str, why: String) {
         self.complaints.push(Complaint::new(text, &format!("{why}; it is left out")));
         let number = self.add_intervention(source, text.to_string(), None);
         self.acts[number as usize].unread = Some(why);
     }
 
-    /// Reports the interventions beyond `ACTS_MAX`.
+    /// Adds a complaint if there are more than `ACTS_MAX` interventions.
     pub(super) fn report_excess(&mut self, acts: &[(Source, &String)]) {
         if let Some((_, first)) = acts.get(ACTS_MAX) {
             let more = acts.len() - ACTS_MAX;
@@ -131,8 +132,8 @@ impl TraceBuilder {
         }
     }
 
-    /// Returns the script lines that `skips` leaves out, and reports invalid entries. The script
-    /// has `count` lines.
+    /// Returns the numbers of the script lines that the link's `skip` values leave out, and adds a
+    /// complaint for each invalid value. The script has `count` lines.
     pub(super) fn skipped(&mut self, skips: &[String], count: u32) -> SortedSet<u32> {
         let mut skipped = SortedSet::new();
         for text in skips {
@@ -196,7 +197,8 @@ impl TraceBuilder {
         }
     }
 
-    /// Updates the badge of `node`, and returns the badge if it changed.
+    /// Updates the badge of `node` (the short text that sums up its state), and returns the badge
+    /// if its text changed.
     pub(super) fn chip(
         &mut self,
         node: NodeId,
@@ -260,9 +262,9 @@ impl TraceBuilder {
     }
 }
 
-/// Returns, for each node, the first event at which the story needs it. This is event 0 unless
-/// `later` is true for the node. Then it is the node's first step, or the first event that sends it
-/// a message.
+/// Returns, for each node, the first event at which the story needs it. That is event 0, unless
+/// `later` is true for the node. In that case it is the first event after the start that happens at
+/// the node or sends it a message, or `u32::MAX` if there is none.
 fn entrances(later: &[bool], records: &[Record], letters: &[Message]) -> Vec<u32> {
     let mut all: Vec<u32> = later.iter().map(|later| if *later { u32::MAX } else { 0 }).collect();
     let steps = (0..).zip(records).skip(1).filter_map(|(at, record)| Some((record.node?, at)));

@@ -1,4 +1,4 @@
-//! Queries the pattern for the details of each step and message.
+//! Asks the pattern to describe each step and message of a run: captions, notes, badges and titles.
 
 use super::Recorder;
 use super::builder::StepDetails;
@@ -63,7 +63,7 @@ impl<L: Lesson> Recorder<'_, L> {
     }
 }
 
-/// Returns the titles that the pattern gives to messages, sorted by name.
+/// Returns the title of each message that the pattern gives one, sorted by `MessageName`.
 pub(super) fn titles<L: Lesson>(
     lesson: &L,
     world: &World<L>,

@@ -1,4 +1,4 @@
-//! Evaluates the properties of a run after each event.
+//! Evaluates a pattern's properties (its guarantees) after each event and at the end of a run.
 
 use crate::lesson::Lesson;
 use crate::lesson::phrase::find;
@@ -14,9 +14,9 @@ pub(super) struct Judge<'l, L: Lesson> {
     lesson: &'l L,
     properties: Vec<Property<L>>,
     pub(super) verdicts: Vec<Verdict>,
-    /// Whether a violation has been deferred because a message in flight might restore the
-    /// property. If so, properties must also be checked when a message is lost, although a loss
-    /// changes no node.
+    /// Whether a violation has been left unreported because a message in flight might still restore
+    /// the property. Losing that message makes the violation final. So from then on, properties are
+    /// also checked after events that change no node, such as a loss.
     has_deferred: Cell<bool>,
 }
 
@@ -28,7 +28,7 @@ impl<'l, L: Lesson> Judge<'l, L> {
         Judge { lesson, properties, verdicts, has_deferred: Cell::new(false) }
     }
 
-    /// Returns the properties whose status changes with this event, by index.
+    /// Returns the index and new status of each property whose status changes with this event.
     pub(super) fn evaluate(&self, moment: &Moment<'_, L>) -> Vec<(usize, Standing)> {
         let index = moment.step.index;
         if !moment.step.touched() && !self.has_deferred.get() {

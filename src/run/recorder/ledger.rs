@@ -1,4 +1,5 @@
-//! Counts the costs of a run, event by event.
+//! Counts the costs of a run, event by event: messages, bytes, fsyncs, completed operations and
+//! their message delays.
 
 use super::step_summary::StepSummary;
 use crate::lesson::Lesson;
@@ -14,7 +15,7 @@ pub(super) struct Ledger {
     pub(super) costs: Costs,
     /// The time of each event.
     pub(super) times: Vec<Time>,
-    /// The cause of each event, and whether the event is a message delivery.
+    /// For each event: the event that caused it, and whether it is a message delivery.
     causes: Vec<(Option<u32>, bool)>,
     /// The event that began each operation.
     asked: SortedMap<OpId, u32>,
@@ -51,7 +52,8 @@ impl Ledger {
         self.causes.push((step.cause, step.arrived()));
     }
 
-    /// Notes the start of an operation, or counts its costs when it completes.
+    /// Records the event at which an operation begins, or adds the operation and its message delays
+    /// to the costs when it completes.
     fn reach(&mut self, milestone: Milestone, step: &StepSummary<'_>) {
         match milestone {
             Milestone::Begins(op) => {

@@ -1,4 +1,5 @@
-//! Runs that keep only metrics and verdicts. Surveys need nothing else, and make thousands of runs.
+//! Simulates runs without recording a trace, and keeps only their metrics and verdicts. A survey
+//! ("Many runs" in the lab) makes thousands of runs and needs nothing else.
 
 #[cfg(test)]
 use super::Recorder;
@@ -29,7 +30,8 @@ pub fn measure<L: Lesson>(link: &Link) -> Measured {
     Series::new(&lesson, &values, link).run(values.number(SEED).unsigned_abs())
 }
 
-/// Measures `link` with each of `seeds` in turn, until `take` returns false.
+/// Measures `link` with each of `seeds` in turn, and passes each seed and its result to `take`.
+/// Stops early if `take` returns false.
 pub fn measure_each<L: Lesson>(
     link: &Link,
     mut seeds: RangeInclusive<u32>,
@@ -107,8 +109,9 @@ impl<'l, L: Lesson> Series<'l, L> {
     }
 }
 
-/// The parsed interventions of a link and its script. The recorder also describes each of them in
-/// text, which takes longer than many runs do.
+/// The parsed interventions of a link and of the pattern's script, ready to be scheduled. Unlike
+/// the recorder, a plan builds no description of each one, because that takes longer than many a
+/// whole run.
 pub(super) struct Plan<L: Lesson> {
     acts: Vec<((Time, Priority), Intervention<L>, u32)>,
     /// The script lines that wait for a trigger.
@@ -151,8 +154,8 @@ impl<L: Lesson> Plan<L> {
     }
 }
 
-/// Calls `visit` with every typed step of the run of `link`, so that tests can compare facts instead
-/// of sentences.
+/// Calls `visit` with every step of the run of `link`, with the pattern's own types. Tests can then
+/// assert on states and notes instead of on captions.
 #[cfg(test)]
 pub fn watch<L: Lesson>(link: &Link, mut visit: impl FnMut(&Moment<'_, L>)) {
     let (values, _) = L::params().resolve(&link.params);

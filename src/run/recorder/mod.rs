@@ -1,11 +1,12 @@
-//! Simulates a link from start to end and records a trace.
+//! Simulates the run that a link describes from start to end, and records it as a trace. The
+//! recorder has two halves:
 //!
 //! ```text
 //! Recorder<L>    queries the pattern: captions, badges, story, properties    compiled per pattern
 //! TraceBuilder   stores the results: records, faults, costs, digest          compiled once
 //! ```
 //!
-//! Generic code is monomorphized for every pattern in the page, so it is kept thin.
+//! The generic half is compiled once for every pattern in the page, so it is kept small.
 
 mod bars;
 mod builder;
@@ -47,12 +48,12 @@ pub use probe::{Glimpse, Letter, Rest, glimpse};
 /// The name of the setting that holds the random seed.
 const SEED: &str = "seed";
 
-/// Derives the first `events` events of the run of `link`.
+/// Simulates and records the first `events` events of the run of `link`.
 pub fn record_within<L: Lesson>(link: &Link, events: u32) -> Trace {
     derive::<L>(link, events).finish()
 }
 
-/// Starts deriving the first `events` events of the run of `link` incrementally.
+/// Like `record_within`, but returns a run that the caller advances in time slices.
 pub fn derive<L: Lesson>(link: &Link, events: u32) -> Deriving {
     let share = SharedProgress::default();
     Deriving::new(recorded::<L>(link.clone(), events, share.clone()), share)
@@ -79,7 +80,8 @@ async fn recorded<L: Lesson>(link: Link, events: u32, share: SharedProgress) -> 
             }
             Err(end) => break end,
         }
-        // Estimate the end: the last planned intervention plus the settle time.
+        // Estimate the progress. The time that remains is taken to be the time until the last
+        // planned intervention, plus the settle time for which a run continues after it.
         let now = simulation.now();
         let rest = planned.since(now).0 + lesson.settle().0.max(1);
         share.set(now.0 as f64 / (now.0 + rest) as f64);
@@ -180,7 +182,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         self.post(due, &step, simulation);
     }
 
-    /// Returns the updates that this step causes in the story's parts, by index.
+    /// Returns the index and the update of each story part that this step changes.
     fn story_updates(&self, moment: &Moment<'_, L>) -> Vec<(usize, StoryUpdate)> {
         let mut all = Vec::new();
         for (at, (beat, part)) in self.beats.iter().zip(&self.builder.parts).enumerate() {
@@ -246,7 +248,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
 
 /// The effect of a step on one part of the story.
 enum StoryUpdate {
-    /// The part was triggered. `asks` is whether it has a question whose premise holds.
+    /// The part was triggered, with `text` as its narration. `asks` is true if the part has a
+    /// prediction question whose premise holds at this step.
     Happened { text: String, asks: bool },
     /// The run revealed the index of the correct answer.
     Answered(usize),

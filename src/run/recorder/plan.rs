@@ -1,4 +1,5 @@
-//! Schedules the link's interventions, and the script's lines as they are triggered.
+//! Schedules interventions: those in the link, and those in the pattern's script (the story's own
+//! interventions). A script line has either a fixed time or a trigger that it waits for.
 
 use super::Recorder;
 use crate::lesson::Lesson;
@@ -22,7 +23,8 @@ pub(super) struct Waiting<L: Lesson> {
     pub(super) cue: Rc<Cue<L>>,
 }
 
-/// A triggered intervention, its delay and its index.
+/// A triggered script line: its intervention, the delay before it applies, and its index in
+/// `Trace::acts`.
 type Due<L> = (Intervention<L>, Span, u32);
 
 /// Removes and returns the script lines that `moment` triggers.
@@ -38,7 +40,8 @@ pub(super) fn due<L: Lesson>(waiting: &mut Vec<Waiting<L>>, moment: &Moment<'_, 
     due
 }
 
-/// Returns the lines that the `skip` entry `text` leaves out of a script of `count` lines.
+/// Returns the numbers of the lines that `skip=text` leaves out of a script of `count` lines.
+/// Returns `None` unless `text` is a valid line number or "all".
 pub(super) fn skipped(text: &str, count: u32) -> Option<RangeInclusive<u32>> {
     match text.parse::<u32>() {
         Ok(line) if (1..=count).contains(&line) => Some(line..=line),

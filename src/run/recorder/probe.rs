@@ -1,7 +1,7 @@
-//! Runs a prefix of a link and reports only its timers, fsyncs and sent messages.
+//! Simulates the beginning of a link's run, and reports only its timers, fsyncs and sent messages.
 //!
-//! Building a counterexample's link takes hundreds of such runs, so they skip all text, metrics and
-//! verdicts.
+//! Turning a counterexample from the model checker into a link takes hundreds of such runs. To keep
+//! them fast, they compute no captions, metrics or verdicts.
 
 use super::begin;
 use super::measure::Plan;
@@ -14,12 +14,12 @@ use crate::sim::fault::MessageName;
 use crate::sim::simulation::Envelope;
 use crate::sim::time::{NodeId, Time};
 
-/// The treatment of messages that the link does not mention.
+/// The treatment of messages that no intervention in the link targets.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Rest {
     /// They are delivered normally.
     Free,
-    /// They are held.
+    /// They are held in the network instead of being delivered.
     Held,
 }
 
@@ -43,8 +43,9 @@ pub struct Letter {
     pub label: String,
 }
 
-/// Runs `link`, which must skip the script, until `keep_going` returns false. Returns the messages sent so
-/// far, without duplicates.
+/// Runs `link` and calls `keep_going` after each event, until it returns false or the run ends.
+/// Returns the messages that nodes have sent so far, without duplicates made by the network or by
+/// interventions. `link` must skip the pattern's script.
 pub fn glimpse<L: Lesson>(
     link: &Link,
     rest: Rest,

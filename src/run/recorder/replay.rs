@@ -1,7 +1,8 @@
 //! Restores the state after any event by replaying from the nearest key frame (a snapshot).
 //!
-//! A reader usually steps forward and compares each state with the previous one. So the last two
-//! states are cached, and the older one is advanced in place, without a copy.
+//! A user usually steps forward, and each state is then compared with the previous one. So the two
+//! most recently used states are cached. To reach the next event, the older of them is advanced in
+//! place, which avoids copying a state.
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Lesson;
@@ -19,8 +20,8 @@ use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::{Event, Outcome, Status, World};
 use std::cell::RefCell;
 
-/// Number of events between key frames. Large clusters use a longer interval, because each frame is
-/// large.
+/// Minimum number of events between key frames. A large cluster has large frames, so it uses
+/// `FRAME_EVERY_OF_EACH` events per node if that is more.
 const FRAME_EVERY: usize = 128;
 const FRAME_EVERY_OF_EACH: usize = 5;
 
@@ -29,10 +30,12 @@ pub(super) struct Replay<L: Lesson> {
     lesson: L,
     frames: Vec<World<L>>,
     log: Vec<(Option<Event<L>>, Time, Vec<u32>)>,
-    /// Every note with its event and node, and the content of every message. Only scenes need them.
+    /// Every note with its event and node. Like `payloads`, the content of every message, this is
+    /// recorded only if the pattern draws scenes.
     notes: Vec<(u32, NodeId, L::Note)>,
     payloads: Vec<L::Message>,
-    /// The most recently used states, each with the index of its last event. The newest is last.
+    /// Up to two recently used states, each with the index of the last event applied to it. The
+    /// most recently used one is last.
     recent: RefCell<Vec<(usize, World<L>)>>,
 }
 
@@ -63,7 +66,8 @@ impl<L: Lesson> Replay<L> {
         read(&recent[recent.len() - 1].1)
     }
 
-    /// Makes the state after event `at` the last entry of the cache.
+    /// Moves the state after event `at` to the end of `recent`, computing it by replay if
+    /// necessary.
     fn seek(&self, recent: &mut Vec<(usize, World<L>)>, at: usize) {
         let at = at.min(self.log.len() - 1);
         let frame = at / frame_every(&self.frames[0]);
@@ -99,7 +103,8 @@ impl<L: Lesson> Replay<L> {
         self.log[(at as usize).min(self.log.len() - 1)].1
     }
 
-    /// Calls `draw` with the moment after event `at`.
+    /// Calls `draw` with the `Shot` of event `at`, which has the states before and after that
+    /// event.
     fn shoot<T>(
         &self,
         trace: &Trace,

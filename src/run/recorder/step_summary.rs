@@ -84,8 +84,8 @@ impl<'m> StepSummary<'m> {
         }
     }
 
-    /// Returns the step's input to the digest. `states` is a fingerprint of the nodes that it may
-    /// have changed.
+    /// Returns the facts about this step that the run's digest hashes. `states` is a hash of the
+    /// states of the nodes that the step may have changed.
     pub(super) fn facts(&self, states: u64) -> Facts<'m> {
         let (kind, node) = self.place();
         let (fault, fate) = match self.what {

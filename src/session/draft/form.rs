@@ -1,4 +1,5 @@
-//! The rows of the exercise form, and their conversion from and to link syntax.
+//! The rows of the form in which an author defines an exercise, and their conversion from and to
+//! link syntax. A row is either a goal or a budget entry (an intervention that students may use).
 
 use crate::exercise::goal_text::verdict;
 use crate::exercise::{Allowed, Goal, noun};
@@ -11,13 +12,13 @@ use serde::{Deserialize, Serialize};
 /// The kind of a goal.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub enum GoalKind {
-    /// A guarantee is broken.
+    /// The student must break a guarantee.
     Break,
-    /// A guarantee is promised and kept.
+    /// The student must make a guarantee both promised and kept.
     Keep,
-    /// A metric has a lower bound.
+    /// A metric must be at least some amount.
     Least,
-    /// A metric has an upper bound.
+    /// A metric must be at most some amount.
     Most,
 }
 
@@ -50,7 +51,8 @@ impl GoalKind {
         if self.has_amount() {
             return trace.metrics.iter().map(|metric| (metric.name, metric.label)).collect();
         }
-        // A "sometimes" property cannot be violated.
+        // Do not offer to break a "sometimes" property. It is either reached or not, but never
+        // violated.
         let all = trace.verdicts.iter();
         let all = all.filter(|it| self == GoalKind::Keep || it.when != "sometimes");
         all.map(|it| (it.id.unwrap_or(it.name), it.title)).collect()
@@ -65,12 +67,13 @@ pub struct GoalRow {
     pub kind: GoalKind,
     /// The name of the guarantee or metric.
     pub subject: String,
-    /// The bound on a metric, as typed.
+    /// The bound on a metric, as the author entered it.
     pub amount: String,
 }
 
 impl GoalRow {
-    /// Creates a row about the most likely subject that none of `rows` has.
+    /// Creates a row for a guarantee or metric that none of `rows` is about yet. It prefers
+    /// breaking a guarantee, the most important one first, to bounding a metric.
     pub fn unused(rows: &[GoalRow], trace: &Trace) -> GoalRow {
         let kinds = [GoalKind::Break, GoalKind::Least];
         let of_kind = |kind: GoalKind| {
@@ -104,7 +107,8 @@ impl GoalRow {
         }
     }
 
-    /// Changes the kind, and keeps the subject if it still fits.
+    /// Changes the kind. Keeps the subject if it is valid for the new kind, and otherwise takes the
+    /// first valid one.
     pub fn set_kind(&mut self, kind: GoalKind, trace: &Trace) {
         self.kind = kind;
         let subjects = kind.subjects(trace);
@@ -127,13 +131,13 @@ impl GoalRow {
     }
 }
 
-/// A budget entry as the form holds it.
+/// A row of the form that allows students one kind of intervention.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[non_exhaustive]
 pub struct BudgetRow {
     /// The verb of the intervention.
     pub verb: String,
-    /// The maximum number of uses, as typed. Empty for any number.
+    /// The maximum number of uses, as the author entered it. Empty for no limit.
     pub count: String,
     /// The codes of the allowed nodes. Empty for all nodes.
     pub nodes: Vec<String>,
@@ -148,7 +152,8 @@ pub fn budget_verbs(session: &Session) -> Vec<(&'static str, String)> {
 }
 
 impl BudgetRow {
-    /// Creates a row that allows one use of the first verb that none of `rows` has.
+    /// Creates a row that allows one use of the first verb that none of `rows` has. Verbs that
+    /// repair a fault, such as `restart`, are skipped.
     pub fn unused(rows: &[BudgetRow], session: &Session) -> BudgetRow {
         let verbs = budget_verbs(session).into_iter().map(|(verb, _)| verb);
         let mut faults = verbs.filter(|verb| !crate::exercise::is_repair(verb));
@@ -179,7 +184,7 @@ impl BudgetRow {
         session.trace.cast.iter().filter(|it| kind.is_none_or(|kind| it.kind == kind)).collect()
     }
 
-    /// Changes the verb, and keeps the nodes that still fit.
+    /// Changes the verb, and removes the nodes that the new verb cannot target.
     pub fn set_verb(&mut self, verb: String, session: &Session) {
         self.verb = verb;
         let targets = self.targets(session);

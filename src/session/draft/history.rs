@@ -12,7 +12,8 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 /// Maximum number of entries in a [`Recent`].
 const RECENT_MAX: usize = 50;
 
-/// Hashes of recently used note lists, for distinguishing a draft's own notes from another link's.
+/// Hashes of recently used lists of notes. They show whether the notes in a link came from this
+/// draft or from an unrelated link.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 pub(super) struct Recent(Vec<u64>);
 
@@ -55,9 +56,9 @@ impl Drafts {
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    /// Resumes editing when the form is reopened. Starts a new draft if the session shows another
-    /// experiment without the draft's notes. Editing a run keeps its notes, so that run is
-    /// unrelated.
+    /// Resumes editing when the form is reopened. Starts a new draft if the draft's run has notes,
+    /// but the session shows a different run without any. That run cannot be an edit of the draft's
+    /// run, because editing a run keeps its notes.
     pub fn resume(&mut self, session: &Session) {
         let run = &self.current.run;
         let has_lost_notes = !run.notes.is_empty() && session.link.notes.is_empty();
@@ -66,7 +67,8 @@ impl Drafts {
         }
     }
 
-    /// Adapts to the run of `session`. A link with other notes starts a new draft.
+    /// Updates the draft to the run of `session`. If that run has notes that did not come from this
+    /// draft, starts a new draft instead.
     pub fn follow(&mut self, session: &Session) {
         let (draft, run) = (&mut self.current, run_of(session));
         if run == draft.run {
@@ -86,7 +88,7 @@ impl Drafts {
         draft.run = run;
     }
 
-    /// Returns the link of `session` with the draft's notes, unless it already has them.
+    /// Returns the link of `session` with the draft's notes, or `None` if it already has them.
     pub fn annotate(&mut self, session: &Session) -> Option<Link> {
         let notes = self.current.note_parts(&session.trace);
         if notes == session.link.notes {
@@ -98,8 +100,8 @@ impl Drafts {
         Some(Link { notes, at, ..session.link.clone() })
     }
 
-    /// Starts a draft from the exercise of `session`. Returns the run to edit it in, which has no
-    /// exercise, or `None` if `session` has none either.
+    /// Starts a draft from the exercise of `session`. Returns the link in which to edit it: the
+    /// same run without the exercise. Returns `None` if `session` has no exercise.
     pub fn reopen(&mut self, session: &Session) -> Option<Link> {
         let draft = Draft::of_exercise(session, session.exercise.as_ref()?);
         let link = Link { at: session.link.at.clone(), ..draft.run.clone() };
@@ -120,8 +122,9 @@ impl Drafts {
     /// Swaps the current draft with the earlier one, and returns the restored draft's run.
     pub fn restore(&mut self, session: &Session) -> Option<Link> {
         let mut earlier = self.earlier.take()?;
-        // Mark both note lists as known, so that `follow` does not start a new draft: the session
-        // keeps the other draft's notes until the returned link is opened.
+        // The session keeps the outgoing draft's notes until the returned link is opened. Mark both
+        // those and the restored draft's notes as known, so that `follow` does not take either for
+        // an unrelated link and start a new draft.
         earlier.left.insert(&session.link.notes);
         earlier.left.insert(&earlier.run.notes);
         let link = earlier.run.clone();
@@ -144,8 +147,8 @@ impl Draft {
         *self != Draft { run, left, sent, ..Draft::default() }
     }
 
-    /// If `next` edits exactly one intervention and that one has `Role::Given`, moves the role to
-    /// its new text.
+    /// Keeps an intervention's `Role::Given` when the author edits it. Roles are stored by the
+    /// intervention's text, so the stored text is updated if `next` changes only that one.
     fn carry_role(&mut self, next: &Link) {
         let (old, new) = (&self.run.acts, &next.acts);
         let edits: Vec<_> = old.iter().zip(new).filter(|(old, new)| old != new).collect();

@@ -1,12 +1,13 @@
-//! A run that is being prepared for others: its notes and, optionally, an exercise.
+//! A draft: a run that an author, such as a teacher, is preparing to share. It has notes
+//! (annotations on events) and, optionally, an exercise.
 //!
 //! `Drafts::follow` updates the draft from the session, and `Drafts::annotate` writes the draft's
 //! notes into the session's link. `Draft::review` returns the link to share, or the problem that
 //! prevents sharing.
 //!
-//! The author works in an ordinary run, in which nothing is locked. The draft says which of its
-//! interventions are given to the students; the others are the author's solution. Fields hold text
-//! as typed, so invalid input is reported and never discarded.
+//! The author works in an ordinary run, in which nothing is locked. The draft says which of that
+//! run's interventions are given to the students. The others are the author's solution. Fields hold
+//! text exactly as the author entered it, so invalid input is reported and never discarded.
 
 mod form;
 mod history;
@@ -43,26 +44,28 @@ pub struct Draft {
     pub is_exercise: bool,
     /// The exercise's instructions.
     pub task: String,
-    /// The goals, or `None` while they follow the suggestion.
+    /// The goals, or `None` if the author has not edited them and the suggested goal applies.
     pub goals: Option<Vec<GoalRow>>,
-    /// The budget, or `None` while it follows the suggestion.
+    /// The interventions that students may use, or `None` if the author has not edited them and the
+    /// suggested budget applies.
     pub budget: Option<Vec<BudgetRow>>,
     /// The text of a note that has not been added yet.
     pub new_note: String,
     notes: Vec<DraftNote>,
     /// The note that was removed last.
     removed: Option<DraftNote>,
-    /// The settings that students may change, each with its starting value.
+    /// The settings that students may change, each as its name and its starting value.
     settings: Vec<(String, String)>,
     /// The texts of the given interventions.
     given: Vec<String>,
-    /// The author's run, with its notes, when the draft last saw it.
+    /// The author's run, with its notes, as of the draft's last update from the session.
     run: Link,
     /// The note lists of earlier runs, which the author can return to with the browser's Back
     /// button.
     left: Recent,
-    /// The note lists recently written to the session. One may arrive there after the draft has
-    /// changed again.
+    /// The lists of notes that were recently written to the session's link. The session may show
+    /// one of them only after the draft has changed again, and it must still count as the draft's
+    /// own.
     sent: Recent,
 }
 
@@ -129,7 +132,8 @@ impl Draft {
         self.settings.retain(|(it, _)| it != name);
     }
 
-    /// Whether the draft defines an exercise. In a built-in exercise, only notes can be added.
+    /// Whether the draft defines a new exercise. It does not if `session` already has an exercise,
+    /// because the author can then only add notes.
     pub fn makes_exercise(&self, session: &Session) -> bool {
         self.is_exercise && session.exercise.is_none()
     }
@@ -162,8 +166,9 @@ impl Draft {
                 Role::Solution => link.acts.push(act),
             }
         }
-        // Write each unlocked setting explicitly, because in a hand-in an omitted setting takes the
-        // exercise's starting value instead of the default.
+        // Write each setting that students may change into the link, even if it has its default
+        // value. In a hand-in, an omitted setting takes the exercise's starting value, not the
+        // default.
         let declared = &session.declared;
         for param in self.settings.iter().filter_map(|(name, _)| declared.params.get(name)) {
             link = link.with_param(param.name, Some(&param.text(declared.values.get(param.name))));
@@ -172,7 +177,8 @@ impl Draft {
     }
 }
 
-/// Returns the run of `session` with its notes, and without the state of the view.
+/// Returns the link of `session` reduced to its run, exercise and notes, without view state such as
+/// the cursor and the selection.
 fn run_of(session: &Session) -> Link {
     let Link { exercise, notes, .. } = &session.link;
     Link { exercise: exercise.clone(), notes: notes.clone(), ..session.link.experiment() }

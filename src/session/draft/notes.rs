@@ -1,4 +1,5 @@
-//! The notes of a draft, which stay at their moment when the run changes.
+//! The notes (annotations on events) of a draft. If the author changes the run, event numbers
+//! shift, so each note finds its event again by time and caption.
 
 use super::Draft;
 use crate::run::Trace;
@@ -12,14 +13,15 @@ use serde::{Deserialize, Serialize};
 pub struct DraftNote {
     /// The identity of the note within its draft.
     pub id: u32,
-    /// The text, as typed.
+    /// The text, as the author entered it.
     pub text: String,
     /// Whether playback stops at its event.
     pub stops: bool,
     anchor: Anchor,
 }
 
-/// An event, in a form that can be found again in a run with other interventions.
+/// The position of a note: an event's index, time and caption. The last two find the event again
+/// after the run's interventions have changed.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 struct Anchor {
     event: u32,
@@ -38,8 +40,9 @@ impl Anchor {
 }
 
 impl DraftNote {
-    /// Returns the note's event in `trace`: the same event if the run has it, and otherwise the
-    /// last one up to the same time.
+    /// Returns the note's event in `trace`. If the run is unchanged up to the original event, it is
+    /// that event. Otherwise it is the event with the same time and caption or, failing that, the
+    /// last event at or before that time.
     pub fn event(&self, trace: &Trace) -> u32 {
         let Anchor { event, chain, time_us, text } = &self.anchor;
         if *event <= trace.last() && trace.record(*event).chain == *chain {
@@ -94,8 +97,8 @@ impl Draft {
         self.notes.len() >= NOTES_MAX
     }
 
-    /// Adds [`Draft::new_note`] at the current event. If it is blank or the draft is full, the text
-    /// stays where it is.
+    /// Adds [`Draft::new_note`] as a note at the current event. Does nothing if the text is blank
+    /// or the draft is full.
     pub fn add_note(&mut self, session: &Session) {
         if self.is_full() || self.new_note.trim().is_empty() {
             return;
@@ -137,7 +140,8 @@ impl Draft {
         written.map(place).collect()
     }
 
-    /// Returns the `note` parts of a link to the run `trace`.
+    /// Returns the `note=` values for a link to the run `trace`, including the marker that hides
+    /// the story if the draft hides it.
     pub(super) fn note_parts(&self, trace: &Trace) -> Vec<String> {
         let marker = self.hides_story.then(|| NO_STORY.to_string());
         marker.into_iter().chain(self.placed_notes(trace).iter().map(Note::typed)).collect()

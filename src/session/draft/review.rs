@@ -9,8 +9,8 @@ use crate::session::Session;
 use crate::session::notes::NOTES_MAX;
 use std::rc::Rc;
 
-/// The runs of [`Draft::start`] and [`Draft::solution`]. They can be kept while those links stay
-/// the same, so that typing does not run the simulation.
+/// The traces of [`Draft::start`] and [`Draft::solution`]. The caller can reuse them as long as
+/// those two links stay the same, so that typing in the form does not rerun the simulation.
 #[derive(Clone)]
 pub struct Runs {
     pub(super) start: Rc<Trace>,
@@ -33,11 +33,12 @@ impl Runs {
 pub enum Solvability {
     /// The goals are met before a student does anything.
     AlreadySolved,
-    /// The author's solution works, with this many counted interventions.
+    /// The author's solution works. Holds the number of its interventions that count toward the
+    /// budget.
     Solved(u32),
     /// The author's solution fails, for this reason.
     Unsolved(String),
-    /// The author's run is the starting run.
+    /// The author has not tried a solution: the run is the same as the students' starting run.
     Untried,
 }
 
@@ -78,7 +79,8 @@ impl Draft {
         if notes.len() > NOTES_MAX {
             return Err(format!("A link may have {NOTES_MAX} notes. Remove some."));
         }
-        // Open at event 0 if a note precedes the story's first part, where a link opens by default.
+        // By default, a link opens at the story's first part. If a note comes earlier, open at
+        // event 0 so that the note is not skipped.
         let is_skipped = notes.first().is_some_and(|note| note.at < runs.start.opening);
         let mut link = Link {
             notes: self.note_parts(&runs.start),
@@ -98,8 +100,8 @@ impl Draft {
             link.goal = Some(self.goal_text(session, runs)?);
             link.may = Some(self.budget_text(session)?);
             link.task = unless_empty(self.task.trim().to_string());
-            // Reject a starting link with an invalid part, because no student's run of it would be
-            // graded.
+            // Reject a starting link with an invalid part. Every hand-in would inherit the error,
+            // and a link with errors is not graded.
             if let Some(complaint) = runs.start.complaints.first() {
                 return Err(format!("The students' run has an error: {complaint}."));
             }
@@ -130,7 +132,8 @@ impl Draft {
             if let Some(problem) = self.setting_problem(session, param) {
                 return Err(problem);
             }
-            // `~` separates budget entries, so a list of options needs another separator.
+            // A setting's value can be a list separated by `~`. In a budget, `~` already separates
+            // the entries, so use `|` instead.
             let value = param.text(values.get(param.name)).replace('~', "|");
             settings.push(format!("{}:{value}", param.name));
         }

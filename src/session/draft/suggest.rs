@@ -1,4 +1,5 @@
-//! Suggests an exercise's goal and budget from the author's own solution.
+//! Suggests an exercise's goal and budget (the interventions that students may use) from the
+//! author's own solution.
 
 use super::{BudgetRow, Draft, GoalKind, GoalRow, Runs, budget_verbs};
 use crate::exercise::goal_text::verdict;
@@ -23,8 +24,8 @@ impl Draft {
             acts.iter().filter_map(|act| split_time(act)?.1.split('.').next()).collect();
         let row = |(verb, _): (&str, String)| {
             let count = verbs.iter().filter(|it| **it == verb).count();
-            // Repairs need no budget. `deliver` counts as a repair only if the solution also holds
-            // a message.
+            // A repair, such as `restart`, needs no budget entry. `deliver` counts as a repair only
+            // if the solution also uses `hold`, the fault that it undoes.
             let is_free = is_repair(verb) && (verb != "deliver" || verbs.contains(&"hold"));
             (count > 0 && !is_free).then(|| BudgetRow::new(verb, count))
         };
@@ -32,8 +33,8 @@ impl Draft {
     }
 }
 
-/// Returns the most telling difference that the solution makes: a guarantee that it breaks, one
-/// that it secures, or a metric that it changes.
+/// Returns a goal that the solution meets and the starting run does not. In order of preference, it
+/// is to break a guarantee, to keep one, or to bound a metric.
 fn suggested_goal(Runs { start, solution }: &Runs) -> Option<GoalRow> {
     let gained = |kind: GoalKind, is_met: fn(&Verdict) -> bool| {
         let is_new = |it: &&Verdict| is_met(it) && !verdict(start, it.name).is_some_and(is_met);

@@ -6,7 +6,8 @@ use crate::patterns::testing::rules;
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::algorithm::RULES;
 
-/// Cases that no experiment covers: equal timestamps at two warehouses, and a duplicated message.
+/// Link queries for cases that no experiment covers: equal timestamps at two warehouses, and a
+/// duplicated message.
 const MORE: &[&str] = &[
     "scheme=last-writer-wins&warehouses=2&skip=all&do=10ms.receive.A.20~10ms.ship.B.40~20ms.sync.A",
     "scheme=last-writer-wins&clerks=1&skip=all&do=0.dup.K1-A.1~30ms.in.K1.A.20",
@@ -106,7 +107,8 @@ fn the_listing_follows_the_settings() {
     assert!(!text("").contains("Clerk") && !text("").contains("now()"));
     assert!(!text("resolve=priority").contains("sum(moves)"));
     assert!(!text("scheme=last-writer-wins").contains("sum(moves)"));
-    // Stocks are summed regardless of `resolve`, so the listing shows the disabled line instead.
+    // With `movements-once` off, the stocks are summed whatever `resolve` says. So the listing
+    // shows that disabled line in place of the line for the chosen resolution rule.
     assert_eq!(
         listing("resolve=priority&off=movements-once").switch("movements-once"),
         Some(false)

@@ -1,4 +1,5 @@
-//! Tests each claim with its experiment.
+//! Tests the pattern's numbered claims, mostly by running the experiments that demonstrate them.
+//! `TRADE_OFFS` in `text/mod.rs` lists the claims by number.
 
 use super::{
     A, B, C, bookings, comparisons, dot, due, events, link, mean, met, narration, run, shown,
@@ -119,7 +120,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
 fn claim_5_last_writer_wins_loses_the_newer_write_of_a_true_clock() {
     let query = link("clock-ahead");
     let trace = run(query);
-    // B's write at 14 ms replaces A's write at 18 ms.
+    // B writes at 14 ms and A at 18 ms. B's write still wins, because B's clock is an hour ahead.
     let later = notes::<VersionVectors>(query).into_iter().find_map(|(time, _, note)| match note {
         Note::Compared(it) if it.came == [dot("B.1")] && it.found == After => {
             Some((time, it.theirs))
@@ -163,13 +164,13 @@ fn claim_7_two_clerks_with_one_context_through_one_warehouse() {
     assert_eq!(shown(&dotted), ["80"; 2]);
     holds(&dotted, KEEPS);
     holds(&dotted, TRUE_CONFLICTS);
-    // With one seed, both schemes have the same commands and messages at the same times, until the
-    // lost update propagates.
+    // With the same seed, both schemes have the same kinds of events at the same times and nodes.
+    // The lost update therefore comes from the scheme, not from the timing.
     let times = |trace: &crate::run::Trace| -> Vec<_> {
         trace.records.iter().map(|record| (record.time, record.kind, record.node)).collect()
     };
     assert_eq!(times(&vector), times(&dotted));
-    // Last-writer-wins loses the other clerk's write, too.
+    // Last-writer-wins also loses Clerk 1's write.
     let last = "scheme=last-writer-wins&warehouses=2&clerks=2&sync=off&skip=all&do=\
                 10ms.look.K1.A~12ms.look.K2.A~30ms.in.K1.A.20~44ms.out.K2.A.40~70ms.sync.A";
     assert_eq!(shown(&run(last)), ["60"; 2]);
@@ -216,8 +217,9 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts()
     );
     assert!(promised(&trace, TRUE_CONFLICTS).is_err());
     assert!(!events(&trace, "drops-entries").is_empty());
-    // Without pruning there is no false conflict. The dotted scheme has one only if the old version
-    // comes from the warehouse whose entry was pruned. Here, A is cut off and still holds A.1.
+    // Without pruning there is no false conflict. With pruning, the dotted scheme has one only if
+    // the old version was written at the warehouse whose vector entry was pruned. So this run cuts
+    // off A, which keeps its old version A.1 while B and C write on top of it.
     let link = "sync=off&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.split.A.B,C~\
                 50ms.receive.B.10~60ms.sync.B~80ms.ship.C.30~100ms.heal~110ms.sync.C";
     for scheme in ["version-vector", "dotted"] {
@@ -228,8 +230,8 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts()
     }
 }
 
-/// With a few warehouses that write constantly, pruning saves no space, because overwritten
-/// versions come back with their vectors.
+/// If only a few warehouses exist and all of them write constantly, pruning saves no space:
+/// overwritten versions come back as false conflicts, each with its vector.
 #[test]
 fn claim_9_pruning_costs_false_conflicts_and_their_bytes() {
     for scheme in ["dotted", "version-vector"] {
@@ -243,7 +245,8 @@ fn claim_9_pruning_costs_false_conflicts_and_their_bytes() {
             let (short, whole) = (of("3", name), of("off", name));
             assert!(short > 1.1 * whole, "{scheme} {name}: {short} {whole}");
         }
-        // With pruning enabled, each 12-byte entry also carries an 8-byte age.
+        // With pruning enabled, each 12-byte vector entry also carries the 8-byte time of its last
+        // update. Seven entries then take 140 bytes instead of 84.
         assert_eq!((of("7", "vector_bytes"), of("off", "vector_bytes")), (140.0, 84.0));
     }
 }
@@ -290,7 +293,8 @@ fn claim_11_no_vector_prevents_overselling() {
     assert!(matches!(standing(&alone, MET), Standing::Reached(_)));
 }
 
-/// The card's picture shows the resolved stock, or each candidate if the siblings are unresolved.
+/// A warehouse's card shows one pile of crates for the resolved stock, or one pile for each sibling
+/// if the conflict is unresolved.
 #[test]
 fn each_unresolved_sibling_has_a_pile_of_crates() {
     use crate::lesson::Picture;

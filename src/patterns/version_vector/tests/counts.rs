@@ -1,4 +1,5 @@
-//! Tests physical stock counts. The guarantees judge the stock against the latest count.
+//! Tests stock counts, in which a person counts the items on the shelves. After such a count, the
+//! guarantees take the correct stock to be the counted number plus all later movements.
 
 use super::{events, narration, run, shown};
 use crate::patterns::testing::support::{chance, pick};
@@ -73,8 +74,9 @@ fn a_negative_stock_from_counts_is_not_blamed_on_shipments() {
     assert!(trace.beats.iter().all(|part| part.name != "oversold" || part.at.is_none()));
 }
 
-/// Replays random counts and movements against a model of the real shelf, under every scheme and
-/// resolution rule.
+/// Applies random stock counts and movements both to the warehouses and to a single number that
+/// stands for the real shelf. Under every scheme and resolution rule, the `STOCK` guarantee must
+/// hold exactly if all warehouses end up showing that number.
 #[test]
 fn the_final_verdict_agrees_with_a_real_shelf() {
     let (mut right, mut wrong) = (0, 0);

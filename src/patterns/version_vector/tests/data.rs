@@ -1,4 +1,6 @@
-//! Tests the data types against explicit causal histories, the sync laws and the resolution rules.
+//! Tests the data types without the simulator. A `DvvSet` must keep the same values as a model that
+//! stores whole causal histories, and its `sync` must be commutative, associative and idempotent.
+//! The rules that resolve conflicts must not depend on the order of the versions.
 
 use crate::patterns::version_vector::Resolve;
 use crate::patterns::version_vector::dvvset::DvvSet;
@@ -11,7 +13,8 @@ use proptest::prelude::{Strategy, prop_oneof};
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-/// An explicit causal history: each value with the dots of all the writes that it had read.
+/// A replica's values in the reference model: the dot of each value, and the dots of all the writes
+/// that its writer had read.
 type Full = Vec<(Dot<char>, BTreeSet<Dot<char>>)>;
 
 /// An operation at one replica. Clients and replicas are identified by index.
@@ -31,8 +34,8 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// Runs random syncs and writes at four replicas, by clients that read from a random replica at
-/// random times. The sets must hold exactly the values that survive in the explicit histories.
+/// Runs random reads, writes and syncs at four replicas. After each step, the replica's `DvvSet`
+/// must hold exactly the values that the reference model (`Full`) holds.
 #[test]
 fn dvvsets_agree_with_explicit_causal_histories() {
     let siblings = Cell::new(0);
@@ -97,8 +100,8 @@ fn laws(sets: &[DvvSet<char, Dot<char>>]) {
     }
 }
 
-/// Enumerates every sequence of up to five reads, writes and syncs at two replicas, and checks the
-/// laws in every state reached.
+/// Enumerates every sequence of up to five reads, writes and syncs at two replicas. In every state
+/// reached, `sync` must be commutative, associative and idempotent.
 #[test]
 fn the_sync_laws_hold_in_every_short_execution() {
     type State = (DvvSet<char, Dot<char>>, DvvSet<char, Dot<char>>, VectorClock<char>);
@@ -157,7 +160,8 @@ fn rules_are_the_same_in_every_order() {
         assert_eq!(stock(rule, &[]), Some(100), "nothing moved");
         assert_eq!(stock(rule, &[&b1]), Some(60), "one version is what it says");
     }
-    // The newer of one warehouse's two versions has priority, and priority breaks ties in stock.
+    // Of two versions from the same warehouse, the newer one has priority. `KeepHighest` also picks
+    // it here, because it falls back to priority if the stocks are equal.
     for all in [[&a2, &a3], [&a3, &a2]] {
         assert_eq!(resolve(Priority, 100, &all).as_ref(), Some(&a3.value));
         assert_eq!(resolve(KeepHighest, 100, &all).as_ref(), Some(&a3.value));

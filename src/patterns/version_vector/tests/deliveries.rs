@@ -1,9 +1,10 @@
-//! Checks that the stock check rejects only shipments, never deliveries.
+//! Tests that a warehouse with a negative stock still accepts deliveries. Only a shipment may be
+//! rejected for lack of stock.
 
 use super::{events, run, shown};
 use crate::run::digest::{Reproduced, compare};
 
-/// Both warehouses ship the last 10 items, and then show −10.
+/// A link query in which both warehouses ship the same last 10 items, and show −10 after a sync.
 const OVERSOLD: &str =
     "opening=10&warehouses=2&skip=all&do=10ms.ship.A.10~10ms.ship.B.10~20ms.sync.A";
 

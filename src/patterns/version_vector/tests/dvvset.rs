@@ -1,5 +1,8 @@
-//! The DVVSet tests of the original authors (`dvvset.erl`, Gonçalves), ported test by test. A set
-//! is written as `(replica, count, values newest first)` entries, followed by the anonymous values.
+//! The tests of the reference implementation of dotted version vector sets (`dvvset.erl`,
+//! Gonçalves), ported one by one.
+//!
+//! A set is written as a list of `(replica, write count, values newest first)`. A second list, if
+//! present, has the anonymous values, which belong to no replica.
 
 use crate::patterns::version_vector::dvvset::DvvSet;
 
@@ -21,7 +24,7 @@ fn numbers(entries: &[(char, u64, &[i64])], anonymous: &[i64]) -> Numbers {
     DvvSet::of(entries, anonymous.to_vec())
 }
 
-/// Returns the write of a client that has read `set`.
+/// Returns a client's write of `value`, with the causal context that it got by reading `set`.
 fn after(set: &Set, value: &'static str) -> Set {
     DvvSet::with_context(&set.join(), value)
 }
@@ -82,7 +85,8 @@ fn sync() {
     }
     let last = a4.lww(|a, b| a > b);
     assert_eq!(a4.sync(&last), last);
-    // The anonymous values come from the dominating set, or from both sets if neither dominates.
+    // A sync keeps only the anonymous values of the set that descends from the other. If the sets
+    // are concurrent, it keeps those of both.
     let (old, new) = (with(&[('a', 1, &[])], &["p"]), with(&[('a', 2, &[])], &["q"]));
     assert_eq!(old.sync(&new), new);
     let other = with(&[('b', 1, &[])], &["q", "p"]);
@@ -110,7 +114,7 @@ fn last_and_lww() {
     assert_eq!(x.lww(at_most), numbers(&[('a', 4, &[5]), ('b', 1, &[]), ('c', 1, &[])], &[]));
     assert_eq!(y.lww(at_most), numbers(&[('a', 4, &[]), ('b', 1, &[]), ('c', 1, &[])], &[10]));
     assert_eq!(z.lww(at_most), numbers(&[('a', 4, &[5]), ('b', 1, &[])], &[]));
-    // Values with timestamps.
+    // Each value is a pair of a number and its timestamp.
     let stamped = DvvSet::of(
         [('a', 4, vec![(5, 1_002_345), (7, 1_002_340)]), ('b', 1, vec![(4, 1_001_340)])],
         vec![(2, 1_001_140)],
@@ -132,7 +136,8 @@ fn reconcile() {
     assert_eq!((x.reconcile(least), y.reconcile(least)), (made(2), made(0)));
 }
 
-/// The order of replicas does not matter, so `'~'` stands in for the original test's `[a]`.
+/// The original test uses the Erlang list `[a]` as one replica id. Here the id is `'~'`, which
+/// works as well because the sort order of the ids does not matter.
 #[test]
 fn less() {
     let a = DvvSet::new("v1").update('~');

@@ -1,4 +1,4 @@
-//! One test per claim. Each runs the claim's experiment and asserts the expected outcome.
+//! The tests of the version vector pattern, and the helpers that they share.
 
 mod algorithm;
 mod captions;
@@ -32,7 +32,7 @@ fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<VersionVectors>(query)
 }
 
-/// Returns the link of the experiment with the given id.
+/// Returns the link query of the experiment with the given id.
 fn link(id: &str) -> &'static str {
     experiment::<VersionVectors>(id)
 }
@@ -41,7 +41,7 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
     crate::patterns::testing::mean::<VersionVectors>(query, name, seeds)
 }
 
-/// Returns the correct stock for a run without stock counts.
+/// Returns a `Due` with `stock` as the correct stock, for a run in which nobody counts the shelves.
 fn due(stock: i64) -> Due {
     Due { stock, count: None, missed: Vec::new() }
 }
@@ -73,7 +73,7 @@ fn versions(trace: &Trace, who: NodeId, at: u32) -> Vec<String> {
     names.map(str::to_string).collect()
 }
 
-/// Returns the events that report `fact`, in order.
+/// Returns the indexes of the events that have a note with the id `fact`, in order.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     (0..=trace.last()).filter(is_it).collect()

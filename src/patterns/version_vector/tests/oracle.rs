@@ -1,9 +1,12 @@
-//! Tests the engine against an oracle that tracks true causal histories as sets of writes. After
-//! every step, the oracle determines which versions each warehouse must hold.
+//! Tests the engine against an oracle: a reference model that stores each causal history as an
+//! explicit set of writes. After every step, it says which versions each warehouse must hold.
 //!
-//! The oracle uses no vectors, no dots from synced records and no notes. A warehouse has seen its
-//! own writes, and everything that the sender of a received record had seen when sending it. A
-//! write's past consists of the versions that its writer had read, and their pasts.
+//! To stay independent of the engine, the oracle does not read vectors, notes or the records in
+//! sync messages. It applies two rules:
+//!
+//! - A warehouse has seen its own writes. Once it receives a record, it has also seen everything
+//!   that the sender had seen at the time of sending.
+//! - The causal past of a write consists of the versions that its writer had read, and their pasts.
 
 use crate::lesson::{Lesson, limits};
 use crate::link::Link;
@@ -23,9 +26,10 @@ struct Oracle {
     heard: BTreeMap<NodeId, Dots>,
     /// The writes that each message's sender had seen, by message id.
     sent: BTreeMap<u32, Dots>,
-    /// Each clerk's last read: the request id, the versions, and whether they were resolved.
+    /// Each clerk's last read: the request id, the dots of the versions read, and whether the
+    /// warehouse could resolve those versions into one stock.
     read: BTreeMap<NodeId, (OpId, Vec<Dot>, bool)>,
-    /// The versions that the writer of each in-flight write had read.
+    /// For each write request that a clerk has sent, the versions that the clerk had read.
     writes: BTreeMap<OpId, Vec<Dot>>,
     /// Each warehouse's write count and versions before the step.
     before: BTreeMap<NodeId, (u64, Vec<Dot>)>,
@@ -43,7 +47,8 @@ impl Oracle {
         dots.iter().flat_map(|dot| &self.pasts[dot]).copied().collect()
     }
 
-    /// Records a write at `at` if that warehouse's write count has increased.
+    /// Records a write if this step increased the write count of warehouse `at`. `read` lists the
+    /// versions that the writer had read.
     fn wrote(&mut self, world: &World<VersionVectors>, at: NodeId, read: &[Dot]) {
         let counted = world.node(at).as_warehouse().expect("a warehouse").counted;
         if counted == self.before[&at].0 {
@@ -128,8 +133,8 @@ impl Oracle {
         }
     }
 
-    /// Returns the versions that `who` must hold: the seen writes that no other seen write descends
-    /// from.
+    /// Returns the versions that `who` must hold: every write that it has seen, unless it has also
+    /// seen a write that descends from that one.
     fn must(&self, who: NodeId) -> Vec<Dot> {
         let heard = self.heard.get(&who).cloned().unwrap_or_default();
         let over = |old: &Dot| heard.iter().any(|new| new != old && self.pasts[new].contains(old));
@@ -137,9 +142,9 @@ impl Oracle {
     }
 }
 
-/// Generates the interventions of a random run with partitions, crashes, loss and duplication.
-/// Clerks share warehouses, read rarely and forget their reads, and users resolve conflicts
-/// manually.
+/// Generates random commands, partitions, crashes and restarts. Clerks write through any warehouse,
+/// read less often than they write, and sometimes forget what they read. Users also resolve
+/// conflicts manually. `draw(n)` returns a random number below `n`.
 fn random_interventions(
     lesson: &VersionVectors,
     draw: &mut impl FnMut(u64) -> u64,
@@ -181,7 +186,9 @@ fn random_interventions(
     all
 }
 
-/// Totals over runs, including the records compared and the missing and extra versions.
+/// Totals over many runs. After every step, each warehouse's record is compared with the oracle.
+/// `missing` counts the versions that a record should hold but does not, and `extra` those that it
+/// holds but should not.
 #[derive(Default, Debug)]
 struct Tally {
     compared: u64,
@@ -237,7 +244,8 @@ fn play(query: &str, number: u64, tally: &mut Tally) {
     tally.writes += oracle.pasts.len() as u64;
 }
 
-/// Asserts that, if movements are merged, a version holds only movements from its causal past.
+/// Asserts that each version's stock is the opening stock plus its movements, and that all of these
+/// movements are in its causal past. Used for runs that resolve conflicts by merging movements.
 fn assert_movements_in_past(
     oracle: &Oracle,
     versions: Vec<&crate::patterns::version_vector::version::Version>,
@@ -264,8 +272,8 @@ fn dotted_vectors_keep_exactly_the_versions_of_the_oracle() {
     assert!(found.writes > 8_000 && found.conflicts > 25_000, "not much to see: {found:?}");
 }
 
-/// Plain version vectors never keep an overwritten version, but lose a write if two writers go
-/// through one warehouse. Timestamps lose any concurrent write.
+/// Plain version vectors lose a write if two writers go through one warehouse. Last-writer-wins
+/// loses far more, because it keeps only one of any two concurrent writes.
 #[test]
 fn the_other_schemes_lose_concurrent_writes() {
     let vectors = tally("scheme=version-vector", 250);

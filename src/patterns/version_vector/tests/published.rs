@@ -9,7 +9,8 @@ use crate::patterns::version_vector::vectors::{
 use crate::run::Trace;
 use crate::sim::{LocalTime, NodeId, SortedMap, Span, VectorClock};
 
-/// Voldemort's `VectorClockTest`: clocks as multisets of increments.
+/// The comparisons from Voldemort's `VectorClockTest`. A clock is written as the list of nodes that
+/// incremented it, so `[1, 1, 2]` is `{1: 2, 2: 1}`.
 #[test]
 fn vectors_compare_as_voldemort_says() {
     use Occurred::{After, Before, Concurrent, Same};
@@ -107,8 +108,9 @@ fn vectors_descend_and_merge_as_riak_says() {
     }
 }
 
-/// Riak's `vclock.erl`: the tests of `prune`, with its thresholds small, young, big and old. An age
-/// is the time since an entry was last incremented.
+/// The tests of `prune` in Riak's `vclock.erl`, with its thresholds `small`, `young`, `big` and
+/// `old`. Each case has a name, the ages of the entries 1, 2, …, the thresholds, and the entries
+/// that remain. An age is the time since the entry was last incremented.
 #[test]
 fn vectors_are_pruned_as_riak_says() {
     let rule = |small, young, big, old| Pruning { small, young: Span(young), big, old: Span(old) };
@@ -121,7 +123,7 @@ fn vectors_are_pruned_as_riak_says() {
         ("old, but small", &[100_000, 100_000, 100_000], rule(2, 1, 2, 10_000), &[2, 3]),
         ("order", &[100_000, 100_000], rule(1, 1, 2, 10_000), &[2]),
         ("neither", &[5_000, 5_000], rule(1, 1, 2, 10_000), &[1, 2]),
-        // Dynamo has a single threshold.
+        // Dynamo's policy has a single threshold: the maximum number of entries.
         ("most", &[never, 1, 2], Pruning::to(2), &[2, 3]),
     ] {
         let now = LocalTime(1 << 40);
@@ -150,14 +152,14 @@ fn pruning_keeps_the_most_recently_updated_entries() {
         (0, Some(1), &[2, 4, 3]),
     ] {
         let mut vector = whole.clone();
-        // It makes no difference if the local clock is behind the entries' timestamps.
+        // `now` is earlier than two of the entries' timestamps, which must not affect the result.
         let now = LocalTime(15);
         let went = prune(&mut vector, (&ages, now), Pruning::to(most), |who| Some(who) == keep);
         assert_eq!(went, gone, "{most} {keep:?}");
         assert!(whole.covers(&vector) && went.iter().all(|who| vector.get(*who) == 0));
         assert_eq!(vector.len(), 4 - went.len());
     }
-    // Entry 9 has no known age, so it is pruned first.
+    // Node 9 is missing from `ages`, so its entry counts as the oldest and is pruned first.
     let mut vector = counted([1, 9]);
     assert_eq!(prune(&mut vector, (&ages, LocalTime(40)), Pruning::to(1), |_| false), [9]);
 }

@@ -59,7 +59,8 @@ fn the_default_story_is_the_scenario() {
     );
 }
 
-/// Replacing a version does not lose its movement, and the narration says so.
+/// A write that replaces a version still includes that version's movement (+20) in its stock, and
+/// the narration says so.
 #[test]
 fn a_write_on_top_of_another_keeps_its_movement() {
     for scheme in ["version-vector", "dotted", "last-writer-wins"] {
@@ -69,7 +70,8 @@ fn a_write_on_top_of_another_keeps_its_movement() {
     }
 }
 
-/// The stage shows only the first words of a message, so they must list all of its stocks.
+/// The stage has room for only the first words of a message's label, so the label must begin with
+/// the stocks of all versions in the message.
 #[test]
 fn a_message_names_the_stocks_of_all_its_versions_first() {
     for scheme in ["version-vector", "dotted"] {
@@ -79,7 +81,8 @@ fn a_message_names_the_stocks_of_all_its_versions_first() {
     }
 }
 
-/// Returns the questions asked in a run, each with its correct option.
+/// Returns the questions asked in a run, each as the id of its story part and the index of the
+/// correct option.
 fn asked(trace: &Trace) -> Vec<(&'static str, Option<usize>)> {
     let parts = trace.beats.iter().filter(|part| part.at.is_some());
     let questions = parts.filter_map(|part| Some((part.name, part.predict.as_ref()?)));
@@ -113,7 +116,7 @@ fn predictions_are_settled_by_the_run() {
     assert_eq!(two("last-writer-wins"), [("two-clerks", Some(1))]);
 }
 
-/// A question that the run does not settle must not be asked.
+/// An experiment must not ask a question whose answer its run never reveals.
 #[test]
 fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
@@ -130,8 +133,8 @@ fn every_other_answer_is_correct_in_some_run() {
     check_alternative_answers::<VersionVectors>();
 }
 
-/// All schemes have the same events until their behavior diverges, so a learner can change one
-/// setting and see which writes disappear.
+/// With the same seed, both vector schemes and all resolution rules give the same sequence of
+/// events. A learner can therefore change one setting and see its effect on the final stock alone.
 #[test]
 fn schemes_and_rules_see_the_same_events_for_a_seed() {
     for seed in 1..=20 {
@@ -220,7 +223,8 @@ fn a_crashed_node_shows_only_durable_state() {
     let (before, after) = (warehouse(&up), warehouse(&down));
     assert_eq!((before.badge, before.line), (after.badge, after.line));
     assert!(after.rows.iter().all(|row| row.keep == Durability::Durable));
-    // Two clerks no longer share a read after one of them has lost it in a crash.
+    // The story part "two-clerks" needs two clerks that have read the same record. It does not
+    // occur if the first clerk has lost its read in a crash.
     let share = |acts: &str| {
         let trace = run(&format!("{read}{acts}~60ms.look.K2.A"));
         trace.beats.iter().any(|it| it.name == "two-clerks" && it.at.is_some())
@@ -242,7 +246,8 @@ fn agreement_on_a_wrong_stock_is_not_reported_as_a_success() {
         assert_eq!(!narration.contains("But"), is_right, "{query}: {narration}");
         assert!(narration.ends_with("90."), "what is right is said: {narration}");
     }
-    // Independence of sync order is guaranteed only without pruning.
+    // The `LAWS` guarantee, that the order of syncs does not matter, is promised only without
+    // pruning.
     let any_order = |query: &str| promised(&run(query), LAWS).is_ok();
     let busy = "workload=busy&warehouses=4&sync=200ms";
     assert_eq!((any_order(busy), any_order(&format!("prune=2&{busy}"))), (true, false));
@@ -269,7 +274,8 @@ fn a_rejected_command_is_not_reported_as_done() {
     assert_eq!(few.2, Note::TooFew { asked: 2, known: -10 });
 }
 
-/// A warehouse that reuses a write number makes a new write look like the old one.
+/// With `number-once` off, a warehouse resets its write counter in a crash. Its next write then
+/// reuses a dot, and the other warehouse mistakes it for the write that it already has.
 #[test]
 fn a_reused_write_number_hides_a_write() {
     let query = "warehouses=2&skip=all&do=10ms.receive.A.20~20ms.sync.A~40ms.crash.A~\
@@ -313,7 +319,8 @@ fn no_text_is_too_long() {
                 question.options.iter().for_each(|option| check("answer", option, 50));
             }
         }
-        // Runs with many nodes, and thus many versions, may have longer event texts.
+        // Skip runs with five or more nodes. They have more versions, so their captions may be
+        // longer.
         if trace.cast.len() < 5 {
             for record in &trace.records {
                 let notes = record.notes.iter().map(|note| format!(" {}", note.text));
@@ -324,7 +331,7 @@ fn no_text_is_too_long() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The nodes have the names that the text uses.
+/// Warehouses are named by letter, and clerks by number from 1.
 #[test]
 fn clerks_and_warehouses_have_their_names() {
     let lesson = VersionVectors::new(&VersionVectors::params().resolve(&[]).0);

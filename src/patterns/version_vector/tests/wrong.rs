@@ -1,4 +1,4 @@
-//! Checks that breaking each rule violates the guarantee that the rule protects.
+//! Tests that switching off a rule of the algorithm violates the guarantee that the rule protects.
 
 use super::{A, B, dot, due, link, narration, run, shown};
 use crate::patterns::testing::{breaks, holds};
@@ -53,8 +53,9 @@ fn sums_of_vectors_find_no_conflict() {
     holds(&dotted, KEEPS);
 }
 
-/// Without deduplication, a delivery is counted every time its message arrives. The correct stock
-/// is based on the requests that users made, not on the writes that warehouses stored.
+/// With `book-once` off, a clerk's delivery is added to the stock each time its message arrives.
+/// The `COUNTED` guarantee notices this, because it computes the correct stock from the requests
+/// that users made, not from the writes that warehouses stored.
 #[test]
 fn a_request_counts_once_however_often_it_arrives() {
     let query = "scheme=dotted&warehouses=2&clerks=1&skip=all&do=0.dup.K1-A.1~30ms.in.K1.A.20";

@@ -1,4 +1,4 @@
-//! Labels and values of the rows on cards.
+//! Labels and values for the cards that show the state of a warehouse or a clerk.
 
 use super::VERSION;
 use crate::patterns::kit::words::many;
@@ -26,7 +26,7 @@ pub const NOTHING_YET: &str = "nothing, until a person decides";
 pub const UNREAD: &str = "not read";
 pub const OPENING: &str = "opening";
 
-/// Describes an entry of a vector.
+/// Describes one entry of a vector: the vector includes `count` writes made at warehouse `who`.
 pub fn entry(who: NodeId, count: u64) -> String {
     format!("{} made at {} counted here", many(count, "write"), warehouse(who))
 }
@@ -43,7 +43,9 @@ pub fn stock(shows: &Shows, among: usize) -> String {
     }
 }
 
-/// Returns the card's summary line for the stage, which has room for about 18 characters.
+/// Returns the card's summary line for the stage, which has room for about 18 characters. `missing`
+/// lists the known movements that the stock leaves out, and `among` is the number of versions in
+/// the record.
 pub fn line(shows: &Shows, missing: &[Dot], among: usize) -> String {
     match (missing, shows) {
         ([only], _) => format!("{shows}, without {}", dotted(*only)),

@@ -31,10 +31,11 @@ pub fn asked(who: Writer, command: &Command) -> String {
     }
 }
 
-// Flags on the diagram.
+// Flags: the short labels beside events in the diagram.
 
-/// Returns the diagram flag for a note. A comparison gives a flag such as `own ∥ [2, 0, 0]`. Longer
-/// vectors get only the verdict, and a record with nothing new gets no flag.
+/// Returns the diagram flag for a note. A comparison of records gives a flag such as `own ∥ [2, 0,
+/// 0]`, or just a word such as "conflict" if the vector is too long. A received record with nothing
+/// new gets no flag.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Compared(comparison) => compared(comparison),
@@ -50,12 +51,13 @@ pub fn flag(note: &Note) -> Option<String> {
     }
 }
 
-/// Returns whether the received version's tag is short enough to be written on a flag.
+/// Returns whether the received record's tag (its vector or timestamp) is short enough for a flag.
 fn fits_flag(comparison: &Comparison) -> bool {
     tagged(comparison.theirs.as_ref()).chars().count() <= 10
 }
 
-/// Returns the symbols in the flag of a note and in the badges, under a scheme with vectors.
+/// Returns the symbols that the legend must explain for `note`, under a scheme with vectors. The
+/// vector notation is always among them, because the nodes' badges use it.
 pub fn symbols(note: &Note) -> &'static [Symbol] {
     match note {
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
@@ -90,7 +92,7 @@ fn describe_record(record: &Record) -> String {
     match record.versions().as_slice() {
         [] => "opening stock".to_string(),
         [version] => {
-            // Use the dot rather than the timestamp, which would differ between runs.
+            // Under last-writer-wins, show the dot. The timestamp would differ between runs.
             let tag = match record.kind {
                 Kind::Newest(_) => dotted(version.dot),
                 Kind::Vectors(_) | Kind::Dotted(_) => tagged(record.tag(version.dot).as_ref()),

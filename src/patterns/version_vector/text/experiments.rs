@@ -1,4 +1,5 @@
-//! Wording for the experiments, model checks, metrics and sweeps.
+//! Wording for the experiments, model checks, metrics and sweeps (many runs over the values of one
+//! setting).
 
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Phrase, phrase};
@@ -165,7 +166,7 @@ pub const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-/// Headings for the experiments. Each has the id of its first experiment.
+/// Headings that group the experiments. A heading has the id of the first experiment in its group.
 pub const TOPICS: &[Phrase] = &[
     phrase("conflict", "Detecting a conflict", "When is one version newer, and when is neither?"),
     phrase("merge", "Resolving a conflict", "A rule or a person turns siblings into one stock."),
@@ -217,7 +218,7 @@ pub const fn check(id: &str) -> &'static str {
 
 // Metrics.
 
-/// The metrics of a run: export names and labels.
+/// The metrics of a run, each as its name in exports and its label on the page.
 pub const FIGURES: &[(&str, &str)] = &[
     ("converge_ms", "From the last write to equal records, ms"),
     ("movements", "Movements confirmed"),

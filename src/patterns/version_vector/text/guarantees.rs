@@ -65,7 +65,7 @@ pub const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// The guarantees' names in exports, unchanged since the first release.
+/// Each guarantee's id and its name in exports. The names are unchanged since the first release.
 pub const EXPORTED: &[(&str, &str)] = &[
     ("keeps", "No acknowledged write vanishes unless somebody who had read it wrote"),
     ("true_conflicts", "No version stands beside one whose writer had read it"),
@@ -79,7 +79,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
     ("stock", "In the end the stock is opening + receipts − shipments"),
 ];
 
-/// Reasons why a guarantee does not apply under some settings.
+/// Reasons why a guarantee is not promised, because of the settings or of what happened in the run.
 pub mod unless {
     pub const PRUNED: &str = "a vector that drops entries no longer tells all that was heard of";
     pub const LATER_WINS: &str = "of two versions only the one with the later time is kept";
@@ -181,7 +181,8 @@ pub mod broken {
         format!("{} shows {shows}, but {right}{why}", warehouse(who))
     }
 
-    /// Describes a violation of commutativity.
+    /// Describes a violation of commutativity: syncing `a` with `b` gives `ab`, but syncing `b`
+    /// with `a` gives `ba`.
     pub fn order([a, b]: [&Record; 2], ab: &Record, ba: &Record) -> String {
         format!(
             "{} synced with {} gives {}, but the other way round it gives {}",
@@ -210,7 +211,7 @@ pub mod broken {
     }
 }
 
-// Rules of the algorithm: why each line exists.
+// The rules of the algorithm: the id of each line that can be switched off, and why it is needed.
 
 pub const RULES: &[(&str, &str)] = &[
     (

@@ -1,7 +1,8 @@
 //! Text that this pattern shows to learners.
 //!
-//! Fixed text is stored in tables under stable ids, so its wording can change. Text that depends on
-//! a run is a function of the run's facts. Nothing here decides when a text is shown.
+//! Fixed text is stored in tables. Code refers to it by a stable id, so its wording can change.
+//! Text that depends on a run is built by functions that take the facts as arguments. Nothing here
+//! decides when a text is shown.
 //!
 //! A *write* creates a new version of the record. A *movement* is a write that records a delivery
 //! or a shipment. The writer of a version is called its *author*.
@@ -155,7 +156,9 @@ fn right_stock(due: &Due) -> String {
     }
 }
 
-/// Returns an extra sentence, with a leading period, if a stock count explains the wrong stock.
+/// Returns an extra sentence if the shown stock is wrong because the latest stock count missed
+/// earlier movements, which are then applied twice. Otherwise returns an empty string. The sentence
+/// starts with ". ", so that it can be appended to an unfinished one.
 fn counted_twice(due: &Due, shows: &Shows) -> String {
     let Some((count, _)) = due.count.filter(|_| due.is_explained(shows)) else {
         return String::new();
@@ -176,7 +179,8 @@ fn few(all: &[Dot]) -> String {
     if all.len() > 3 { versions(all.len()) } else { dots(all) }
 }
 
-/// Returns a suffix such as " at [2, 1, 0]", or an empty string under last-writer-wins.
+/// Returns a suffix such as " at [2, 1, 0]". Under last-writer-wins the vector has no entries, and
+/// the suffix is empty.
 fn at(vector: &Vector) -> String {
     if vector.warehouses == 0 { String::new() } else { format!(" at {vector}") }
 }

@@ -160,8 +160,8 @@ pub enum Builds<'v> {
     Time,
 }
 
-/// Describes a write that replaces an older one. `still` is the older write's movement, if the new
-/// version includes it.
+/// Describes how the write `new` replaces the write `old`. `still` is the change in stock that
+/// `old` recorded, if the new version's stock includes it.
 pub fn builds_on(
     by: Writer,
     (old, new): (Dot, Dot),
@@ -231,9 +231,9 @@ pub enum Resolves {
     TakesHighest,
     /// Wait for manual resolution.
     Waits,
-    /// Sum the stocks. This requires a broken rule.
+    /// Add up the stocks. This happens only if the rule `movements-once` is off.
     AddsStocks,
-    /// Prefer the warehouse's own version. This requires a broken rule.
+    /// Prefer the warehouse's own version. This happens only if the rule `same-for-all` is off.
     PrefersItsOwn,
 }
 
@@ -282,17 +282,19 @@ pub fn stock(
     }
 }
 
-/// The cause of a lost update: a write that is gone, although no surviving version's author read
-/// it.
+/// The cause of a lost update. A write is lost if it is gone from the record although no author of
+/// a surviving version had read it.
 #[derive(Copy, Clone, Debug)]
 pub enum Loses {
     /// The surviving version has a later timestamp.
     LaterTime,
-    /// A write replaced all versions. This requires a broken rule.
+    /// A write replaced all versions. This happens only if the rule `replace-what-was-read` is off.
     ReplacedAll,
-    /// The sum of the lost write's vector was not larger. This requires a broken rule.
+    /// The lost write's vector did not have the larger sum. Vectors are compared by their sums only
+    /// if the rule `by-entry` is off.
     SmallerSum,
-    /// A surviving version has a higher count in the same warehouse's entry.
+    /// A surviving version has a higher count in the vector entry of the lost write's warehouse, so
+    /// it appears to include the lost write.
     SameEntry,
     /// None of the above: a surviving vector only appears to include the lost write.
     SeemsIncluded,
@@ -459,7 +461,7 @@ pub fn beside(dot: Dot, others: &[Dot]) -> String {
     )
 }
 
-/// The outcome of a blind write.
+/// The outcome of a blind write, which does not say what its author had read.
 #[derive(Copy, Clone, Debug)]
 pub enum Became<'d> {
     /// It became a sibling of these versions, which is correct.
@@ -563,7 +565,8 @@ pub fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> Strin
     )
 }
 
-// Questions. The order of the options matters, because `story.rs` identifies answers by index.
+// Prediction questions. The order of the options matters, because the pattern's story logic
+// (`../story.rs`) identifies the correct answer by its index.
 
 pub const WHAT_WILL_IT_FIND: Asked = (
     "What will a warehouse find when two such records meet?",

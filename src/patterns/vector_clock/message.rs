@@ -1,4 +1,8 @@
-//! Messages, timers, commands and notes. Their wording is in `text.rs`.
+//! The messages, timers and user commands of the vector clock pattern, and the notes that servers
+//! report. The text that learners see for them is in `text.rs`.
+//!
+//! A server's *copy* is its replica of the post. The copy's *version* is its version vector, which
+//! counts likes and unlikes. The server's *vector clock* is separate and counts all events.
 
 use super::crdt::Dot;
 use super::feed::{Comment, Feed, Found};
@@ -39,8 +43,8 @@ pub enum Body {
 }
 
 impl Message {
-    /// Returns the size of the message's vectors in bytes: 4 per slot or server id and 8 per count.
-    /// Zero entries are not sent.
+    /// Returns the combined size of the message's vectors in bytes. Each entry takes 4 bytes for
+    /// its slot or server id and 8 for its count. Zero entries are not sent.
     pub fn clock_bytes(&self) -> u64 {
         let stamp = 12 * self.stamp.0.len() as u64;
         stamp
@@ -56,8 +60,8 @@ impl Message {
         matches!(self.body, Body::Have { .. })
     }
 
-    /// Returns the total size in bytes: a 24-byte header (from, to, kind, post), the vector clock
-    /// and the payload.
+    /// Returns the total size in bytes: a 24-byte header (sender, receiver, message kind and post
+    /// id), the vector clock and the payload.
     pub fn bytes(&self) -> u64 {
         let carried = match &self.body {
             Body::State { feed, .. } => {
@@ -101,34 +105,40 @@ pub enum Note {
     Unliked(Counted),
     /// The server has no like by this user to remove.
     NotLiked { user: String },
-    /// The server sent its state to the servers in `to`.
+    /// The server sent its state to the servers in `to`. That state has the version vector `clock`,
+    /// `count` likes and `comments` comments.
     Pushed { to: Vec<NodeId>, clock: PostClock, count: i128, comments: u32 },
     /// The server received a copy and compared its version with the local one.
     Compared(Comparison),
-    /// A user wrote a comment at this server.
+    /// A user wrote a comment at this server. `to` describes the comment that it replies to, or is
+    /// `None` for a top-level comment.
     Commented { comment: Comment, to: Option<String> },
-    /// The server shows a remote comment. `early` says whether its parent is still missing.
+    /// The server now shows a comment that was written at another server. `early` says whether its
+    /// parent comment is still missing.
     Shown { comment: Comment, early: Early },
-    /// The server holds back a comment. `lacks` lists the next dependencies that are missing.
+    /// The server holds back a comment until the comments that it depends on arrive. For each slot
+    /// in which some of them are missing, `lacks` has the id of the first missing one.
     HeldBack { comment: Comment, lacks: Vec<Dot<Slot>> },
-    /// The server restarted and now counts in `slot`.
+    /// The server restarted with the version vector `clock`, and now counts likes in the entry
+    /// `slot`. `disk` says whether its disk survived the crash.
     Booted { slot: Slot, clock: PostClock, disk: Disk },
 }
 
-/// A like or an unlike that was counted.
+/// A like or an unlike (a "click") that a server has counted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Counted {
     /// The id of the operation.
     pub op: OpId,
     /// The user who clicked.
     pub user: String,
-    /// The entry in which the click was counted.
+    /// The version vector entry in which the click was counted.
     pub slot: Slot,
     /// The version vector after the click.
     pub clock: PostClock,
     /// The like count after the click.
     pub count: i128,
-    /// The effect on a set of users.
+    /// The dots (ids of likes) that the click added to or removed from the set of users. Empty
+    /// unless `merge=set-of-users`.
     pub change: Change,
     /// The server's vector clock.
     pub events: VectorClock,
@@ -161,12 +171,12 @@ pub struct Comparison {
     pub events: VectorClock,
 }
 
-/// The way in which a server combines a received copy with its own.
+/// The way in which a server combines a received copy of the post with its own.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Merges {
     /// It merges by this rule.
     By(Merge),
-    /// It overwrites its own copy with the received one.
+    /// It overwrites its own copy with the received one, because the `keep-larger` rule is off.
     Replaces,
 }
 

@@ -70,7 +70,7 @@ settings! {
         users: u16, range(|_| (2, USERS.len() as i64)), default(|_| Value::Number(3));
         /// The rule for merging two like counts.
         merge: Merge;
-        /// The mean interval between gossip rounds.
+        /// The mean interval between gossip rounds, or `None` if gossip is off.
         gossip: Option<Span>, range(|_| (50_000, 5_000_000)),
             default(|_| Value::Span(Span::seconds(1)));
         /// The topology, which determines each server's neighbors.
@@ -81,24 +81,27 @@ settings! {
         disk: Disk;
     }
     and {
-        /// The distribution of delays.
+        /// The probability distribution of message delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
-        /// The mean one-way delay.
+        /// The mean one-way message delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(5))), |it: &Values| it.span("delay");
-        /// A deliberately omitted rule, under its name from the first release.
+        /// The rule that the `mistake` setting deliberately leaves out. That setting dates from the
+        /// first release, and `off` is the general way to disable a rule.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
-        /// The gossip round limit, high enough to converge at this loss rate even with an
-        /// unfavorable seed. It only ends runs that cannot converge.
+        /// Number of gossip periods for which a run continues once only gossip remains. It is high
+        /// enough for the servers to converge at this loss rate even with an unfavorable seed, so
+        /// it only cuts off runs that cannot converge.
         rounds: u32 = rounds;
     }
 }
 
-/// Returns the gossip round limit. It allows for 50% message loss in each direction, and for a slow
-/// server that gossips ten times less often.
+/// Returns the limit on gossip rounds: 40, plus 8 per percentage point of message loss (`loss` is
+/// in tenths of a percent). This allows for 50% loss in each direction, and for a slow server that
+/// gossips ten times less often.
 fn rounds(values: &Values) -> u32 {
     const ENOUGH: u32 = 40;
     ENOUGH + 8 * values.count("loss").div_ceil(10)
@@ -152,7 +155,8 @@ choice! {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments: a link for every claim and every broken rule, in claim order.
+/// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed
+/// by links that each break one rule.
 const PRESETS: &[Preset] = &[
     WORDS.claim(
         1,
@@ -299,7 +303,8 @@ impl Lesson for VectorClocks {
     }
 
     fn study() -> Study {
-        // Measures the convergence time when messages are lost, delayed and duplicated.
+        // These settings lose, delay and duplicate messages, so that the study measures the
+        // convergence time on an unreliable network.
         Study {
             compare: Some("merge"),
             measure: "servers=4&users=5&topology=ring&gossip=200ms&latency=exponential&delay=50ms&\

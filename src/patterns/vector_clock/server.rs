@@ -1,10 +1,11 @@
 //! The server, which keeps a copy of the post, counts likes and exchanges state with its neighbors.
 //!
 //! A server counts a like immediately and without coordination, in its own entry of the post's
-//! version vector. It sends its state to its neighbors on a `Sync` command, or by gossip until each
-//! has acknowledged it (Almeida, Shoker and Baquero 2018, without the deltas). The receiver
-//! compares version vectors and merges the state if it contains anything new. A separate vector
-//! clock counts all of a server's events.
+//! version vector. It sends its state to its neighbors on a `Sync` command, and also periodically
+//! (gossip) until each has acknowledged it. This follows Almeida, Shoker and Baquero (2018), except
+//! that the full state is sent instead of deltas. The receiver compares version vectors and merges
+//! the state if it contains anything new. A separate vector clock, the event clock, counts all of a
+//! server's events.
 
 use super::algorithm::{Line, switched_off};
 use super::feed::{Feed, Found};
@@ -27,8 +28,9 @@ pub struct Server {
     pub events: VectorClock,
     /// Number of restarts. It survives every crash.
     pub boots: u16,
-    /// The server's own entry. It survives every crash, and stands in for the fresh random name
-    /// that a real server would generate.
+    /// The version vector entry in which the server counts. It survives every crash. After a lost
+    /// disk the server moves on to its next slot, where a real server would generate a fresh random
+    /// name.
     pub slot: Slot,
     /// The post. Stored on disk.
     pub feed: Feed,
@@ -207,7 +209,8 @@ impl VectorClocks {
         self.neighbours(me).into_iter().filter(behind).collect()
     }
 
-    /// Returns the entry in which the server counts: its own, or Server 1's if `own-entry` is off.
+    /// Returns the version vector entry in which the server counts a click: its own, or Server 1's
+    /// if the `own-entry` rule is off.
     fn slot(&self, server: &Server, io: &mut Context<'_, Self>) -> Slot {
         match io.line(Line::OwnEntry) {
             true => server.slot,
@@ -312,7 +315,8 @@ impl VectorClocks {
         }));
         self.release(server, io);
         if self.gossip_period().is_some() {
-            // The sender is up to date only if its state covers this server's merged state.
+            // Record the sender as up to date only if the state that it sent contains everything
+            // that this server has after the merge.
             if feed.covers(&server.feed, self.switched_off()) {
                 server.known.insert(from, server.revision());
             } else {
@@ -323,7 +327,8 @@ impl VectorClocks {
         }
     }
 
-    /// Handles an ACK. Stale ACKs, for an earlier revision or an earlier boot, are ignored.
+    /// Handles an ACK by recording the sender as up to date. A stale ACK, for an earlier revision
+    /// or an earlier boot, is ignored unless the `ack-this-state` rule is off.
     fn handle_ack(
         &self,
         server: &mut Server,
@@ -369,8 +374,9 @@ impl Server {
         Revision { boots: self.boots, changes: self.changes }
     }
 
-    /// Returns a unique operation id for the current event. If `count-events` is off, the id is
-    /// derived from the restart count and the number of changes since the last boot.
+    /// Returns a unique operation id for the current event, numbered by the server's own entry of
+    /// the event clock. If the `count-events` rule is off, that entry stays 0, so the number is
+    /// derived from the restart count and the number of changes since the last boot instead.
     fn operation(&self, me: NodeId) -> OpId {
         let number = match self.events.get(me) as u32 {
             0 => u32::from(self.boots) << 16 | self.changes,

@@ -3,9 +3,10 @@
 //! A server increments only its own slot. If it loses its disk, it no longer knows that slot's
 //! count, so it continues in a new slot: S1, then S1#2.
 //!
-//! How the new slot gets its name is not modeled. Here, the number of lost disks is part of the
-//! server's identity and survives every crash. A real server cannot know that number after losing
-//! its disk, so it generates a fresh random name or asks the others which names it has used.
+//! How a server finds an unused name for the new slot is not modeled. The simulation numbers slots
+//! by how many disks the server has lost, and lets that number survive every crash. A real server
+//! cannot know that number after losing its disk, so it generates a fresh random name or asks the
+//! others which names it has used.
 
 use crate::sim::vector::{row, short_row};
 use crate::sim::{Listed, NodeId, VectorClock};
@@ -55,11 +56,12 @@ impl fmt::Display for Slot {
     }
 }
 
-/// The version vector of a post: the number of likes and unlikes counted in each slot. It orders
-/// states, whereas the event clock, which ticks on every step, orders events.
+/// The version vector of a post: the number of likes and unlikes counted in each slot. It tells
+/// which of two copies of the post is newer. By contrast, a server's event clock ticks on every
+/// step and tells which of two events happened first.
 ///
-/// `<` is only a total order for sorting messages. Use [`relation`](PostClock::relation) to compare
-/// clocks causally.
+/// The derived `Ord` (`<`) has no causal meaning, and only exists so that messages can be sorted.
+/// Use [`relation`](PostClock::relation) to compare clocks causally.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PostClock {
     pub(super) servers: u16,
@@ -93,8 +95,8 @@ impl PostClock {
         self.counts.0.partial_cmp(&other.counts.0)
     }
 
-    /// Returns the slots to display: each server's first slot, then the slots of later
-    /// incarnations.
+    /// Returns the slots to display with their counts: each server's first slot, then the slots of
+    /// later incarnations.
     pub fn slots(&self) -> Vec<(Slot, u64)> {
         let firsts = (0..self.servers).map(|id| Slot::first(NodeId(id)));
         let firsts = firsts.map(|slot| (slot, self.counts.0.get(slot)));
@@ -124,7 +126,7 @@ impl PostClock {
     }
 
     /// Formats each count and joins the results with `put`. The count of a later incarnation is
-    /// prefixed with its slot name and `colon`.
+    /// prefixed with its slot name and the separator `colon`.
     fn format_entries(&self, colon: &str, put: impl Fn(&[String]) -> String) -> String {
         let entry = |(slot, count): (Slot, u64)| match slot.life {
             0 => count.to_string(),

@@ -1,7 +1,8 @@
-//! The story of two likes: its script, the conditions that trigger its parts, and its questions.
+//! The default story, in which users like a post at different servers: its script, the conditions
+//! that trigger its narrated parts, and the answers to its prediction questions.
 //!
-//! A part depends only on the events of the run, so it can narrate any run. The wording is in
-//! `text.rs`.
+//! Each part is a function that returns its text if it applies to the current step. A part depends
+//! only on the events of the run, so it can narrate any run. The wording is in `text.rs`.
 
 use super::cards::has_lost_disk;
 use super::feed::{Comment, Found};
@@ -51,8 +52,8 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
         part("apart", apart),
         part("sends", sends).asking(text::WHICH_IS_NEWER, both_have_counted, which_is_newer),
     ];
-    // Include the next part only if both rules are on. Otherwise its description of the vector
-    // clock would be false.
+    // Include the `clock` part only if the `merge-clock` and `count-events` rules are both on.
+    // Otherwise its description of the vector clock would be false.
     if lesson.is_enabled(Line::MergeClock) && lesson.is_enabled(Line::CountEvents) {
         all.push(part("clock", clock));
     }
@@ -78,8 +79,9 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
     all
 }
 
-/// Runs in which the questions have different answers than in the story. Each link points to the
-/// event at which the question is asked.
+/// Runs in which a question has a different correct answer than in the default story. Each row
+/// gives the story part that asks, the index of the answer, and a link that opens at the event
+/// where the question is asked.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("sends", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=4"),
     when("sends", 1, "mistake=compare-by-sum&users=4&at=4"),
@@ -112,7 +114,7 @@ fn count(now: &Now, id: NodeId) -> i128 {
     now.world.node(id).feed.post.likes.count()
 }
 
-// Counting.
+// Parts about counting likes.
 
 fn post(now: &Now) -> Option<String> {
     let text = || text::post(USERS[0], now.protocol.servers, version(now, S1));
@@ -153,8 +155,10 @@ fn sends(now: &Now) -> Option<String> {
     })
 }
 
-/// Returns the correct like count for `version`, if the version determines it. It does if it covers
-/// every update, or if there were no unlikes and every like is from a different user.
+/// Returns the correct like count of a copy at `version`, or `None` if the version does not
+/// determine it. A version that includes every click should show the final count. Any other version
+/// should show the sum of its entries, but only if every click adds one like, that is, if there
+/// were no unlikes and no set of users ignored a repeated like.
 fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
     let (history, due) = (now.world.history(), expected_likes(now.protocol, now.world));
     if version.counts().covers(history.given()) {
@@ -163,7 +167,8 @@ fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
     (i128::from(history.likes()) == due).then(|| i128::from(version.sum()))
 }
 
-/// Whether the first copy sent contains a like and two servers have counted concurrently.
+/// Whether the first copy that was sent contains a like, and two servers have counted likes
+/// concurrently.
 fn both_have_counted(now: &Now) -> bool {
     let has_likes = first_sent(now).is_some_and(|(_, sent)| !sent.counts().is_empty());
     has_likes && now.world.history().apart().is_some()
@@ -177,7 +182,8 @@ fn first_sent<'m>(now: &Now<'m>) -> Option<(NodeId, &'m PostClock)> {
     })
 }
 
-/// Returns the answer index for a displayed count: 0 if too low, 1 if correct, 2 if too high.
+/// Returns the answer index for the like count `shown`: 0 if it is below `right`, 1 if equal, and 2
+/// if above.
 fn count_answer(shown: i128, right: i128) -> usize {
     match shown.cmp(&right) {
         std::cmp::Ordering::Less => 0,
@@ -207,14 +213,17 @@ fn merge(now: &Now) -> Option<String> {
     Some(text::merge(who, comparison))
 }
 
-/// Returns this step's comparison if a newer copy has reached a server with a nonzero version.
+/// Returns the receiver and its comparison, if in this step a newer copy has reached a server whose
+/// own version is not all zeros.
 fn caught_up<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     compared(now).filter(|(_, it)| it.found == Found::Newer && !it.mine.counts().is_empty())
 }
 
 fn newer(now: &Now) -> Option<String> {
     let (who, comparison) = caught_up(now)?;
-    // If a rule about entries is off, the entries no longer show what a server has seen.
+    // Choose how the text explains "newer". If any of these three rules is off, the vector entries
+    // no longer show which likes a server has seen, so the text must not claim that the newer
+    // version includes the older one.
     let newer = match [Line::ByEntry, Line::OwnEntry, Line::NewEntry]
         .map(|it| now.protocol.is_enabled(it))
     {
@@ -275,7 +284,7 @@ fn known(now: &Now) -> Option<String> {
     (is_known && comparison.comments == 0).then(|| text::known(who, comparison))
 }
 
-// Faults and wrong counts.
+// Parts about faults and wrong like counts.
 
 fn split(now: &Now) -> Option<String> {
     matches!(fault(now), Some(Fault::Cut(pairs)) if !pairs.is_empty())
@@ -307,7 +316,7 @@ fn lost(now: &Now) -> Option<String> {
     let kept = now.protocol.ids().filter(|id| !has_lost_disk(now.protocol, now.world, *id));
     kept.for_each(|id| known.merge(version(now, id).counts()));
     if !known.covers(given) {
-        // Copies in flight may still arrive.
+        // A like that no server has is not lost yet if a copy in flight contains it.
         in_flight(now).for_each(|version| known.merge(version.counts()));
     }
     if !known.covers(given) {
@@ -326,7 +335,7 @@ fn twice(now: &Now) -> Option<String> {
     Some(text::twice(who, count(now, who), given))
 }
 
-// Comments.
+// Parts about users' comments.
 
 fn commented<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comment)> {
     now.notes().find_map(|(who, note)| match note {
@@ -339,7 +348,8 @@ fn comment(now: &Now) -> Option<String> {
     commented(now).map(|(who, comment)| text::comment(who, comment))
 }
 
-/// Whether a reply is in flight to, or held back at, a server that does not show its parent.
+/// Whether some running server shows neither a reply that another server shows nor that reply's
+/// parent. The reply may then reach it first.
 fn has_reply_ahead_of_parent(now: &Now) -> bool {
     now.world.nodes().any(|(id, node)| {
         let shown_elsewhere = now.world.nodes().flat_map(|(_, other)| other.feed.thread.comments());
@@ -364,8 +374,8 @@ fn all_servers_show(now: &Now, comment: &Comment) -> bool {
     up.all(|(_, node)| node.feed.thread.shows(&comment.dot))
 }
 
-/// Whether the question is about `reply`, which this event shows or holds back. The question is
-/// about the earliest reply that not all servers show yet.
+/// Whether the prediction question about replies refers to `reply`, which this event shows or holds
+/// back. The question refers to the earliest reply that some server did not show before this event.
 fn asked_about(now: &Now, reply: &Comment) -> bool {
     let replies = now.flights.iter().filter_map(|flight| match &flight.message.body {
         Body::Comment(comment) if comment.answers.is_some() => Some(comment),
@@ -379,7 +389,8 @@ fn reply_answer(now: &Now) -> Option<usize> {
     now.notes().find_map(|(_, note)| match note {
         Note::Shown { comment, early } if asked_about(now, comment) => match early {
             Early::Yes => Some(0),
-            // Only when all servers show the reply is it certain that it never overtook its parent.
+            // The reply arrived in order here, but it could still overtake its parent at another
+            // server. Settle the question only once all running servers show it.
             Early::No => all_servers_show(now, comment).then_some(2),
         },
         Note::HeldBack { comment, .. } if asked_about(now, comment) => Some(1),

@@ -17,7 +17,7 @@ use crate::sim::vector::row;
 use crate::sim::{NodeId, VectorClock};
 use std::fmt;
 
-// The pattern.
+// The pattern's title and description.
 
 pub(super) const TITLE: &str = "Vector clocks";
 pub(super) const SCENARIO: &str = "Likes in a social feed";
@@ -240,8 +240,8 @@ pub(super) const TOPICS: &[Phrase] = &[
     phrase("by-entry", "Broken rules", "Each run leaves out one rule, to show why it is needed."),
 ];
 
-// Story parts: a title, and a hint on how to trigger the part. A part without a hint is listed only
-// in runs in which it occurs.
+// Story parts: an id, a title, and a hint on how to trigger the part. The page lists a part that
+// has no hint only if it occurs in the run.
 
 pub(super) const PARTS: &[Phrase] = &[
     phrase("post", "A post with no likes yet", ""),
@@ -304,10 +304,11 @@ pub(super) fn like(who: NodeId, Counted { user, slot, clock, .. }: &Counted) -> 
     )
 }
 
-/// A server with its version and its like count.
+/// A server, its version vector and its like count.
 pub(super) type Has<'h> = (NodeId, &'h PostClock, i128);
 
-/// Describes two concurrent versions just after `who` has counted a like.
+/// Describes the concurrent versions of servers `a` and `b`, just after server `who` has counted a
+/// like.
 pub(super) fn apart(
     (who, Counted { user, .. }): (NodeId, &Counted),
     (a, mine, one): Has<'_>,
@@ -341,9 +342,10 @@ pub(super) fn sends(
     )
 }
 
-/// Explains the event clock. `sent` is the message's clock, and `now` is the receiver's clock
-/// afterward. `met` is the comparison of the version vectors, which, unlike the event clocks, show
-/// which copy is newer.
+/// Explains the event clock (the vector clock that counts all events). `sent` is the message's
+/// event clock, and `now` is the event clock of the receiver `to` after the arrival. If `met` is
+/// given, the text starts with that comparison of the version vectors, because they, and not the
+/// event clocks, show which copy is newer.
 pub(super) fn clock(sent: &[u64], to: NodeId, now: &[u64], met: Option<&Comparison>) -> String {
     let newer = met.map_or(String::new(), |Comparison { found, mine, theirs, .. }| match found {
         Found::Concurrent => {
@@ -389,9 +391,10 @@ pub(super) fn merge(who: NodeId, comparison: &Comparison) -> String {
 pub(super) enum Newer {
     /// It includes all updates of the other version.
     Includes,
-    /// Its sum is larger. This requires a broken rule.
+    /// Its sum is larger. This only counts as newer if the `by-entry` rule is off.
     BySum,
-    /// Its entries are larger, but a broken rule means that they do not identify the updates.
+    /// Its entries are larger, but the `own-entry` or `new-entry` rule is off, so it may still lack
+    /// updates of the other version.
     ByEntries,
 }
 
@@ -455,7 +458,7 @@ pub(super) const SPLIT: &str = "\
 Some servers cannot reach each other. A running server can still count likes, because a like \
 needs no other server.";
 
-/// Describes a restart. `is_new` says whether the server now uses a new entry.
+/// Describes a restart. `is_new` says whether the server now counts in a new version vector entry.
 pub(super) fn restart(
     who: NodeId,
     slot: Slot,
@@ -597,8 +600,9 @@ pub(super) fn asked(who: NodeId, command: &Command) -> String {
 
 // Flags on the diagram.
 
-/// Returns the diagram flag for a note, such as `[0, 1] ∥ [1, 0]`. Longer versions get only the
-/// verdict, and a copy with nothing new gets no flag.
+/// Returns the short label (flag) that the diagram shows for a note, such as `[0, 1] ∥ [1, 0]`.
+/// Vectors with more than two entries are replaced by the word "newer" or "concurrent". A received
+/// copy with nothing new gets no flag.
 pub(super) fn flag(note: &Note) -> Option<String> {
     let comparison @ Comparison { found, mine, theirs, .. } = match note {
         Note::Compared(comparison) => comparison,
@@ -621,7 +625,8 @@ fn fits_flag(Comparison { mine, theirs, .. }: &Comparison) -> bool {
     [mine, theirs].iter().all(|version| version.slots().len() <= 2)
 }
 
-/// Returns the symbols in the flag of a note, and in the badge of its server.
+/// Returns the symbols that the diagram's legend must explain for a note: those in the note's flag,
+/// and the vector in its server's badge.
 pub(super) fn symbols(note: &Note) -> &'static [Symbol] {
     match note {
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
@@ -633,9 +638,9 @@ pub(super) fn symbols(note: &Note) -> &'static [Symbol] {
     }
 }
 
-// Names.
+// Formatting helpers.
 
-/// Formats the contents of a copy: "2 likes" or "1 like, 3 comments".
+/// Formats the contents of a copy of the post, such as "2 likes" or "1 like, 3 comments".
 fn held(count: i128, comments: u32) -> String {
     with_comments(likes(count), comments)
 }
@@ -661,7 +666,7 @@ pub fn named(comment: &Comment) -> String {
     format!("user {}'s “{}”", comment.author, comment.text)
 }
 
-/// Formats a comment's dot. For example, "S2.1" is the first comment of Server 2.
+/// Formats a comment's id (its dot). For example, "S2.1" is the first comment written at Server 2.
 pub fn dotted(dot: Dot<Slot>) -> String {
     format!("{}.{}", dot.who, dot.count)
 }
@@ -687,7 +692,8 @@ pub(super) fn message_title(message: &Message) -> String {
     }
 }
 
-/// The released labels, which exports and the model checker use. The page shows `message_title`.
+/// Formats the message label that exports and the model checker use, and that earlier releases
+/// already used. The page shows `message_title` instead.
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.body {
@@ -731,7 +737,8 @@ impl fmt::Display for Command {
 fn merged(Comparison { merges, clock, had, count, .. }: &Comparison) -> String {
     let shown = likes(*count);
     match merges {
-        // The surviving count was written without the changes that only the other copy has.
+        // Of the two concurrent like counts, only the later one is kept. It was written without the
+        // changes that only the other copy has, so those are lost.
         Merges::By(Merge::LastWriterWins) => format!(
             ". It keeps only the number written later, {shown}, so at least one change is lost."
         ),
@@ -892,7 +899,8 @@ pub(super) const GUARANTEES: &[Phrase] = &[
     ),
 ];
 
-/// The guarantees' names in exports, unchanged since the first release.
+/// Pairs of a guarantee's id and its name in exports. The names are unchanged since the first
+/// release.
 const EXPORTED: &[(&str, &str)] = &[
     ("grows", "A slot never decreases"),
     ("owner", "Nobody knows more of a server's slot than that server"),
@@ -933,7 +941,7 @@ pub(super) mod broken {
         format!("{who} knows of {known} in entry {slot}, where the count reached only {most}")
     }
 
-    /// A server and its count for one entry.
+    /// A server, and the count that its version vector has in one entry.
     pub type Knows = (NodeId, u64);
 
     pub fn owner((owner, own): Knows, slot: Slot, (other, theirs): Knows) -> String {
@@ -1026,7 +1034,7 @@ pub(super) mod broken {
     }
 }
 
-// Rules of the algorithm: why each line exists.
+// Rules of the algorithm: the id of each pseudocode line, and why the line is needed.
 
 pub(super) const RULES: &[(&str, &str)] = &[
     (
@@ -1130,8 +1138,9 @@ pub(super) mod card {
     pub const NOBODY: &str = "nobody";
     pub const NONE: &str = "none";
 
-    /// Describes an entry of a version vector. `is_own` says whether the server currently counts in
-    /// it.
+    /// Describes an entry of a server's version vector. `is_own` says whether the server currently
+    /// counts in it, and `was_own` whether it belongs to this server at all, possibly from before a
+    /// lost disk.
     pub fn entry(slot: Slot, count: u64, is_own: bool, was_own: bool) -> String {
         match (is_own, was_own) {
             (true, _) => format!("{slot}: the entry in which it counts now, {count} so far"),
@@ -1142,7 +1151,8 @@ pub(super) mod card {
         }
     }
 
-    /// Describes an entry of an event clock.
+    /// Describes the entry for server `who` in an event clock. `is_own` says whether the clock
+    /// belongs to that server.
     pub fn events(who: NodeId, count: u64, is_own: bool) -> String {
         let events = many(count, "event");
         match is_own {
@@ -1190,7 +1200,7 @@ pub(super) mod card {
 
 // Metrics.
 
-/// The metrics of a run: export names and labels.
+/// The metrics of a run, as pairs of the name in exports and the label on the page.
 pub(super) const FIGURES: &[(&str, &str)] = &[
     ("converge_ms", "From the last like to equal versions, ms"),
     ("likes_given", "Likes acknowledged, every click"),
@@ -1204,7 +1214,7 @@ pub(super) const FIGURES: &[(&str, &str)] = &[
     ("comments_early", "Replies shown too early"),
 ];
 
-/// The sweeps: titles and what to watch for.
+/// The sweeps (series of runs over the values of one setting): titles and what to watch for.
 pub(super) const SWEEPS: &[Phrase] = &[phrase(
     "clock-size",
     "How vectors grow with the number of servers",

@@ -1,7 +1,8 @@
-//! Comments, and the hold-back queue that delivers them in causal order.
+//! Posts and broadcasts users' comments, and holds back received ones so that they are shown in
+//! causal order.
 //!
-//! In the diagram, comment a is slow to reach server S3, so S3 holds back the reply b until a has
-//! arrived.
+//! In the diagram, comment `a` is slow to reach server S3. S3 therefore holds back `b`, the reply
+//! to `a`, until `a` has arrived.
 //!
 //! ```text
 //! S1  comment a ──▶ S2   S3 ·  ·  · ·▶ shown            causal broadcast: b carries the clock of
@@ -25,7 +26,8 @@ use crate::sim::{Context, Listed, NodeId};
 pub type Held = SortedMap<Dot<Slot>, Comment>;
 
 impl VectorClocks {
-    /// Posts a user's reply to the newest comment that this server shows, and broadcasts it.
+    /// Posts a user's comment and sends it to the neighbors. It is a reply to the newest comment
+    /// that this server shows, or to the post if there is none.
     pub(super) fn comment(
         &self,
         server: &mut Server,

@@ -1,11 +1,14 @@
-//! Plain-language statements about a run's guarantees and metrics, used in verdicts and exercises.
+//! Plain-language sentences that report the outcome of each guarantee and the value of each metric.
+//! Run summaries and exercises use them.
 
 use crate::lesson::statement::Unit::Count;
 use crate::lesson::statement::{Quantity, Statement, Statements, quantity, statement};
 
 pub(super) const STATEMENTS: Statements = Statements::new(GUARANTEES, METRICS);
 
-/// Ordered by how directly a user would notice the violation.
+/// For each guarantee: its id, the sentence for when its violation (or, for `met`, its goal) has
+/// occurred, and the sentence for when it has not. Ordered by how directly a user would notice the
+/// violation.
 const GUARANTEES: &[Statement] = &[
     statement(
         "complete",

@@ -1,7 +1,8 @@
 //! The named lines of the pseudocode listing, and the rules among them that can be switched off.
 //!
-//! Each scheme and each conflict resolution rule has its own lines. A line that does not apply
-//! under the current settings is not listed and cannot be switched off.
+//! Each versioning scheme and each conflict resolution rule has its own lines. A line that does not
+//! apply under the current settings is left out of the listing and cannot be switched off. The text
+//! of the lines is in `listing.rs`.
 
 use super::guarantees::{CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS, prunes};
 use super::text;
@@ -55,18 +56,20 @@ const fn all<const N: usize>(lines: [Line; N]) -> Lines {
     all
 }
 
-/// Secondary lines, which only accompany other lines.
+/// Minor lines, such as sending a reply. One of them is highlighted as a step's current line only
+/// if the step ran nothing but minor lines.
 pub(super) const ASIDES: Lines = {
     use Line::{BookOnce, SameForAll, SendAck, SendMerged};
     all([SendMerged, SendAck, SameForAll, BookOnce]).with(RESOLUTIONS)
 };
-/// Lines of both vector schemes.
+/// Lines that the plain and the dotted version vector scheme share.
 const BY_VECTORS: Lines = {
     use Line::{CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll};
     all([CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll]).with(RESOLUTIONS)
 };
-/// Lines of the plain scheme, where each version has its own vector. The dotted scheme needs no
-/// `NumberOnce`, because its record already holds every warehouse's write count.
+/// Lines of the plain scheme, where each version has its own vector. `NumberOnce` saves the
+/// warehouse's write counter to disk. The dotted scheme does not need it, because its record
+/// already holds every warehouse's write count.
 const BY_OWN_VECTORS: Lines = all([Line::NumberOnce, Line::ByEntry, Line::KeepNewer]);
 /// Lines of the dotted scheme, where all versions share one vector.
 const BY_DOTS: Lines = all([Line::LargerEntries, Line::DropReplaced]);
@@ -80,8 +83,9 @@ const RESOLUTIONS: Lines = {
 /// Lines for clerks and for handling their requests.
 const BY_CLERKS: Lines = all([Line::OnLook, Line::OnBook, Line::BookOnce]);
 
-/// Returns the line that resolves conflicting versions, with the lines in `off` disabled. If
-/// `MovementsOnce` is off, the stocks are summed regardless of the `resolve` setting.
+/// Returns the line that resolves conflicting versions, given that the lines in `off` are disabled.
+/// If `MovementsOnce` is off, this is that line regardless of the `resolve` setting, because the
+/// code that replaces it sums the versions' stocks.
 fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
     match lesson.resolve {
         _ if off.meets(Line::MovementsOnce.into()) => Line::MovementsOnce,
@@ -92,7 +96,8 @@ fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
     }
 }
 
-/// Returns the lines that do not apply under these settings, with the lines in `off` disabled.
+/// Returns the lines that do not apply under these settings, given that the lines in `off` are
+/// disabled.
 fn inapplicable(lesson: &VersionVectors, off: Lines) -> Lines {
     let scheme = match lesson.scheme {
         Scheme::LastWriterWins => BY_VECTORS.with(BY_OWN_VECTORS).with(BY_DOTS),
@@ -103,7 +108,8 @@ fn inapplicable(lesson: &VersionVectors, off: Lines) -> Lines {
     scheme.with(clerks).with(RESOLUTIONS.without(resolution(lesson, off).into()))
 }
 
-/// Returns the lines that the user has disabled, whether by `off` or by another setting.
+/// Returns the lines that the user has disabled, either with the `off` setting or with an
+/// equivalent setting such as `sync=off`.
 fn disabled_by_user(lesson: &VersionVectors) -> Lines {
     let mistake = match lesson.mistake {
         Mistake::None => Lines::NONE,
@@ -134,7 +140,7 @@ impl VersionVectors {
         !switched_off(self).meets(line.into())
     }
 
-    /// Returns the line that resolves conflicting versions into a stock.
+    /// Returns the line that derives a single stock from conflicting versions.
     pub(super) fn resolution(&self) -> Line {
         resolution(self, switched_off(self))
     }
@@ -143,7 +149,7 @@ impl VersionVectors {
 /// The values that the `off` parameter accepts in links.
 pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
 
-/// A run with concurrent writes at two warehouses.
+/// The link query of a run with concurrent writes at two warehouses.
 const APART: &str = "warehouses=2&skip=all&do=10ms.receive.A.20~14ms.ship.B.40";
 
 const TWO_WRITES: &[&str] = &["receive.A.20", "receive.A.40"];
@@ -152,7 +158,7 @@ const CHAIN: &[&str] = &["receive.A.20", "sync.A", "receive.B.10", "sync.B", "sh
 
 const WHY: Rules = Rules(text::RULES);
 
-/// Every line that can be switched off, from top to bottom.
+/// Every line that can be switched off, in the order of the listing.
 pub(super) static RULES: [Rule; 11] = [
     Rule {
         check: shortest(

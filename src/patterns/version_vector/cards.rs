@@ -1,4 +1,5 @@
-//! The state of warehouses and clerks, prepared for the stage and the inspector.
+//! Prepares the state of warehouses and clerks for display: cards for the stage and the inspector,
+//! badges, and the diagram's bars.
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};
@@ -13,8 +14,10 @@ use super::{Scheme, VersionVectors};
 use crate::lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
 use crate::sim::{Dot, NodeId, SortedMap, Status, World};
 
-/// Returns `Warn` if the warehouse has not seen every write or has unresolved siblings. Otherwise
-/// the tone shows whether its stock is right.
+/// Returns the tone of a warehouse's stock: `Warn` if the warehouse has not seen every write or has
+/// unresolved siblings (conflicting versions), and otherwise `Good` or `Bad` depending on whether
+/// the stock is right. A negative stock is `Bad`. Once a user has discarded siblings, any other
+/// stock counts as right.
 fn tone(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) -> Tone {
     let Some(it) = world.node(node).as_warehouse() else { return Tone::Plain };
     let due = world.history().due(lesson.opening);
@@ -27,7 +30,8 @@ fn tone(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) ->
     }
 }
 
-/// Returns a short label for a record: its vector, or its version's dot under last-writer-wins.
+/// Returns a short label for a record: its vector or, under last-writer-wins, the id (dot) of the
+/// write that it holds.
 fn short(record: &Record) -> String {
     match &record.kind {
         Kind::Newest(_) => record.dots().first().map_or("–".to_string(), |dot| dotted(*dot)),
@@ -35,7 +39,8 @@ fn short(record: &Record) -> String {
     }
 }
 
-/// Returns a node's badge: its vector, or the candidate stocks while siblings are unresolved.
+/// Returns a node's badge. A warehouse shows its vector, or the stock of each sibling while they
+/// are unresolved. A clerk shows what it last read.
 pub(super) fn badge(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
@@ -64,7 +69,7 @@ fn cells(vector: &Vector, own: NodeId, keep: Durability) -> Vec<Cell> {
     clock_cells(entries, own, keep, |id| letter(id).to_string(), words::entry)
 }
 
-/// Returns a node's card for the inspector.
+/// Returns a node's card.
 pub(super) fn card(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) -> Card {
     let status = world.slot(node).status;
     let mut card = match world.node(node) {
@@ -114,7 +119,8 @@ fn warehouse_card(
     let missing: Vec<Dot> = lost.keys().copied().collect();
     let line = words::line(&shows, &missing, all.len());
     let tone = if stock_tone == Tone::Good { Tone::Plain } else { stock_tone };
-    // Unresolved siblings get one pile each.
+    // The picture shows one pile of crates for the stock, or one per sibling while they are
+    // unresolved.
     let piles = match shows {
         Shows::One(stock) => vec![stock],
         Shows::Open(stocks) => stocks,
@@ -123,8 +129,8 @@ fn warehouse_card(
     Card { line, tone, rows, cells: stage, picture, ..Card::default() }
 }
 
-/// Returns the row for one of a record's `among` versions. Siblings also show their vectors as
-/// cells.
+/// Returns the row for one version of a record that holds `among` versions in total. If there are
+/// several and each has its own vector, the row also shows that vector as cells.
 fn version_row(record: &Record, version: &Version, among: usize) -> Row {
     let tag = record.tag(version.dot);
     let row =
@@ -140,8 +146,9 @@ fn version_row(record: &Record, version: &Version, among: usize) -> Row {
     }
 }
 
-/// Returns the movements that a warehouse has seen but that its stock omits, because the scheme or
-/// the resolution rule dropped them. The result is empty while siblings are unresolved.
+/// Returns the movements (deliveries and shipments) that a warehouse has seen but that its stock
+/// omits, because the versioning scheme or the resolution rule dropped them. The result is empty
+/// while siblings are unresolved.
 fn uncounted(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
@@ -151,7 +158,8 @@ fn uncounted(
     let Some(value) = lesson.value(me, &it.record.versions()) else { return SortedMap::new() };
     let due = world.history().due_at(lesson.opening, me);
     if due.count.is_some() && due.stock == value.stock {
-        // List none, because a stock count has compensated for any dropped movements.
+        // A physical stock count has made the stock right again, so dropped movements no longer
+        // matter.
         return SortedMap::new();
     }
     let (heard, all) = (world.history().heard(me), world.history().movements());
@@ -159,7 +167,7 @@ fn uncounted(
     all.iter().filter(|(dot, _)| lost(dot)).map(|(dot, delta)| (*dot, *delta)).collect()
 }
 
-/// Returns a clerk's last read, which is lost in a crash.
+/// Returns a clerk's last read, or `None` while the clerk is down, because a crash loses it.
 fn cached_read(clerk: &Clerk, status: Status) -> Option<&Reading> {
     clerk.read.as_ref().filter(|_| status != Status::Down)
 }
@@ -182,7 +190,7 @@ fn clerk_card(lesson: &VersionVectors, read: Option<&Reading>) -> Card {
     rows.push(Row::volatile(words::REPLACES, says));
     let mut stage = Vec::new();
     if !read.context.counts.0.is_empty() {
-        // A clerk has no entry of its own.
+        // A clerk has no vector entry of its own, so pass an id that matches no entry.
         let nobody = NodeId(u16::MAX);
         stage = cells(&read.context, nobody, Durability::Volatile);
         rows.push(Row::volatile(words::VECTOR, &read.context).cells(stage.clone()));
@@ -190,7 +198,7 @@ fn clerk_card(lesson: &VersionVectors, read: Option<&Reading>) -> Card {
     Card { line: words::has_read(&stock), rows, cells: stage, ..Card::default() }
 }
 
-/// Returns a bar if the warehouse holds siblings.
+/// Returns the bar that the diagram draws on a warehouse's lane while the warehouse holds siblings.
 pub(super) fn lasting(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,

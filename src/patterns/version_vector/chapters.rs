@@ -1,4 +1,5 @@
-//! The three chapters: a shipment is lost, version vectors keep it, and one item is sold twice.
+//! The three chapters of the guided story. In the first, last-writer-wins loses a shipment. In the
+//! second, version vectors preserve it. In the third, the last item is sold twice despite them.
 
 use super::scene::cue::{
     ABSORBED, CHANGES, COPIES, CUSTOMERS, ENTRIES, LEADER, MERGED, NO_ACKS, NO_REPLY, SOURCE,

@@ -1,9 +1,9 @@
-//! The clerk, a client that reads the record at one warehouse, caches the result, and records
-//! movements through any warehouse.
+//! The clerk, a client that reads the stock record at one warehouse, caches the result, and records
+//! movements (deliveries and shipments) through any warehouse.
 //!
-//! A write replaces only the versions that its clerk had read. A clerk that has read nothing, or
-//! that omits the causal context, makes a blind write: just the movement, on top of the opening
-//! stock.
+//! A write replaces only the versions that its clerk had read. To say which these are, it carries
+//! the version vector of that read, called the causal context. A clerk that has read nothing, or
+//! that omits the context, makes a blind write, which applies the movement to the opening stock.
 
 use super::VersionVectors;
 use super::algorithm::Line;
@@ -28,9 +28,9 @@ pub struct Reading {
     pub at: NodeId,
     /// The id of the read request. A late reply to an older request is ignored.
     pub op: OpId,
-    /// The dots of the versions that were read.
+    /// The ids (dots) of the versions that were read.
     pub versions: Vec<Dot>,
-    /// The resolved value, or `None` if the siblings need manual resolution.
+    /// The resolved value, or `None` if the versions conflict and need manual resolution.
     pub value: Option<Value>,
     /// The causal context: the warehouse's version vector.
     pub context: Vector,
@@ -75,10 +75,12 @@ impl VersionVectors {
         }
     }
 
-    /// Records a movement through the warehouse `at`.
+    /// Sends a write request for a movement of `delta` items to the warehouse `at`. A shipment of
+    /// more items than the clerk knows of is rejected instead.
     fn send(&self, it: &mut Clerk, at: NodeId, delta: i64, io: &mut Context<'_, Self>) {
         let read = it.read.as_ref().filter(|_| self.is_enabled(Line::SayWhatYouRead));
-        // A clerk cannot claim to replace siblings that await manual resolution.
+        // If the read returned conflicting versions that await manual resolution, the clerk has no
+        // single stock to build on. It then writes blind, so that its write does not replace them.
         let decided = read.and_then(|read| Some((read, read.value.clone()?)));
         let blind = || Value::opening(self.opening);
         let (context, versions, base) = match decided {

@@ -1,9 +1,11 @@
-//! Physical stock counts (stocktaking), as the guarantees model them: a count gives the true stock
-//! at the time it is made.
+//! Physical stock counts (stocktaking), and the bookkeeping that the guarantees need for them. The
+//! guarantees assume that a stock count gives the true stock at the time it is made.
 //!
-//! A warehouse stores a count as the difference from its own record. That merges correctly only if
-//! the record had every earlier write. A write that it missed is already reflected on the shelves,
-//! so the merge applies it a second time: two concurrent counts of 77 turn 100 into 54.
+//! A warehouse stores a stock count as a movement, like a delivery or a shipment. Its size is the
+//! difference between the counted stock and the warehouse's own record. That merges correctly only
+//! if the record had every earlier write. A write that it missed is already reflected on the
+//! shelves, so the merge applies it a second time. For example, if the records say 100 and two
+//! warehouses concurrently count 77, each stores −23, and the merge gives 54.
 
 use super::message::{Booking, Shows, What};
 use crate::sim::{Dot, OpId, SortedMap, SortedSet};
@@ -14,11 +16,14 @@ pub(super) struct Count {
     pub dot: Dot,
     /// Number of items found.
     pub stock: i64,
-    /// The movements that happened before the count, and the count's own correction.
+    /// The movements that the counted stock already reflects: all that happened before the stock
+    /// count, and the correction that the stock count itself stored.
     pub included: SortedMap<Dot, i64>,
-    /// The included movements that the counting warehouse had not seen.
+    /// The movements in `included` that the counting warehouse had not seen, each as (write id,
+    /// change in stock).
     pub missed: Vec<(Dot, i64)>,
-    /// Earlier movements by clerks that no warehouse had recorded yet.
+    /// The write requests that clerks had sent before the stock count, but that no warehouse had
+    /// stored yet.
     pub in_flight: SortedSet<OpId>,
 }
 
@@ -26,30 +31,32 @@ pub(super) struct Count {
 #[derive(Clone, Debug)]
 pub(super) struct Due {
     pub stock: i64,
-    /// The latest count: its dot and the number of items found.
+    /// The latest stock count, if any: the id of its write and the number of items found.
     pub count: Option<(Dot, i64)>,
-    /// The earlier movements that the latest count missed.
+    /// The earlier movements that the latest stock count missed.
     pub missed: Vec<(Dot, i64)>,
 }
 
 impl Due {
-    /// Whether `shows` is wrong by exactly the movements that the count missed.
+    /// Whether the stock in `shows` is wrong, and the error is exactly the sum of the movements
+    /// that the stock count missed and that were therefore applied twice.
     pub fn is_explained(&self, shows: &Shows) -> bool {
         let twice = self.missed.iter().fold(0_i64, |sum, (_, delta)| sum.saturating_add(*delta));
         twice != 0 && shows.agreed() == Some(self.stock.saturating_add(twice))
     }
 }
 
-/// Returns the number of items found, if `booking` is a count.
+/// Returns the number of items found, if `booking` is a stock count.
 pub(super) fn pieces_found(booking: &Booking) -> Option<i64> {
     let Booking { what: What::Counted(delta), dot, held, .. } = booking else { return None };
     let Shows::One(stock) = held.shows else { return None };
     match held.dots.as_slice() {
         [only] if only == dot => Some(stock),
-        // The count lost to a later timestamp, so the record still shows the stock before the
-        // count.
+        // Last-writer-wins discarded this write, because the record has a later timestamp. The
+        // record thus still shows the stock from before the stock count, so add the correction.
         [_] => Some(stock.saturating_add(*delta)),
-        // Siblings survive a count only if write numbers are reused. Treat it as a plain movement.
+        // A stock count replaces all versions at its warehouse, unless write numbers are reused
+        // (`number-once` is off). In that case, treat it as a plain movement.
         _ => None,
     }
 }

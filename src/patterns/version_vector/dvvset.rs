@@ -1,16 +1,20 @@
 //! Dotted version vector sets (DVVSets), which keep all concurrent values of a record under one
 //! vector (Almeida, Baquero, Gonçalves, Preguiça and Fonte 2012, 2014).
 //!
+//! A *dot* identifies one write: `a3` is the third write at replica `a`. A set has one entry per
+//! replica, of the form (replica, number of writes, surviving values):
+//!
 //! ```text
 //! {(a, 3, [v5, v2]), (b, 1, [])}      the dots a1, a2, a3 and b1 have been seen;
 //!                                     v5 is a3, v2 is a2, and a1 and b1 have been overwritten
 //! ```
 //!
-//! An entry holds its replica's most recent values, newest first, so their dots are implicit. If
-//! one replica accepts two writes with the same context, the values become siblings, whereas a
-//! plain version vector would treat the later write as a successor of the earlier one. The
-//! *anonymous list* holds the values that have no dot: client values that are not stored yet, and
-//! the results of reconciliation.
+//! An entry holds its replica's most recent values, newest first, so their dots follow from the
+//! entry's count and need not be stored. A write's *context* is the version vector that its client
+//! had read. If one replica accepts two writes with the same context, both values are kept as
+//! siblings, whereas a plain version vector would treat the later write as a successor of the
+//! earlier one. The *anonymous list* holds the values that have no dot: client values that are not
+//! stored yet, and the results of reconciliation.
 //!
 //! ```
 //! use patternscope::patterns::version_vector::dvvset::DvvSet;
@@ -166,7 +170,8 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         }
     }
 
-    /// Stores a client's single value as the first write at replica `id`.
+    /// Stores a client's single value as a write at replica `id`, when the replica has no set for
+    /// this record yet.
     ///
     /// # Panics
     ///
@@ -198,15 +203,16 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         DvvSet::with_context(&self.join(), make(self.values().collect()))
     }
 
-    /// Returns the newest value, where `at_most(a, b)` means that `a` is not newer than `b`. The
-    /// last of several equal values wins. Only each replica's latest write is considered, because
-    /// its earlier writes cannot be newer. Returns `None` if the set has no values.
+    /// Returns the newest value, or `None` if the set has no values. `at_most(a, b)` must return
+    /// whether `a` is not newer than `b`. Among equally new values, the last one examined wins. Of
+    /// each replica's values, only the latest write is considered, because its earlier writes
+    /// cannot be newer.
     pub fn last(&self, at_most: impl Fn(&V, &V) -> bool) -> Option<&V> {
         self.newest(at_most).map(|(_, value)| value)
     }
 
-    /// Returns a set that keeps only the newest value, in its original entry. See
-    /// [`last`](Self::last).
+    /// Applies last-writer-wins: returns a set that keeps only the newest value, in its original
+    /// entry. See [`last`](Self::last).
     pub fn lww(&self, at_most: impl Fn(&V, &V) -> bool) -> Self {
         let Some((id, value)) = self.newest(at_most) else { return self.clone() };
         let mut set = DvvSet::with_context_list(&self.join(), Vec::new());
@@ -275,11 +281,11 @@ impl<I: Ord + Copy, V: Clone + Ord> DvvSet<I, V> {
     }
 }
 
-/// Merges two entries of one replica. A value survives if both entries have it, or if its dot is
-/// above the other entry's count.
+/// Merges two entries of the same replica. A value survives if both entries have it, or if the
+/// other entry has never seen it (its write number is above that entry's count).
 fn merged<I: Copy, V: Clone>(a: &Entry<I, V>, b: &Entry<I, V>) -> Entry<I, V> {
     let (newer, older) = if a.count >= b.count { (a, b) } else { (b, a) };
-    // The highest dot that an entry knows to be overwritten.
+    // Returns the highest write number that an entry knows to be overwritten.
     let gone = |entry: &Entry<I, V>| entry.count - entry.values.len() as u64;
     let keep = newer.count - gone(newer).max(gone(older)).min(newer.count);
     let values = newer.values.iter().take(keep as usize).cloned().collect();

@@ -1,6 +1,8 @@
-//! The fields of node state that link digests hash.
+//! Lists the fields of a node's state that are hashed into a run's digest, the checksum that shared
+//! links carry.
 //!
-//! Stored links depend on these lists: leave a new field out, and list a new variant last.
+//! Changing these lists would invalidate the digests in existing links. Do not list a new field,
+//! and list a new enum variant last.
 
 use super::clerk::{Clerk, Reading};
 use super::dvvset::{DvvSet, Entry};

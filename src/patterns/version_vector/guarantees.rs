@@ -1,4 +1,7 @@
 //! The pattern's guarantees, the settings under which they apply, and their model checks.
+//!
+//! A *movement* is a delivery or a shipment. *Siblings* are conflicting versions that a warehouse's
+//! record holds side by side.
 
 use super::counts::Count;
 use super::message::Shows;
@@ -35,8 +38,8 @@ pub const STOCK: &str = "stock";
 
 pub(super) fn all() -> Vec<Property<VersionVectors>> {
     vec![
-        // The first four only need checking after a note, because records change only in such
-        // steps.
+        // The first four depend only on the history (`of_history`), so they are checked only when a
+        // note changes it. That suffices, because every step that changes a record emits a note.
         guarantee(KEEPS, Always, no_lost_update).of_history().given(nothing_lost),
         guarantee(TRUE_CONFLICTS, Always, no_false_conflict).of_history().given(not_pruned),
         guarantee(GROWS, Always, grows).of_history().given(not_pruned),
@@ -50,9 +53,10 @@ pub(super) fn all() -> Vec<Property<VersionVectors>> {
     ]
 }
 
-/// Returns the reason why `guarantee` does not apply to this run, if there is one. A count that
-/// missed an earlier write cannot be merged correctly under any settings. A later count that has
-/// seen every write repairs the final stock.
+/// Returns the reason why `guarantee` does not apply to this run, if there is one. A physical stock
+/// count that missed an earlier write cannot be merged correctly under any settings (see
+/// `counts.rs`). Any such stock count excuses `COUNTED`. Only the last one can excuse `STOCK`,
+/// because a later stock count that has seen every write repairs the final stock.
 pub(super) fn excuse(world: &World<VersionVectors>, guarantee: &str) -> Option<String> {
     let counts = world.history().counts();
     let missed = |count: &Count| !count.missed.is_empty();
@@ -127,8 +131,8 @@ pub(super) fn agree(lesson: &VersionVectors, world: &World<VersionVectors>) -> b
     all.all(|record| Some(record) == first)
 }
 
-/// Whether all warehouses have the same versions and vectors. The entries' timestamps may differ,
-/// because they are only used for pruning and are never displayed.
+/// Whether all warehouses have the same versions and vectors. Unlike `agree`, this ignores
+/// `Record::ages`, because those times are only used for pruning and are never displayed.
 pub(super) fn have_same_versions(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool {
     let mut all = all_warehouses(lesson, world).map(|(_, one)| &one.record.kind);
     let first = all.next();
@@ -270,9 +274,10 @@ const BLIND: &[&str] = &["in.K1.A.10", "in.K1.A.20", "look.K1.A", "out.K1.A.5", 
 const CHAIN: &[&str] = &["receive.A.20", "sync.A", "receive.B.10", "sync.B", "ship.C.30", "sync.C"];
 const LAST: &[&str] = &["ship.A.1", "ship.B.1", "sync.A"];
 
-/// The model checks: exhaustive proofs, and shortest counterexamples where a guarantee does not
-/// apply. Periodic syncs are off so that runs terminate. Commands keep their order, but each may
-/// happen at any time. Messages may arrive in any order, before or after later commands.
+/// The model checks. Each either proves a guarantee by exhaustive search, or finds the shortest
+/// counterexample under settings that break the guarantee. Periodic syncs are off so that runs
+/// terminate. Commands keep their order, but each may happen at any time. Messages may arrive in
+/// any order, before or after later commands.
 pub(super) const CHECKS: &[Check] = &[
     holds(check("keeps"), "warehouses=2&sync=off", CONFLICT, BOTH, KEEPS, 125),
     holds(check("counted"), "warehouses=2&sync=off&scheme=dotted", CONFLICT, BOTH, COUNTED, 125),

@@ -1,9 +1,11 @@
-//! The true causal history of every version, as a set of writes, for checking the guarantees.
+//! Tracks the true causal history of every version, as the ground truth for checking the
+//! guarantees.
 //!
-//! The histories are computed without using any vector. A version's past consists of the version
-//! itself, the versions that its writer had read, and their pasts. A warehouse has seen the
-//! versions in its own record and in the records that it received, along with their pasts. Every
-//! scheme is held to the same standard: a record must hold exactly the seen versions that are not
+//! Each write creates one version, and a `Dot` identifies both. The histories are plain sets of
+//! dots, computed without using any vector. A version's *past* consists of the version itself, the
+//! versions that its writer had read, and their pasts. A warehouse has *seen* the versions in its
+//! own record and in the records that it received, along with their pasts. The same condition is
+//! checked under every versioning scheme: a record must hold exactly the seen versions that are not
 //! in the past of another seen version.
 
 use super::counts::{Count, Due, pieces_found};
@@ -14,12 +16,13 @@ use crate::sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
 /// A set of writes.
 pub type Dots = SortedSet<Dot>;
 
-/// The acknowledged writes and their outcomes.
+/// The acknowledged writes of a run, their causal pasts, and the anomalies found so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     pasts: SortedMap<Dot, Dots>,
     deltas: SortedMap<Dot, i64>,
-    /// The requests that have been recorded. Each counts once, even if it was recorded repeatedly.
+    /// The write requests that a warehouse has stored. A request counts toward the correct stock
+    /// only once, even if a duplicate of it was stored again.
     requests: SortedSet<OpId>,
     reads: SortedMap<OpId, Vec<Dot>>,
     counts: Vec<Count>,
@@ -30,7 +33,8 @@ pub struct History {
     fallen: Option<(NodeId, Vector, Vector)>,
     /// The writes that some warehouse lost.
     losses: SortedSet<Dot>,
-    /// The pairs of versions that were in a false conflict.
+    /// The pairs (old, new) of versions that a record held side by side although the writer of the
+    /// new one had read the old one. This is called a false conflict.
     false_ones: SortedSet<(Dot, Dot)>,
     picks: u32,
     conflicts: u32,
@@ -66,7 +70,8 @@ impl History {
         match what {
             What::Movement(delta) | What::Counted(delta) => {
                 if self.requests.insert(*op) {
-                    // A reused dot already has a movement, so add to it.
+                    // If the `number-once` rule is off, a warehouse can reuse a dot that already
+                    // has a movement. Add to that movement instead of replacing it.
                     let all = self.deltas.entry(*dot).or_insert(0);
                     *all = all.saturating_add(*delta);
                     self.add_to_counts(*op, *dot, *delta);
@@ -91,7 +96,8 @@ impl History {
         self.counts.push(Count { dot, stock, included: self.deltas.clone(), missed, in_flight });
     }
 
-    /// Adds a clerk's movement to the counts that were made while it was in flight.
+    /// Adds a clerk's movement to every stock count that was made while the clerk's request was in
+    /// flight. The counted stock already reflected the movement, but the warehouse had not seen it.
     fn add_to_counts(&mut self, op: OpId, dot: Dot, delta: i64) {
         for count in self.counts.iter_mut().filter(|count| count.in_flight.contains(&op)) {
             *count.included.entry(dot).or_insert(0) += delta;
@@ -116,8 +122,8 @@ impl History {
         pasts.flatten().copied().collect()
     }
 
-    /// Adds `news` to the writes that `who` has seen, and checks its record against the true
-    /// history.
+    /// Adds `news` and their pasts to the writes that `who` has seen. Then checks its record,
+    /// `held`, for lost updates, false conflicts and a vector that went backward.
     fn check_record(&mut self, who: NodeId, news: &[Dot], held: &Held) {
         let news = self.union(news);
         let heard = self.heard.entry(who).or_default();
@@ -148,7 +154,7 @@ impl History {
         }
     }
 
-    /// Whether `old` is in the past of `new`.
+    /// Whether `old` is in the past of `new`. A version is in its own past.
     pub fn is_past(&self, old: Dot, new: Dot) -> bool {
         self.pasts.get(&new).is_some_and(|past| past.contains(&old))
     }
@@ -171,17 +177,19 @@ impl History {
         self.pasts.keys().copied()
     }
 
-    /// Returns every acknowledged movement.
+    /// Returns every acknowledged movement (delivery, shipment or stock count correction) as its
+    /// change in stock, keyed by its write.
     pub fn movements(&self) -> &SortedMap<Dot, i64> {
         &self.deltas
     }
 
-    /// Returns the correct stock: the latest count, or else `opening`, plus every later movement.
+    /// Returns the correct stock: the result of the latest stock count, or `opening` if there was
+    /// none, plus every later movement.
     pub fn due(&self, opening: i64) -> i64 {
         self.due_of_all(opening).stock
     }
 
-    /// Returns the correct stock, with the count that it is based on.
+    /// Returns the correct stock, with the stock count that it is based on.
     pub(super) fn due_of_all(&self, opening: i64) -> Due {
         self.due_among(opening, &|_| true)
     }

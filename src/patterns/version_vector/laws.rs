@@ -1,4 +1,5 @@
-//! Checks that syncing the current records is commutative, associative and idempotent.
+//! Checks that merging the warehouses' current records (`Record::sync`) is commutative, associative
+//! and idempotent.
 
 use super::VersionVectors;
 use super::algorithm::Line;
@@ -8,8 +9,8 @@ use super::text::broken;
 use super::vectors::{Compare, by_sum, occurred};
 use crate::sim::World;
 
-/// Checks the three laws on all pairs and triples of distinct records, using the warehouses' own
-/// sync.
+/// Checks the three laws on all pairs and triples of the distinct records, with the same merge and
+/// vector comparison that the warehouses use.
 pub(super) fn check_sync_laws(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
@@ -32,8 +33,8 @@ pub(super) fn check_sync_laws(
             if ab != ba {
                 return Err(broken::order([a, b], &ab, &ba));
             }
-            // Sync each operand again, on either side. This checks both idempotence and
-            // associativity.
+            // Merging `a` or `b` into the result again, in either order, must change nothing. This
+            // checks idempotence, and also associativity for triples that repeat a record.
             if [a, b].iter().any(|again| synced(again, &ab) != ab || synced(&ab, again) != ab) {
                 return Err(broken::repeated([a, b]));
             }

@@ -1,4 +1,7 @@
-//! The pseudocode listing for every scheme and every conflict resolution rule.
+//! The pseudocode listing for every versioning scheme and every conflict resolution rule.
+//!
+//! A trailing `# id` gives a line the id of a `Line`. `# +id` marks a further line that belongs to
+//! it, and `# -id` marks the code that replaces it while it is switched off.
 
 use super::algorithm::{ASIDES, Line, RULES, switched_off};
 use super::{Scheme, VersionVectors};

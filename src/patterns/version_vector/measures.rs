@@ -1,11 +1,13 @@
-//! The metrics of a run, their theoretical values, and sweeps of vector size and sync traffic.
+//! The metrics of a run, their theoretical values, and the sweeps (series of runs over the values
+//! of one setting) that measure vector size and sync traffic.
 
 use super::message::{Message, Shows};
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
 use crate::lesson::phrase::said_of;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 
-/// Returns the metrics of a run. Stocks come from the warehouses that are up at the end.
+/// Returns the metrics of a run. The stock metrics consider only the warehouses that are up at the
+/// end.
 pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) -> Vec<Metric> {
     let (world, history) = (run.world, run.world.history());
     let due = history.due(lesson.opening);
@@ -55,9 +57,10 @@ pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
-/// Returns the expected vector size after every warehouse has written and a final write has
-/// replaced all versions: 12 bytes per warehouse. A timestamp with its writer takes 12 bytes in
-/// total.
+/// Returns the expected value of the `vector_bytes` metric, for settings in which every warehouse
+/// writes and a final write replaces all versions. The one remaining vector then takes 12 bytes per
+/// warehouse. Under last-writer-wins, the timestamp and its writer take 12 bytes in total. For
+/// other settings the result is empty.
 pub(super) fn theory(lesson: &VersionVectors) -> Vec<Theory> {
     let settles = lesson.workload == Workload::Busy
         && lesson.sync.is_some()

@@ -1,4 +1,9 @@
-//! Messages, timers, commands and notes. Their wording is in `text/`.
+//! The messages, timers and user commands of the version vector pattern, and the notes that nodes
+//! report. The text that learners see for them is in `text/`.
+//!
+//! A *movement* is a delivery or a shipment. A *dot* is the id of a write and of the version that
+//! it creates. *Siblings* are conflicting versions that a record holds side by side. A *context* is
+//! the version vector that a writer had read.
 
 use super::record::{Record, Tag};
 use super::vectors::Occurred;
@@ -19,17 +24,18 @@ pub struct Revision {
 pub enum Message {
     /// The sender's record as of `revision`.
     Sync { record: Record, revision: Revision },
-    /// Replies to a `Sync` whose sender was behind, with the merged record as of `revision`. It
-    /// also acknowledges the revision `heard`.
+    /// Replies to a `Sync` whose sender was behind. It carries the merged record and that record's
+    /// `revision`, and acknowledges the `Sync`, whose revision was `heard`.
     Back { record: Record, revision: Revision, heard: Revision },
     /// Acknowledges the record with this `revision`.
     Have { revision: Revision },
     /// A clerk's read request (`Get` in the pseudocode).
     Look { op: OpId },
-    /// The reply to a read: the versions, their resolved value and the causal context.
+    /// The reply to a read: the versions, their resolved value (`None` if they need manual
+    /// resolution) and the causal context.
     Stock { op: OpId, versions: Vec<Version>, value: Option<Value>, context: Vector },
-    /// A clerk's write request (`Put`): applies `delta` to `base` and replaces what `context`
-    /// covers.
+    /// A clerk's write request (`Put` in the pseudocode). The new version is `base` with the stock
+    /// changed by `delta`, and it replaces the versions that `context` covers.
     Book { op: OpId, delta: i64, base: Value, context: Option<Vector> },
     /// Acknowledges a write.
     Booked { op: OpId, dot: Dot },
@@ -51,8 +57,9 @@ impl Message {
         matches!(self, Message::Sync { .. } | Message::Back { .. } | Message::Have { .. })
     }
 
-    /// Returns the total size in bytes: a 24-byte header (from, to, kind, item), 6 per revision or
-    /// operation id, 12 per dot, 8 per movement, and the payload.
+    /// Returns the total size in bytes: a 24-byte header (sender, receiver, message kind and item
+    /// id), 6 per revision or operation id, 12 for a `dot` field, 8 for a `delta` field, and the
+    /// size of any records, values and vectors.
     pub fn bytes(&self) -> u64 {
         let carried = match self {
             Message::Sync { record, .. } => 6 + record.bytes(),
@@ -111,7 +118,7 @@ pub enum Shows {
 }
 
 impl Shows {
-    /// Returns the stock if there is only one, or if all sibling versions have the same.
+    /// Returns the stock if there is only one, or if all siblings have the same stock.
     pub(super) fn agreed(&self) -> Option<i64> {
         match self {
             Shows::One(stock) => Some(*stock),
@@ -149,11 +156,11 @@ pub enum What {
 /// The versions that a writer had read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Read {
-    /// None, or the write carries no context.
+    /// The writer had read nothing, or the write carries no context. This is a blind write.
     Nothing,
     /// These versions, read locally at the warehouse.
     Here(Vec<Dot>),
-    /// The versions that the clerk had read before it sent the write.
+    /// The versions that a clerk had read before it sent the write. `Note::Sends` lists them.
     Before,
 }
 
@@ -168,7 +175,8 @@ pub struct Booking {
     pub by: Writer,
     /// The version's dot.
     pub dot: Dot,
-    /// The version's timestamp, vector or dot, or `None` if the write was discarded immediately.
+    /// The version's timestamp, vector or dot, depending on the scheme. It is `None` if the write
+    /// was discarded immediately.
     pub tag: Option<Tag>,
     /// The versions that the writer had read.
     pub read: Read,
@@ -194,7 +202,7 @@ pub enum By {
 pub struct Comparison {
     /// The sender.
     pub from: NodeId,
-    /// The received record's relation to the local one, by vector or else by timestamp.
+    /// The received record's relation to the local one, as judged on the basis `by`.
     pub found: Occurred,
     /// The basis of the comparison.
     pub by: By,
@@ -243,7 +251,8 @@ pub enum Note {
     Again { dot: Dot },
     /// A shipment of `asked` items was rejected, because the node knows of only `known` items.
     TooFew { asked: i64, known: i64 },
-    /// A user asked to resolve a conflict, but there is none.
+    /// A user asked to resolve a conflict, but there is none. `has` is the number of versions in
+    /// the record.
     NoConflict { has: usize },
     /// A user asked to keep the version `wanted`, but the record holds only the versions in `has`.
     NoSuch { wanted: Dot, has: Vec<Dot> },
@@ -253,13 +262,15 @@ pub enum Note {
     Pushed { to: Vec<NodeId>, held: Held },
     /// The warehouse received a record and compared it with its own.
     Compared(Comparison),
-    /// The entries of the warehouses in `gone` were pruned.
+    /// The entries of the warehouses in `gone` were pruned. `vector` is the record's vector
+    /// afterward.
     Pruned { gone: Vec<NodeId>, vector: Vector },
     /// The warehouse restarted.
     Booted { held: Held },
-    /// A clerk received the versions and the context of a record.
+    /// A clerk received the reply to its read from the warehouse `at`.
     HasRead { at: NodeId, held: Held },
-    /// A clerk sent a write after reading the versions in `read`. A blind write has no `context`.
+    /// A clerk sent a write to the warehouse `at`, after reading the versions in `read`. A blind
+    /// write has no `context`.
     Sends { op: OpId, at: NodeId, delta: i64, read: Vec<Dot>, context: Option<Vector> },
     /// A clerk received the acknowledgment of its write.
     Confirmed { op: OpId, dot: Dot },

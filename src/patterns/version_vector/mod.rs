@@ -10,11 +10,12 @@
 //!  every movement counts once: 100 + 20 + 10 − 40 = 90, at [2, 1, 0], which descends from both
 //! ```
 //!
-//! A version vector has an entry for each replica that coordinates writes to the record. It is not
-//! an event clock (Parker and others 1983). Conflicting versions stay in the record as siblings
-//! until they are replaced by a write whose author had read them. In the meantime, a resolution
-//! rule derives a stock from them. Dotted version vectors (Almeida and others 2014) also
-//! distinguish concurrent writes that two clients make through the same replica.
+//! A version vector has an entry for each replica that accepts writes to the record. Unlike a
+//! vector clock, it counts only those writes and not every event (Parker and others 1983).
+//! Conflicting versions stay in the record as *siblings* until they are replaced by a write whose
+//! author had read them. In the meantime, a resolution rule derives a stock from them. Dotted
+//! version vectors (Almeida and others 2014) also distinguish concurrent writes that two clients
+//! make through the same replica.
 //!
 //! The core logic is public and pure: [`vectors`] compares, merges and prunes plain version
 //! vectors, [`dvvset`] implements dotted version vectors, and [`resolve`](mod@resolve) has the
@@ -77,17 +78,18 @@ settings! {
         scheme: Scheme, default(|_| Value::Choice(Scheme::VersionVector.word()));
         /// The conflict resolution rule.
         resolve: Resolve, when(by_vectors);
-        /// The mean interval between sync rounds.
+        /// The mean interval between periodic sync rounds, or `None` if they are off.
         sync: Option<Span>, range(|_| (50_000, 5_000_000)),
             default(|_| Value::Span(Span::seconds(1)));
         /// Whether a write carries the causal context that its writer had read.
         context: CausalContext;
     }
     and {
-        /// Maximum number of entries in a vector.
+        /// Maximum number of entries in a vector, beyond which the oldest are pruned. `None` if the
+        /// `prune` setting is off.
         prune: Option<u16> = number("prune").or_off().range(|_| (2, 10)).default(|_| Value::Off)
             .when(by_vectors), |it: &Values| it.number_or_off("prune").map(|most| most as u16);
-        /// Number of clerks.
+        /// Number of clerks, the clients that read and write through a warehouse.
         clerks: u16 = number("clerks").range(|_| (0, 3)).default(|_| Value::Number(0)),
             |it: &Values| it.count("clerks") as u16;
         /// The stock at the start.
@@ -96,36 +98,41 @@ settings! {
         /// The scripted workload.
         workload: Workload = Workload::param(said_of("workload", SETTINGS)).group(Group::More),
             |it: &Values| it.choice("workload");
-        /// The distribution of delays.
+        /// The probability distribution of message delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
-        /// The mean one-way delay.
+        /// The mean one-way message delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(5))), |it: &Values| it.span("delay");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
-        /// A deliberately omitted rule, under its name from the first release.
+        /// The rule that the `mistake` setting deliberately leaves out. That setting dates from the
+        /// first release, and `off` is the general way to disable a rule.
         mistake: Mistake = Param::mistake::<Mistake>()
             .offering(|values, word| Mistake::of(word).is_some_and(|it| it.matters(values))),
             |it: &Values| it.choice("mistake");
     }
     so {
-        /// The sync round limit, high enough to converge at this loss rate even with an unfavorable
-        /// seed. It only ends runs that cannot converge.
+        /// Number of sync periods for which a run continues once only periodic syncs remain. It is
+        /// high enough for the warehouses to converge at this loss rate even with an unfavorable
+        /// seed, so it only cuts off runs that cannot converge.
         rounds: u32 = rounds;
     }
 }
 
-/// Builds the parameter for a numeric setting whose type does not define one.
+/// Builds the parameter for the numeric setting `id`, with its label and description from
+/// `SETTINGS`.
 fn number(id: &str) -> Param {
     u32::param(said_of(id, SETTINGS))
 }
 
-/// Whether the scheme uses vectors. Timestamps are totally ordered, so they never conflict.
+/// Whether the scheme uses vectors. Last-writer-wins uses timestamps instead, which are totally
+/// ordered, so it has no conflicts to resolve and no vectors to prune.
 fn by_vectors(values: &Values) -> bool {
     values.choice::<Scheme>("scheme") != Scheme::LastWriterWins
 }
 
-/// Returns the sync round limit. It allows for 50% message loss in each direction, and for a slow
-/// warehouse that syncs ten times less often.
+/// Returns the limit on sync rounds: 40, plus 8 per percentage point of message loss (`loss` is in
+/// tenths of a percent). This allows for 50% loss in each direction, and for a slow warehouse that
+/// syncs ten times less often.
 fn rounds(values: &Values) -> u32 {
     const ENOUGH: u32 = 40;
     ENOUGH + 8 * values.count("loss").div_ceil(10)
@@ -189,8 +196,10 @@ impl Mistake {
         match self {
             Mistake::None => true,
             Mistake::SumStocks | Mistake::PreferOwn => by_vectors(values),
-            // This mistake matters only if a write can miss a version. A warehouse's own write has
-            // read every version, unless siblings await manual resolution.
+            // Replacing all versions only makes a difference if a writer may not have read them
+            // all. That happens with clerks, with writes that omit their context, and while
+            // siblings await manual resolution. Otherwise a warehouse's own write has read every
+            // version.
             Mistake::ReplaceAll => {
                 let waits = values.choice::<Resolve>("resolve") == Resolve::KeepSiblings;
                 let off = off::<Line>(&algorithm::RULES, values);
@@ -205,7 +214,8 @@ impl Mistake {
 
 const WORDS: Experiments = Experiments(EXPERIMENTS);
 
-/// The experiments: a link for every claim and every broken rule, in claim order.
+/// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed
+/// by links that each break one rule.
 const PRESETS: &[Preset] = &[
     WORDS.claim(
         1,
@@ -331,7 +341,8 @@ const ABOUT: About = About {
     ],
 };
 
-/// Returns the argument for the size of a movement, with `usual` as the form's default.
+/// Returns the command argument for the number of items in a movement. `usual` is the value that
+/// the command's form suggests.
 const fn items(usual: i64) -> ArgSpec {
     ArgSpec { label: text::ITEMS, kind: ArgKind::Number(1, 1_000, usual) }
 }
@@ -339,13 +350,15 @@ const fn items(usual: i64) -> ArgSpec {
 const THROUGH: ArgSpec = ArgSpec { label: text::WAREHOUSE, kind: ArgKind::Node("warehouse") };
 const VERSION: ArgSpec = ArgSpec { label: text::VERSION, kind: ArgKind::Row(text::VERSION, "A.2") };
 
-/// Returns the argument for the result of a stock count, with `usual` as the form's default.
+/// Returns the command argument for the result of a stock count. `usual` is the value that the
+/// command's form suggests.
 const fn counted(usual: i64) -> ArgSpec {
     ArgSpec { label: text::COUNTED, kind: ArgKind::Number(0, 10_000, usual) }
 }
 
-/// Rows of (minimum opening stock, arguments of a clerk's movement, argument of a count), so that
-/// the forms' defaults suit the opening stock.
+/// Command arguments whose suggested values suit the opening stock. Each row is (minimum opening
+/// stock, the warehouse and amount of a movement, the result of a stock count). The first row whose
+/// minimum is met applies.
 static AMOUNTS: [(i64, [ArgSpec; 2], ArgSpec); 4] = [
     (90, [THROUGH, items(20)], counted(90)),
     (20, [THROUGH, items(5)], counted(20)),
@@ -387,7 +400,7 @@ impl Lesson for VersionVectors {
     }
 
     fn study() -> Study {
-        // Every warehouse writes, so that every vector has all its entries.
+        // In the busy workload every warehouse writes, so the vectors grow to their full size.
         Study { compare: Some("scheme"), measure: "workload=busy&sync=200ms" }
     }
 
@@ -401,7 +414,8 @@ impl Lesson for VersionVectors {
 
     fn new(values: &Values) -> VersionVectors {
         let set = VersionVectors::set(values);
-        // Switching off `keep-both` selects last-writer-wins.
+        // Switching off the `keep-both` rule, which keeps concurrent versions as siblings, is
+        // equivalent to selecting last-writer-wins.
         let scheme = match set.is_enabled(Line::KeepBoth) {
             true => set.scheme,
             false => Scheme::LastWriterWins,

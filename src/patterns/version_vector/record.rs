@@ -1,7 +1,8 @@
 //! A warehouse's stock record under each of the three versioning schemes.
 //!
-//! The table shows each scheme's record after concurrent writes: a stock of 130 at warehouse A and
-//! of 60 at B. A bar separates concurrent versions (siblings).
+//! The table shows each scheme's record after two concurrent writes: a stock of 130 at warehouse A
+//! and of 60 at B. `|` separates concurrent versions (siblings). `A:2` is a *dot*, the id of the
+//! second write that warehouse A accepted (coordinated).
 //!
 //! ```text
 //! last-writer-wins   130 by A at 18ms                          the later time replaces the earlier
@@ -44,7 +45,8 @@ pub struct Record {
     pub warehouses: u16,
     /// The versions.
     pub kind: Kind,
-    /// The local time of each warehouse's last write. It is only used for pruning.
+    /// For each warehouse's vector entry, the time of that warehouse's last write by its own clock.
+    /// It is only used for pruning.
     pub ages: SortedMap<NodeId, LocalTime>,
 }
 
@@ -55,7 +57,8 @@ pub enum Tag {
     Time(LocalTime),
     /// The version vector.
     Vector(Vector),
-    /// The dot of the write, if all versions share one vector.
+    /// The dot of the write. The dotted scheme uses this, because all of its versions share one
+    /// vector.
     Dot(Dot),
 }
 
@@ -76,7 +79,7 @@ pub struct Write {
     pub version: Version,
     /// The causal context that the writer had read, or `None` for a blind write.
     pub context: Option<VectorClock>,
-    /// The coordinator's local time.
+    /// The local time at the warehouse that accepts the write.
     pub at: LocalTime,
 }
 
@@ -107,8 +110,9 @@ impl Record {
         self.versions().into_iter().map(|version| version.dot).collect()
     }
 
-    /// Returns the causal context, which a reader passes with its next write. Last-writer-wins
-    /// keeps no counts, so its context is a vector of zero warehouses.
+    /// Returns the causal context: the record's version vector, which a reader passes with its next
+    /// write. Last-writer-wins keeps no vector, so its context is an empty vector with `warehouses`
+    /// set to 0.
     pub fn context(&self) -> Vector {
         let counts = match &self.kind {
             Kind::Newest(_) => return Vector::default(),
@@ -143,7 +147,8 @@ impl Record {
         Vector::new(self.warehouses, counts.clone())
     }
 
-    /// Stores a write. Under last-writer-wins, a write with an older timestamp is discarded.
+    /// Stores a write. Under last-writer-wins, the write is discarded if its timestamp is older
+    /// than that of the stored version.
     pub fn write(&mut self, write: Write) {
         let Write { version, context, at } = write;
         let Dot { who, count } = version.dot;
@@ -159,8 +164,8 @@ impl Record {
             Kind::Dotted(set) => {
                 let known = count - 1;
                 if set.join().get(who) < known {
-                    // The coordinator's own entry was pruned, but it still knows its own write
-                    // count.
+                    // The writing warehouse's own entry was pruned. Restore it from the warehouse's
+                    // write count, so that `update_at` gives the new version the right dot.
                     let own: VectorClock = [(who, known)].into_iter().collect();
                     *set = set.sync(&DvvSet::with_context_list(&own, Vec::new()));
                 }
@@ -169,8 +174,8 @@ impl Record {
         }
     }
 
-    /// Merges `other` into this record. Versions that have their own vectors are compared with
-    /// `compare`.
+    /// Merges `other` into this record. `compare` orders two vectors, and is only used by the plain
+    /// version vector scheme.
     pub fn sync(&mut self, other: &Record, compare: Compare) {
         for (who, age) in &other.ages {
             let mine = self.ages.entry(*who).or_insert(*age);
@@ -195,8 +200,9 @@ impl Record {
         self.ages.insert(who, at);
     }
 
-    /// Prunes vector entries by `rule`, but keeps every entry that a version needs for its dot.
-    /// Returns the warehouses whose entries were removed.
+    /// Prunes vector entries by `rule`, but keeps the entry of the warehouse that wrote each
+    /// remaining version, because the version's dot refers to it. Returns the warehouses whose
+    /// entries were removed.
     pub fn prune(&mut self, rule: Pruning, now: LocalTime) -> Vec<NodeId> {
         let ages = (&self.ages, now);
         let mut gone = match &mut self.kind {
@@ -221,9 +227,9 @@ impl Record {
         gone
     }
 
-    /// Returns the size of the version metadata in bytes: 12 per timestamp with its writer, 12 per
-    /// vector entry and 8 per entry age. A version's dot is free, because it is also its movement's
-    /// id.
+    /// Returns the size of the version metadata in bytes: 12 for a timestamp and its writer, 12 per
+    /// vector entry, and 8 per time in `ages`. A version's dot adds nothing, because it is also the
+    /// id of the version's movement and is counted there.
     pub fn vector_bytes(&self) -> u64 {
         let entries = |vector: &Listed| 12 * vector.0.len() as u64;
         let tags = match &self.kind {

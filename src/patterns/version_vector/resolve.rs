@@ -1,7 +1,7 @@
 //! Conflict resolution: pure, deterministic rules that derive one stock from conflicting versions.
 //!
 //! The table applies each rule to two conflicting versions: A.2 (warehouse A's second write) and
-//! B.1.
+//! B.1. A *movement* is a delivery or a shipment.
 //!
 //! ```text
 //! opening 100      A.2: 130 = 100 + 20 + 10         B.1: 60 = 100 − 40
@@ -54,8 +54,8 @@ pub fn keep_highest<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
     versions.iter().copied().min_by_key(rank)
 }
 
-/// The broken resolution for when `movements-once` is off. It sums the versions' stocks, although
-/// each of them includes the opening stock.
+/// The deliberately broken resolution that applies if the `movements-once` rule is off. It sums the
+/// versions' stocks. Each of them includes the opening stock, so that is counted repeatedly.
 pub(super) fn sum_stocks(opening: i64, versions: &[&Version]) -> Value {
     let stock = versions.iter().fold(0_i64, |sum, one| sum.saturating_add(one.value.stock));
     Value { stock, ..merge_movements(opening, versions) }

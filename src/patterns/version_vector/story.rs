@@ -1,7 +1,8 @@
-//! The story of a conflict: its script, the conditions that trigger its parts, and its questions.
+//! The default story, in which two warehouses write concurrently: its script, the conditions that
+//! trigger its narrated parts, and the answers to its prediction questions.
 //!
-//! A part depends only on the events of the run, so it can narrate any run. The wording is in
-//! `text/story.rs`.
+//! Each part is a function that returns its text if it applies to the current step. A part depends
+//! only on the events of the run, so it can narrate any run. The wording is in `text/story.rs`.
 
 use super::algorithm::Line;
 use super::clerk::Reading;
@@ -40,7 +41,7 @@ fn ask(at: NodeId, command: Command) -> Intervention<VersionVectors> {
     Intervention::Command(at, command)
 }
 
-/// Number of writes before the conflict.
+/// Number of writes that the default script makes before the conflict is detected.
 const WRITES: usize = 3;
 
 /// The default script. A receives two deliveries while B ships. A syncs, B detects the conflict and
@@ -61,14 +62,15 @@ fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
             Span::ms(16),
             ask(last, Command::Sync),
         ),
-        // This last sync shows every warehouse that the others are up to date, so no later round is
-        // needed.
+        // From this last sync, the warehouses learn that their peers are up to date, so no periodic
+        // sync round is needed afterward.
         Cue::once(|now| settled(now) && writes(now) > WRITES, Span::ms(20), ask(A, Command::Sync)),
     ]
 }
 
-/// The busy script. Each warehouse records three movements, slightly after the previous warehouse.
-/// After all converge, the first warehouse records one more.
+/// The script for `workload=busy`. Each warehouse records three movements (deliveries or
+/// shipments), each slightly after the previous warehouse. After all converge, the first warehouse
+/// records one more.
 fn busy(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     const TURNS: u64 = 3;
     let mut cues = Vec::new();
@@ -95,8 +97,8 @@ fn got_merged_reply(now: &Now) -> bool {
     })
 }
 
-/// Whether all warehouses hold the same record after this step's sync, and at least one write
-/// exists.
+/// Whether this step merged a received record, all warehouses now hold the same record, and at
+/// least one write exists.
 fn settled(now: &Now) -> bool {
     compared(now).is_some()
         && now.world.history().booked_at().is_some()
@@ -108,7 +110,8 @@ fn writes(now: &Now) -> usize {
     now.world.history().acknowledged().count()
 }
 
-/// Whether `who` has just made a write that comes after the conflict.
+/// Whether `who` has just made a write, and it is later than the first `WRITES` writes, which cause
+/// the conflict.
 fn wrote_after_conflict(now: &Now, who: NodeId) -> bool {
     booked(now).is_some_and(|(at, _)| at == who) && writes(now) > WRITES
 }
@@ -147,8 +150,9 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
     ]
 }
 
-/// Runs in which the questions have different answers than in the story. Each link points to the
-/// event at which the question is asked.
+/// Runs in which a question has a different correct answer than in the default story. Each row
+/// gives the story part that asks, the index of the answer, and a link that opens at the event
+/// where the question is asked.
 pub(super) const ELSEWHERE: &[Elsewhere] = &[
     when("apart", 0, "mistake=compare-by-sum&at=2"),
     when("apart", 2, "scheme=last-writer-wins&at=2"),
@@ -215,7 +219,7 @@ fn concurrent_comparison<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> 
     })
 }
 
-/// Returns the movements that `id` has seen.
+/// Returns the change in stock of every movement that warehouse `id` has seen.
 fn movements(now: &Now, id: NodeId) -> Vec<i64> {
     let heard = now.world.history().heard(id);
     let all = now.world.history().movements();
@@ -227,7 +231,7 @@ fn due_at(now: &Now, id: NodeId) -> Due {
     now.world.history().due_at(now.protocol.opening, id)
 }
 
-// Writing.
+// Parts about writing.
 
 fn record(now: &Now) -> Option<String> {
     let text = || text::record(now.protocol, &at(now, A).record.context());
@@ -247,10 +251,11 @@ fn builds_on(now: &Now) -> Option<String> {
         return None;
     }
     let how = match tag {
-        // A pruned vector may not cover the older version's vector.
+        // A pruned vector may not cover the older version's vector, so the text must not cite the
+        // vector as evidence.
         Some(Tag::Vector(_)) if !now.protocol.is_enabled(Line::KeepEntries) => Builds::ItsWord,
-        // A vector whose own entry restarted from 1 may not cover the older version's vector
-        // either.
+        // The same holds if a warehouse lost its write counter in a crash and restarted its entry
+        // at 1.
         Some(Tag::Vector(vector)) if vector.counts.0.get(old.who) < old.count => Builds::ItsWord,
         Some(Tag::Vector(vector)) => Builds::Vector(vector),
         Some(Tag::Dot(_)) => Builds::ItsWord,
@@ -283,7 +288,7 @@ fn comparison_answer(now: &Now) -> Option<usize> {
     })
 }
 
-// Syncing.
+// Parts about syncing.
 
 fn sends(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
@@ -343,7 +348,7 @@ fn agreed(now: &Now) -> Option<String> {
     let held = now.protocol.held(at(now, A), A);
     let is_one = now.protocol.ids().all(|id| shows(now, id) == held.shows);
     // Once a user has discarded siblings, the sum of the movements no longer defines the right
-    // stock.
+    // stock, so the text does not judge it.
     let due = (history.picks() == 0).then(|| history.due_of_all(now.protocol.opening));
     Some(text::agree(now.protocol.warehouses, &held, is_one, due.as_ref()))
 }
@@ -372,7 +377,8 @@ fn replaces_all(now: &Now) -> Option<String> {
 
 // Versions in conflict.
 
-/// Returns the siblings of a version just after its write.
+/// Returns the dots of the other versions that the record holds right after the write `booking`.
+/// These are the new version's siblings.
 fn others(booking: &Booking) -> Vec<Dot> {
     booking.held.dots.iter().copied().filter(|dot| *dot != booking.dot).collect()
 }
@@ -428,8 +434,9 @@ fn lost(now: &Now) -> Option<String> {
     let (who, dot) = now.world.history().forgotten()?;
     let (lesson, record) = (now.protocol, &at(now, who).record);
     let left = record.dots();
-    // Blame no broken rule if a later write at the same warehouse hides the lost one, because that
-    // happens even with all rules on.
+    // With plain version vectors, a later write through the same warehouse counts in the same
+    // entry, so it seems to include the lost write. That happens even with all rules on, so check
+    // for it before blaming a rule that is off.
     let is_hidden = lesson.scheme == Scheme::VersionVector
         && left.iter().any(|later| later.who == dot.who && later.count > dot.count);
     let is_covered = record.context().counts.0.get(dot.who) >= dot.count;
@@ -477,7 +484,7 @@ fn clerk_reads(now: &Now) -> Option<String> {
     })
 }
 
-/// Returns a read result that two clerks have in common, if there is one.
+/// If two clerks have read the same versions, returns the read of one of them.
 fn same_reading<'m>(now: &Now<'m>) -> Option<&'m Reading> {
     // A crashed clerk has lost its cached read.
     let awake = now.world.nodes().filter(|(id, _)| now.world.slot(*id).status != Status::Down);
@@ -495,8 +502,9 @@ fn two_clerks(now: &Now) -> Option<String> {
     same_reading(now).map(|reading| text::two_clerks(&reading.versions))
 }
 
-/// Returns the answer index for which write survives: the clerk's write that was just stored, an
-/// earlier one at the same warehouse that the clerk had not read, or both.
+/// Returns the answer index for which of two writes survives. The later one is the clerk's write
+/// that was just stored. The earlier one went through the same warehouse, and the clerk had not
+/// read it.
 fn which_write_stays(now: &Now) -> Option<usize> {
     const BOTH: usize = 0;
     const THE_LATER: usize = 1;
@@ -545,11 +553,13 @@ fn oversold(now: &Now) -> Option<String> {
         Shows::Open(stocks) => stocks.iter().any(|stock| *stock < 0),
     };
     let who = now.protocol.ids().find(below)?;
-    // A wrongly merged count, or a delivery that has not arrived here, is not overselling.
+    // A record can be negative without overselling, because a stock count was merged wrongly or a
+    // delivery has not been synced here yet. Require that the true stock is negative too.
     if now.world.history().due(now.protocol.opening) >= 0 {
         return None;
     }
-    // A blind write checks only the opening stock.
+    // The text may say that each shipment was checked against the record only if the settings rule
+    // out blind writes, because a blind write is checked only against the opening stock.
     let VersionVectors { resolve, clerks, .. } = now.protocol;
     let has_looked = *clerks == 0
         && *resolve != Resolve::KeepSiblings
@@ -573,8 +583,8 @@ fn false_conflict(now: &Now) -> Option<String> {
     Some(text::false_conflict(who, old, new, is_pruned))
 }
 
-/// Describes a user's command as a sentence. Returns `None` if the command had no effect, so that
-/// the generic sentence reports it only as a request.
+/// Describes a user's command as a sentence that says it was carried out. Returns `None` if the
+/// command had no effect. A generic sentence is then used, which only says that it was requested.
 pub(super) fn tell(now: &Now) -> Option<String> {
     let (who, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
     let is_done = match command {

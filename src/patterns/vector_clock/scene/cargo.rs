@@ -1,4 +1,5 @@
-//! The content of messages in the scene.
+//! Builds the `Cargo` of a message: the label and the vector cells on the capsule that travels
+//! between two servers in the scene.
 
 use super::cells::number;
 use super::{SceneContext, color};
@@ -25,7 +26,8 @@ pub(super) fn cargo(ctx: &SceneContext<'_>, flight: Flight, body: &Body) -> Carg
             cargo
         }
         Body::Have { .. } => {
-            // With many servers, labeled ACKs would crowd out the state messages.
+            // With more than two servers, an ACK in flight gets no label, because the labels would
+            // crowd out the state messages.
             let is_routine =
                 ctx.lesson.servers > 2 && matches!(flight.progress, Progress::Moving(_));
             let label = if is_routine { "" } else { "ACK" };

@@ -1,4 +1,5 @@
-//! Draws a clock as a row of cells, and shortens numbers and labels to fit the available width.
+//! Draws a version vector (`PostClock`) as a row of cells, one per entry, and shortens numbers and
+//! labels to fit the available width.
 
 use super::color;
 use crate::draw::text::{self, MIN_SIZE, first_fitting};
@@ -13,21 +14,25 @@ const CELL_MIN: f64 = 20.0;
 pub(super) struct Columns {
     /// The entries that have a column.
     pub(super) slots: Vec<Slot>,
-    /// Number of entries that do not fit. If there are any, an extra column shows this number.
+    /// Number of entries that do not fit. If there are any, an extra column shows this number, as
+    /// in "+3".
     omitted: usize,
     left: f64,
     width: f64,
     gap: f64,
 }
 
-/// Returns the entries of all `clocks` and the `own` ones, which may still be unused.
+/// Returns the slots that need a column, sorted and without duplicates: those of all `clocks`, and
+/// those in `own`. The latter are the slots in which servers currently count, and may not appear in
+/// any clock yet.
 pub(super) fn slots(clocks: &[&PostClock], own: &[Slot]) -> Vec<Slot> {
     let used = clocks.iter().flat_map(|clock| clock.slots()).map(|(slot, _)| slot);
     used.chain(own.iter().copied()).collect::<SortedSet<Slot>>().into_iter().collect()
 }
 
 impl Columns {
-    /// Centers the columns in `area`, each at most `widest` wide.
+    /// Lays out the columns for `clocks` and for the slots in `own`. They are centered in `area`,
+    /// and each is at most `widest` wide.
     pub(super) fn new(clocks: &[&PostClock], own: &[Slot], area: Rect, widest: f64) -> Columns {
         let mut slots = slots(clocks, own);
         let values = clocks.iter().flat_map(|clock| clock.counts().entries());
@@ -44,7 +49,8 @@ impl Columns {
         Columns { slots, omitted, left, width, gap }
     }
 
-    /// Returns each entry with its cell in a row.
+    /// Returns each column's slot with the rectangle of its cell, for a row whose top edge is at
+    /// `top`.
     pub(super) fn cells(&self, top: f64, height: f64) -> impl Iterator<Item = (Slot, Rect)> {
         let slots = self.slots.iter().enumerate();
         slots.map(move |(place, slot)| (*slot, self.cell(place, top, height)))
@@ -54,7 +60,8 @@ impl Columns {
         Rect::new(self.left + place as f64 * (self.width + self.gap), top, self.width, height)
     }
 
-    /// Returns the names of the entries, centered on `y`, after `prefix` if that fits.
+    /// Returns the column labels, such as "S1", vertically centered on `y`. A label starts with
+    /// `prefix` if there is space for it.
     pub(super) fn names(&self, prefix: &str, y: f64) -> Vec<Item> {
         let name = |(slot, cell): (Slot, Rect)| {
             let new = if slot.life > 0 { "new" } else { "" };
@@ -66,7 +73,8 @@ impl Columns {
         self.cells(y, 0.0).map(name).collect()
     }
 
-    /// Returns the cells of `clock` as a row.
+    /// Returns the cells of `clock` as a row. The cells for which `is_filled` returns true are
+    /// highlighted with a solid color.
     pub(super) fn row(
         &self,
         key: &str,
@@ -89,7 +97,8 @@ impl Columns {
         self.cells(top, height).map(draw).chain(self.more(key, top, height)).collect()
     }
 
-    /// Returns the number of omitted entries at the end of a row, if there are any.
+    /// Returns the label at the end of a row that gives the number of omitted entries, such as
+    /// "+3", or `None` if all entries fit.
     pub(super) fn more(&self, key: &str, top: f64, height: f64) -> Option<Item> {
         let center = self.cell(self.slots.len(), top, height).center();
         let wordings: [&str; 2] = [&format!("+{}", self.omitted), "+"];
@@ -98,8 +107,9 @@ impl Columns {
     }
 }
 
-/// Formats `count` to fit the width `room` at the smallest font size. Repeatedly adding totals can
-/// produce numbers of any length.
+/// Formats `count` so that it fits the width `room` at the smallest font size, abbreviating it as
+/// in "12k" or "3e9" if necessary. With `merge=add`, repeated merges can produce numbers of any
+/// length.
 pub(super) fn number(count: i128, room: f64) -> String {
     let (sign, size) = (if count < 0 { "−" } else { "" }, count.unsigned_abs());
     let digits = size.to_string();
@@ -113,7 +123,8 @@ pub(super) fn number(count: i128, room: f64) -> String {
     first_fitting(&wordings, MIN_SIZE, room).to_string()
 }
 
-/// Returns "2 likes", or just the number if that is all that fits into `room`.
+/// Returns a like count with its unit, such as "2 likes", or just the number if that is all that
+/// fits the width `room`.
 pub(super) fn likes_within(count: i128, room: f64) -> String {
     let number = number(count, room);
     let unit = if count == 1 { "like" } else { "likes" };
@@ -125,7 +136,7 @@ pub(super) fn caption(start: Point, words: impl Into<String>, size: f64) -> Shap
     Shape::label(start, words, size).anchor(Anchor::Start)
 }
 
-/// Returns a thin line across an inset, `y` below its top.
+/// Returns a thin horizontal divider across the inset panel in `frame`, `y` below its top edge.
 pub(super) fn rule(frame: Rect, y: f64) -> Item {
     let line = Shape::line(&[frame.at(14.0, y), frame.at(frame.width - 14.0, y)]);
     Item::new("rule", frame).shape(line.stroke(Color::Edge, 1.0)).backdrop()

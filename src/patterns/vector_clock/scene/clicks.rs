@@ -1,4 +1,4 @@
-//! Likes and unlikes, and the hearts that represent them.
+//! Collects the likes and unlikes of a run, together called clicks, and draws them as hearts.
 
 use super::{SceneContext, color};
 use crate::draw::text::{self, MIN_SIZE};
@@ -15,13 +15,14 @@ pub(super) const HEART_MIN: f64 = 26.0;
 
 /// A like or an unlike that a server has counted.
 pub(super) struct Click<'s> {
-    /// The position among all clicks.
+    /// The 0-based index of this click among all clicks of the run.
     pub(super) index: usize,
     pub(super) event: u32,
     pub(super) user: &'s str,
     pub(super) server: NodeId,
     pub(super) slot: Slot,
-    /// The value of the click's entry after the click.
+    /// The 1-based number of this click within `slot`, which is the slot's count right after the
+    /// click.
     pub(super) ordinal: u64,
     pub(super) is_like: bool,
 }
@@ -45,12 +46,13 @@ pub(super) fn all<'s>(shot: &Shot<'s, VectorClocks>) -> Vec<Click<'s>> {
 }
 
 impl<'s> SceneContext<'s> {
-    /// Returns the clicks that `clock` covers, sorted by entry. `holder` is the clock's server.
+    /// Returns the clicks that the version vector `clock` includes, sorted by slot and then by
+    /// ordinal. `holder` is the server that `clock` belongs to.
     pub(super) fn clicks_in(&self, clock: &PostClock, holder: NodeId) -> Vec<&Click<'s>> {
         let mut found = SortedMap::new();
         for click in self.clicks.iter().filter(|it| it.ordinal <= clock.counts().get(it.slot)) {
-            // With a broken rule, two clicks can share a dot. The holder's own click then takes
-            // priority.
+            // If a rule is off, two clicks can have the same slot and ordinal. Keep only one of
+            // them, and prefer the one that `holder` counted itself.
             let dot = (click.slot, click.ordinal);
             if click.server == holder || !found.contains_key(&dot) {
                 found.insert(dot, click);
@@ -70,7 +72,8 @@ impl<'s> SceneContext<'s> {
 }
 
 impl Click<'_> {
-    /// Returns the key that lets the click's heart slide from one view of the inset to the next.
+    /// Returns the item key of the click's heart. The key is the same in every view of the inset
+    /// panel, so the heart slides to its new position when the view changes.
     pub(super) fn key(&self) -> String {
         format!("like-{}", self.index)
     }
@@ -106,7 +109,8 @@ pub(super) fn heart(
     Item::new(key, Rect::around(center, size, size)).shapes([outline, label])
 }
 
-/// Returns the hearts of `clicks` centered in `area`, or none if they would be too small.
+/// Returns the hearts of `clicks` in a row centered in `area`, or no hearts if they would be too
+/// small.
 pub(super) fn heart_row(
     clicks: &[&Click<'_>],
     area: Rect,
@@ -122,8 +126,8 @@ pub(super) fn heart_row(
     (0..).zip(clicks).map(|(place, click)| click.heart(key(click), center(place), size)).collect()
 }
 
-/// Makes an item invisible. It remains as the start or end of the slide animation for the item with
-/// the same key in another scene.
+/// Makes an item invisible but keeps its position. A visible item with the same key in the next or
+/// previous scene then slides from or to that position.
 pub(super) fn hidden(mut item: Item) -> Item {
     for shape in &mut item.shapes {
         if let Geometry::Text(text) = &mut shape.geometry {

@@ -1,4 +1,5 @@
-//! The comments at a server: those that it shows, and those that wait for an earlier one.
+//! Draws the users' comments at a server: those that the server shows, and those that it holds back
+//! until an earlier comment arrives.
 
 use super::{INSET, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
@@ -16,7 +17,8 @@ enum State {
     Waiting,
 }
 
-/// Returns the comments of a running server in causal order, the waiting ones last.
+/// Returns the comments of server `id` in causal order, with the held-back ones last. The result is
+/// empty if the server is down.
 fn comments<'s>(ctx: &SceneContext<'s>, id: NodeId) -> Vec<(&'s Comment, State)> {
     if ctx.is_down(id) {
         return Vec::new();
@@ -48,7 +50,8 @@ pub(super) fn beside_phone(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (area, all) = (ctx.layout.site(id).comments?, comments(ctx, id));
     let (omitted, listed) = latest(&all, (area.height / PITCH) as usize);
     let rows = (listed.len() + usize::from(omitted > 0)) as f64;
-    // The list grows away from its phone.
+    // Align the list with the edge of its area that is nearest to the phone, so that it grows away
+    // from the phone.
     let is_above = area.bottom() <= ctx.layout.site(id).phone.y;
     let top = if is_above { area.height - rows * PITCH } else { 0.0 };
     let frame = area.part(0.0, top, area.width, rows * PITCH);
@@ -120,8 +123,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     item
 }
 
-/// Returns the number of comments to omit so that the list fits in `rows` rows, and the remaining
-/// comments. One row is reserved to show that number.
+/// Splits `all` so that it fits in `rows` rows. Returns the number of leading elements to omit, and
+/// the remaining elements. If any are omitted, one row is reserved to show their number.
 fn latest<T>(all: &[T], rows: usize) -> (usize, &[T]) {
     let omitted = if all.len() > rows { all.len() + 1 - rows } else { 0 };
     (omitted, &all[omitted..])

@@ -1,4 +1,5 @@
-//! The inset in which a server compares an arriving clock with its own, entry by entry.
+//! Draws the inset panel in which a server compares a received version vector with its own, entry
+//! by entry. `merge.rs` draws the lower half of the panel, which shows the result of the merge.
 
 use super::cells::{Columns, caption, rule, slots};
 use super::{Accuracy, INSET, SceneContext, color, cue, merge};
@@ -20,7 +21,7 @@ pub(super) struct Sheet<'a, 's> {
     pub(super) comparison: &'a Comparison,
     pub(super) frame: Rect,
     pub(super) columns: Columns,
-    /// Whether there are just two entries, which leaves room beside them.
+    /// Whether the vectors have just two entries, which leaves space beside them.
     pub(super) is_short: bool,
     /// The top edges of the received, local and merged rows.
     pub(super) tops: [f64; 3],
@@ -86,7 +87,8 @@ impl<'a, 's> Sheet<'a, 's> {
         Item::of_text(name, caption(start, name, size))
     }
 
-    /// Returns both clocks with comparison signs between them. Each column's larger cell is filled.
+    /// Returns the rows of the received and the local vector, with `<`, `=` or `>` between each
+    /// pair of cells. The larger cell of each pair is highlighted.
     fn clocks(&self) -> Vec<Item> {
         let Comparison { theirs, mine, .. } = self.comparison;
         let (layout, height) = (&self.ctx.layout, self.row_height);
@@ -117,14 +119,15 @@ impl<'a, 's> Sheet<'a, 's> {
         items
     }
 
-    /// Returns whether a broken rule has made the server misjudge the two clocks.
+    /// Returns whether the two vectors are concurrent but the server did not notice, because the
+    /// `by-entry` rule is off and it compared their sums.
     pub(super) fn is_misjudged(&self) -> bool {
         let Comparison { theirs, mine, .. } = self.comparison;
         !self.ctx.lesson.is_enabled(Line::ByEntry) && theirs.relation(mine).is_none()
     }
 
-    /// Returns the verdict. It appears beside the clocks if they have two entries, and otherwise
-    /// beside the title.
+    /// Returns the word for the result of the comparison, such as "concurrent". It appears beside
+    /// the vectors if they have two entries, and otherwise beside the title.
     fn verdict(&self) -> Vec<Item> {
         let (word, color) = verdict(self.comparison.found);
         let color = if self.is_misjudged() { Color::Bad } else { color };

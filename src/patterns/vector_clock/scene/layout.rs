@@ -1,4 +1,5 @@
-//! Positions of the servers, phones, users and tracks. They depend only on the settings.
+//! Computes the positions of the servers, phones and users, and the tracks along which messages
+//! travel. They depend only on the settings and the room (the size class of the scene).
 
 use super::site::{
     Mirror, Site, narrow_columns, pair, presented_pair, presented_rows, presented_square,
@@ -7,22 +8,22 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::vector_clock::{Topology, VectorClocks};
 use crate::sim::NodeId;
 
-/// Width available to three or more servers in the wide room. The inset takes the rest.
+/// Width available to three or more servers in the wide room. The inset panel takes the rest.
 const CLUSTER: f64 = 690.0;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Plan {
     /// Two servers side by side, above full-size phones.
     Pair,
-    /// The projector version of `Pair`, with the inset between the servers.
+    /// The version of `Pair` for the presenting room, with the inset panel between the servers.
     PresentedPair,
     /// Up to four servers in two columns.
     Square,
     /// Up to six servers in two rows, with the phones above and below.
     Rows,
-    /// The projector version of `Square`, with name tags instead of drawn users.
+    /// The version of `Square` for the presenting room, with name tags instead of drawn users.
     PresentedSquare,
-    /// The projector version of `Rows`, with the phones in landscape orientation.
+    /// The version of `Rows` for the presenting room, with the phones in landscape orientation.
     PresentedRows,
     /// Two servers stacked vertically in the narrow room.
     NarrowPair,
@@ -34,7 +35,8 @@ enum Plan {
 
 pub(super) struct Layout {
     plan: Plan,
-    /// Whether the second row runs backward, which keeps the neighbors of a ring adjacent.
+    /// Whether the second row of servers is laid out from right to left, so that neighbors in a
+    /// ring or line topology are drawn next to each other.
     is_clockwise: bool,
 }
 
@@ -153,7 +155,8 @@ impl Layout {
         let (a, b) = (self.site(from).server, self.site(to).server);
         let straight = |start: Point, end: Point| Track::from(start).line_to(end);
         let across = f64::from(to_column) - f64::from(column);
-        // A point on the edge that faces the other row.
+        // Returns a point on the edge of `frame` that faces the other row, `dx` from the middle of
+        // that edge.
         let port = |frame: Rect, row: u16, dx: f64| {
             frame.at(frame.width / 2.0 + dx, if row == 0 { frame.height } else { 0.0 })
         };
@@ -178,7 +181,8 @@ impl Layout {
             }
             Plan::Pair | Plan::NarrowPair => straight(port(a, 0, 26.0), port(b, 1, 26.0)),
             Plan::NarrowSquare => {
-                // The lanes run beside the inset, and a diagonal passes behind it.
+                // A track within one column curves around the inset panel. A track between
+                // diagonally opposite servers passes behind it.
                 let side = |column: u16| if column == 0 { -1.0 } else { 1.0 };
                 let (start, end) =
                     (port(a, 0, 42.0 * side(column)), port(b, 1, 42.0 * side(to_column)));

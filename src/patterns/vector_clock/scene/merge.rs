@@ -1,4 +1,5 @@
-//! The lower half of the comparison inset: the result of merging the two copies.
+//! Draws the lower half of the comparison panel (see `compare.rs`): the result of merging a
+//! received copy of the post with the server's own.
 
 use super::cells::{caption, likes_within, number};
 use super::clicks::{Click, HEART_MIN, heart_row, hidden};
@@ -33,7 +34,8 @@ pub(super) fn items(sheet: &Sheet<'_, '_>) -> Vec<Item> {
     }
 }
 
-/// Returns the key for the duplicate heart of a like that both copies contain.
+/// Returns the item key for the second heart of a like that both copies contain, and that is
+/// therefore drawn twice.
 fn second_key(click: &Click<'_>) -> String {
     format!("{}-again", click.key())
 }
@@ -51,7 +53,8 @@ impl<'s> Sheet<'_, 's> {
         self.ctx.clicks_in(&self.comparison.mine, self.id)
     }
 
-    /// Returns the clicks of the merged copy. A set has at most one for each user.
+    /// Returns the clicks that the merged copy includes. With `merge=set-of-users`, these are only
+    /// the likes that are still in the set, at most one per user.
     fn merged(&self) -> Vec<&Click<'s>> {
         let mut clicks = self.ctx.clicks_in(&self.comparison.clock, self.id);
         if let Likes::Users(users) = &self.ctx.post(self.id).likes {
@@ -71,7 +74,7 @@ impl<'s> Sheet<'_, 's> {
         }
     }
 
-    /// Returns the resulting count at the right edge, centered on `y`.
+    /// Returns the resulting like count at the right edge, vertically centered on `y`.
     fn result(&self, y: f64, count: i128, color: Color) -> Item {
         let (margin, room, size) = self.ctx.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
         let start = Point::new(self.frame.right() - margin - room, y);
@@ -95,13 +98,14 @@ impl<'s> Sheet<'_, 's> {
         Item::of_text(words, note)
     }
 
-    /// Returns the row of the merged clock. The larger cells slide down into it.
+    /// Returns the row of the merged vector. In the animation, the larger cell of each column
+    /// slides down into this row.
     fn merged_row(&self, top: f64) -> Vec<Item> {
         let clock = &self.comparison.clock;
         self.columns.row("max", clock, &|slot| clock.counts().get(slot) > 0, top, self.row_height)
     }
 
-    /// Shows the likes that only one of the copies has.
+    /// Shows, for each of the two copies, the likes that only this copy has.
     fn differences(&self) -> Vec<Item> {
         let Comparison { theirs, mine, .. } = self.comparison;
         let layout = &self.ctx.layout;
@@ -138,7 +142,8 @@ impl<'s> Sheet<'_, 's> {
         items
     }
 
-    /// Shows the maximum of each entry, with the likes that it counts.
+    /// Shows the entrywise maximum of the two vectors, the hearts of the likes that it includes,
+    /// and the resulting like count `count`.
     fn maximum(&self, count: i128, color: Color) -> Vec<Item> {
         let (layout, top) = (&self.ctx.layout, self.tops[2]);
         let mut items = self.merged_row(top);
@@ -166,8 +171,8 @@ impl<'s> Sheet<'_, 's> {
         items
     }
 
-    /// Shows the result that an entrywise maximum would give. Duplicate hearts slide onto the
-    /// originals.
+    /// Shows the result that an entrywise maximum would give instead of the run's own merge rule.
+    /// In the animation, the second heart of a like that was counted twice slides onto the first.
     fn safe_merge(&self) -> Vec<Item> {
         let count = self.merged().iter().map(|click| if click.is_like { 1 } else { -1 }).sum();
         let mut items = self.maximum(count, Color::Answer);
@@ -180,7 +185,8 @@ impl<'s> Sheet<'_, 's> {
         items
     }
 
-    /// Shows a sentence about the server's action, and the resulting count.
+    /// Shows the first of `wordings` that fits, as a sentence about the server's action, and the
+    /// resulting like count.
     fn statement<S: AsRef<str>>(&self, wordings: &[S]) -> Vec<Item> {
         let (layout, frame) = (&self.ctx.layout, self.frame);
         let (indent, size, room) =
@@ -194,7 +200,7 @@ impl<'s> Sheet<'_, 's> {
         ];
         if layout.is_wide() {
             items.push(self.arrow(y));
-            // Draw hearts only if their number equals the count, because they would mislead
+            // Draw hearts only if their number equals the like count, because they would mislead
             // otherwise.
             let clicks = self.merged();
             if clicks.len() as i128 == self.comparison.count {
@@ -213,8 +219,9 @@ impl<'s> Sheet<'_, 's> {
         self.statement(&wordings)
     }
 
-    /// Shows the sum of the two totals. It uses individual hearts if they fit and each total equals
-    /// the number of its likes.
+    /// Shows the sum of the two like counts under `merge=add`. Each like is drawn as a heart if the
+    /// hearts fit and each count equals the number of clicks that its vector includes. Otherwise
+    /// the sum is written in digits.
     fn addition(&self) -> Vec<Item> {
         let Comparison { had, count, .. } = *self.comparison;
         let (layout, frame) = (&self.ctx.layout, self.frame);
@@ -270,7 +277,8 @@ impl<'s> Sheet<'_, 's> {
         items
     }
 
-    /// Joins the first and the last of the marked hearts with the words "same like".
+    /// Returns the label "same like" with lines to the first and the last of `marks`, which are the
+    /// frames of the hearts that appear in both copies.
     fn same_like(&self, marks: &[Rect]) -> Option<Item> {
         let (first, last) = (marks.first()?, marks.last()?);
         let (left, right) = (first.center().x, last.center().x);

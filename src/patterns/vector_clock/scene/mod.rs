@@ -1,5 +1,6 @@
-//! The scene: servers with their clocks, users with their phones, and an inset that shows what
-//! each server has seen or how two copies are compared and merged.
+//! Draws the scene of the vector clock pattern: the servers with their version vectors, the users
+//! with their phones, and the inset. The inset is an explanatory panel that shows, for example,
+//! what each server has seen or how two copies of the post are compared and merged.
 
 mod cargo;
 mod cells;
@@ -34,23 +35,26 @@ pub(super) use poster::poster;
 
 /// The cues with which a chapter selects what is shown.
 pub(super) mod cue {
-    /// Shows when each count was written, and no vectors.
+    /// Hides all vectors, and shows instead when each like count was written.
     pub(crate) const NO_CLOCKS: &str = "no-clocks";
-    /// Shows the comparison of an arriving copy, and the servers as they were before the merge.
+    /// Shows how a received copy compares with the local one, and draws the servers as they were
+    /// before the merge.
     pub(crate) const COMPARE: &str = "compare";
     /// Shows what each server has seen, even if a copy has just arrived.
     pub(crate) const SEEN: &str = "seen";
     /// Shows the upcoming likes and the rule that will merge them.
     pub(crate) const SETUP: &str = "setup";
-    /// Shows what the maximum of each entry would give, in place of the run's merge.
+    /// Shows the result that an entrywise maximum would give, instead of the result of the run's
+    /// merge rule.
     pub(crate) const SAFE_MERGE: &str = "safe-merge";
 }
 
-/// The key of the inset, whatever it shows.
+/// The item key of the inset. It stays the same when the inset's content changes.
 const INSET: &str = "inset";
-/// The color of the heart beside a count.
+/// The color of the heart beside a like count.
 const HEART: Color = Color::Id(3);
-/// Maximum length of a verdict in the settings bar, in characters.
+/// Maximum length, in characters, of `Scene::verdict`, the summary that appears beside the
+/// settings.
 const VERDICT_MAX: usize = 32;
 
 /// The drawing context: one moment of a run, with its layout.
@@ -64,7 +68,7 @@ struct SceneContext<'s> {
     clicks: Vec<Click<'s>>,
 }
 
-/// The accuracy of a server's count, relative to the likes that users gave.
+/// The accuracy of a server's like count, relative to the likes that users gave.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Accuracy {
     /// The server is down or has not seen every like yet.
@@ -113,7 +117,7 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
     scene
 }
 
-/// Returns the color of a server, of its entries and of the likes that it counted.
+/// Returns the color of a server, of its vector entries and of the likes that it counted.
 fn color(server: NodeId) -> Color {
     Color::Id(server.0)
 }
@@ -127,7 +131,7 @@ impl<'s> SceneContext<'s> {
         self.post(id).likes.count()
     }
 
-    /// Returns the count that every server should end up with.
+    /// Returns the like count that every server should end up with.
     fn given(&self) -> i128 {
         expected_likes(self.lesson, self.world)
     }
@@ -146,8 +150,8 @@ impl<'s> SceneContext<'s> {
 
     fn accuracy(&self, id: NodeId) -> Accuracy {
         let has_heard = |id| self.post(id).clock.counts().covers(self.world.history().given());
-        // If the scene hides the clocks, mark no count as right or wrong until every server has
-        // seen every like.
+        // If the scene hides the vectors, mark no like count as right or wrong until every server
+        // has seen every like.
         let is_early = !self.shows_clocks() && !self.lesson.ids().all(has_heard);
         if self.is_down(id) || !has_heard(id) || is_early {
             Accuracy::Behind
@@ -158,13 +162,14 @@ impl<'s> SceneContext<'s> {
         }
     }
 
-    /// Returns the color of a server's count.
+    /// Returns the color of a server's like count.
     fn ink(&self, id: NodeId) -> Color {
         if self.accuracy(id) == Accuracy::Wrong { Color::Bad } else { Color::Ink }
     }
 
-    /// Selects the inset by the latest event that has a note, so that an ACK does not change the
-    /// inset.
+    /// Returns the inset, if there is one to draw. Unless a cue selects its content, the content
+    /// depends on the latest event that emitted a note. Receiving an ACK emits none, so it leaves
+    /// the inset unchanged.
     fn inset(&self) -> Option<Item> {
         if !self.layout.has_inset() {
             return None;
@@ -196,7 +201,8 @@ impl<'s> SceneContext<'s> {
 
     fn add_tracks(&self, scene: &mut Scene) {
         let flights = self.shot.flights();
-        // A full mesh of many servers would be a tangle, so only its busy tracks are drawn.
+        // Drawing every connection of a large full mesh would be a tangle, so draw only those that
+        // carry a message or are cut.
         let is_dense = self.lesson.topology == Topology::Full && self.lesson.servers > 4;
         for from in self.lesson.ids() {
             for to in self.lesson.neighbours(from).into_iter().filter(|to| from < *to) {

@@ -24,7 +24,8 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         site.link.idle(link)
     });
     if site.link.length() > 2.0 * TAP {
-        // Keep the next heart hidden at the phone, so that its animation starts there.
+        // Place an invisible heart for the next click at the phone, so that its animation starts
+        // there.
         let number = ctx.clicks.iter().filter(|click| click.server == id).count();
         let key = |number: usize| format!("tap-{}-{number}", id.0 + 1);
         items.push(hidden(heart(

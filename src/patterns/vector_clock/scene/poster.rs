@@ -1,4 +1,4 @@
-//! The card on the home page: a phone that shows fewer likes than users gave.
+//! Draws the pattern's picture on the home page: a phone that shows fewer likes than users gave.
 
 use super::HEART;
 use super::cells::{caption, likes_within};

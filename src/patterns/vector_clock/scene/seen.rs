@@ -1,4 +1,5 @@
-//! The inset with every server's clock as a row, and the likes that each entry counts.
+//! Draws the inset panel that shows what each server has seen: its version vector as a row of
+//! cells, with a heart for each like that an entry counts.
 
 use super::cells::{Columns, caption};
 use super::clicks::{Click, heart_row};
@@ -54,7 +55,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     item
 }
 
-/// Returns one entry of a server's clock, with its hearts beside the number if they fit.
+/// Returns the cell for one entry of a server's version vector. The hearts of the clicks in `seen`
+/// that belong to this entry are drawn beside the number if they fit.
 fn cell(
     ctx: &SceneContext<'_>,
     id: NodeId,

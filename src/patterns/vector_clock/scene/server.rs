@@ -1,4 +1,4 @@
-//! A server with its count and its clock.
+//! Draws a server with its like count and its version vector.
 
 use super::cells::{Columns, caption, number};
 use super::{HEART, SceneContext, color};
@@ -57,7 +57,8 @@ fn written(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
     ]
 }
 
-/// Returns the names of the entries and their cells. Entries that have just grown are filled.
+/// Returns the labels of the version vector's entries, and their cells. The cells of entries that
+/// have just increased are highlighted.
 fn clock(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item>) {
     let (area, name_y) = if ctx.layout.is_spacious() {
         (body.part(114.0, 28.0, 116.0, 36.0), 17.0)

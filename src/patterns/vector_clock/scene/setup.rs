@@ -1,4 +1,5 @@
-//! The inset that opens the third chapter: the upcoming likes and the rule that will merge them.
+//! Draws the inset panel that opens the third chapter. It shows the likes that users are about to
+//! give, and the rule that will merge them (adding the totals).
 
 use super::cells::{caption, rule};
 use super::clicks::heart;

@@ -1,4 +1,5 @@
-//! The positions of one server with its phone, its users and its comments.
+//! The positions of one server and of the things around it (its phone, users and comments), and
+//! functions that compute these positions for several of the layouts in `layout.rs`.
 
 use crate::draw::{Point, Rect, Track};
 
@@ -12,7 +13,7 @@ pub(super) struct Site {
     pub(super) seats: Vec<Point>,
     /// The center of the name tag that replaces a user if there is no room to draw one.
     pub(super) name_tag: Option<Point>,
-    /// The area for the front user's speech bubble.
+    /// The area for the speech bubble of the user in the first seat.
     pub(super) speech: Option<Rect>,
     pub(super) comments: Option<Rect>,
 }
@@ -24,7 +25,8 @@ impl Site {
     }
 }
 
-/// Mirrors positions from the left side of the scene to the right.
+/// Optionally mirrors positions from left to right. `Some(width)` maps `x` to `width - x`, and
+/// `None` leaves positions unchanged.
 #[derive(Copy, Clone)]
 pub(super) struct Mirror(pub(super) Option<f64>);
 

@@ -1,4 +1,4 @@
-//! Checks the chapters' text against their runs and scenes.
+//! Checks that the runs and scenes of the chapters show what the chapters' text says.
 
 use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::Direction;
@@ -23,7 +23,8 @@ fn last(query: &str) -> Scene {
     stage::scene(&trace, trace.last(), Room::Wide, &Direction::default()).expect("a scene")
 }
 
-/// Returns the visible texts of those children of an item whose keys start with `prefix`.
+/// Finds the item `key` and returns the texts of its visible children whose keys start with
+/// `prefix`.
 fn texts(scene: &Scene, key: &str, prefix: &str) -> Vec<String> {
     let children = scene.item(key).expect("an item").children.iter();
     let chosen = children.filter(|child| child.key.starts_with(prefix) && child.opacity > 0.0);

@@ -1,4 +1,5 @@
-//! Draws the users. Each stands at the server that they used last and reacts to its count.
+//! Draws the users. Each stands at the server that they used last, and looks glad or sad depending
+//! on whether that server's like count is right.
 
 use super::{Accuracy, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};
@@ -19,7 +20,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         let site = ctx.layout.site(id);
         let here = homes.iter().filter(|(_, (home, _))| *home == id);
         let mut here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
-        // If there are too few seats, the most recently active users get them.
+        // If the layout has fewer positions (`seats`) than there are users at this server, draw the
+        // most recently active users.
         sort_by_key(&mut here, |(_, event)| u32::MAX - event);
         here.truncate(site.seats.len().max(1));
         sort_by_key(&mut here, |(user, _)| *user);
@@ -50,8 +52,8 @@ fn name(user: &str) -> String {
     first_fitting(&wordings, MIN_SIZE, NAME_WIDTH).to_string()
 }
 
-/// Returns each user's server and last event. A user who has not acted yet stands at the server
-/// that the script assigns.
+/// Maps each user to the server that they used last and to the index of that event. A user who has
+/// not acted yet gets the server at which the script will have them like the post, and index 0.
 fn homes<'s>(ctx: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
     let fans = (0..).zip(&USERS[1..usize::from(ctx.lesson.users)]);
     let mut homes: SortedMap<&str, (NodeId, u32)> =

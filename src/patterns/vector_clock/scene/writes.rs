@@ -1,4 +1,5 @@
-//! The inset of a run without clocks: the last write of each server, and which one survives.
+//! Draws the inset panel for chapters that hide the vectors (`cue::NO_CLOCKS`). It shows the last
+//! write of each server, and which of them survives under last-writer-wins.
 
 use super::cells::{caption, number, rule};
 use super::clicks::{Click, heart};
@@ -13,7 +14,8 @@ use crate::sim::NodeId;
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
     if ctx.clicks.is_empty() {
-        // Small phones have no room for the post.
+        // Before the first click, show the post in the inset if the phones are too small to show
+        // it.
         let post = phone::post(frame.at(10.0, 58.0), frame.at(frame.width - 112.0, 52.0));
         let card = things::inset("post", frame, "The post", Color::Edge).shapes(post);
         return (!layout.is_spacious()).then_some(card);
@@ -62,7 +64,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     Some(item.child(rule(frame, layout.pick(178.0, 97.0))))
 }
 
-/// Returns the row of one write: its server, time, heart and outcome.
+/// Returns the row of one write: its server, time, heart and outcome. `merger` is the server that
+/// last compared two copies, if any has.
 fn write(
     ctx: &SceneContext<'_>,
     click: &Click<'_>,

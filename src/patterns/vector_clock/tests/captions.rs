@@ -1,4 +1,4 @@
-//! Regression tests for captions that were wrong in particular runs.
+//! Regression tests for narration and event descriptions that were wrong in particular runs.
 
 use super::run;
 use crate::patterns::testing::support::agreement::texts;

@@ -88,8 +88,9 @@ fn a_violation_names_the_users_in_each_set() {
     assert!(said.contains("(user B)") && said.contains("(user C)"), "{said}");
 }
 
-/// No server may report a higher count for a retired slot than was ever counted in it. A correct
-/// server never does, so the test forges such a state.
+/// No server may have a higher count for a retired slot (one that its owner gave up after losing
+/// its disk) than was ever counted in it. A correct server never does, so the test forges a message
+/// with such a count.
 #[test]
 fn an_inflated_count_for_a_retired_slot_is_a_violation() {
     let words = [("disk".to_string(), "lost".to_string())];
@@ -123,7 +124,7 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
     assert_eq!(judged(2), Err(why));
 }
 
-/// The loss is reported at the crash, not at the restart.
+/// The story reports the lost like at the crash, and does not wait for the restart.
 #[test]
 fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
     let at = |acts: &str| {
@@ -140,7 +141,8 @@ fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
     assert_eq!(lost, Some(RecordKind::Lost), "it reaches nobody");
 }
 
-/// The new slot needs no fsync, and the text explains how a real server would get its new name.
+/// Switching to a new slot needs no fsync, and the text explains how a real server would name that
+/// slot.
 #[test]
 fn the_text_explains_how_a_new_slot_is_named() {
     let trace = run("disk=lost&skip=all&do=10ms.like.S1.B~30ms.crash.S1~40ms.restart.S1");

@@ -1,5 +1,5 @@
-//! One test per claim. Each runs the claim's experiment and asserts the expected outcome.
-//! Statistical claims are asserted over many seeds.
+//! Tests for the pattern's numbered claims. Each runs the experiment that demonstrates a claim and
+//! asserts the expected outcome. Statistical claims are asserted over many seeds.
 
 mod algorithm;
 mod captions;
@@ -44,7 +44,7 @@ fn shown(trace: &Trace) -> Vec<String> {
     trace.stage().cards(trace.last()).into_iter().map(|card| card.line).collect()
 }
 
-/// Returns the events that report `fact`, in order.
+/// Returns the indexes of the events that emit a note named `fact`, in order.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
     (0..=trace.last()).filter(is_it).collect()
@@ -287,8 +287,8 @@ fn claim_9_vectors_grow_with_the_number_of_servers() {
     };
     let all: Vec<f64> = (2..=6).map(bytes).collect();
     assert!(all.windows(2).all(|pair| pair[1] > pair[0] + 4.0), "{all:?}");
-    // An entry is 12 bytes. With two servers, a state carries two full vectors and an ACK carries
-    // one.
+    // A message carries at most two vectors (a state carries two and an ACK one), and each vector
+    // has at most one 12-byte entry per server. Check that bound for 2 and for 6 servers.
     assert!(all[0] < 2.0 * 2.0 * 12.0 && all[4] < 2.0 * 6.0 * 12.0, "{all:?}");
     assert!(all[4] > 2.0 * all[0], "{all:?}");
     assert!(metric(&run(link("six-servers")), "clock_bytes") > Some(all[0]));

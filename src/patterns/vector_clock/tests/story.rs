@@ -55,8 +55,8 @@ fn predictions_are_settled_by_the_run() {
     }
 }
 
-/// Returns the questions asked in a run, each with the correct option and the event that settled
-/// it.
+/// Returns the questions asked in a run as (story part, answer). An answer is the index of the
+/// correct option and the event that settled it, or `None` if the run does not settle the question.
 fn asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
     let narrated = trace.beats.iter().filter(|part| part.at.is_some());
     narrated.filter_map(|part| Some((part.name, part.predict.as_ref()?.answer))).collect()
@@ -64,17 +64,19 @@ fn asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
 
 #[test]
 fn a_prediction_is_settled_by_what_it_asks_about() {
-    // The second state is not a repeat of the first, so no question is asked.
+    // The second sync sends something new, so the question about a copy that is already known is
+    // not asked.
     let newer = "skip=all&do=10ms.like.S1.B~30ms.sync.S1~60ms.like.S2.C~70ms.sync.S2";
     assert_eq!(asked(&run(newer)), []);
-    // Now the state is resent. Only that message settles the question, not the new like before it.
+    // Now Server 2 sends the same state again. The arrival of that message must settle the
+    // question, and not the like that Server 1 counts while the message is in flight.
     let again = format!("{newer}~90ms.sync.S2~91ms.like.S1.B");
     let trace = run(&format!("{again}&gossip=off&merge=add"));
     let [(_, Some((0, at)))] = asked(&trace)[..] else { panic!("{:?}", asked(&trace)) };
     let message = trace.record(at).message.expect("a message answers");
     assert!(trace.letters[message as usize].label.starts_with("STATE [1, 1]"), "{at}");
-    // Server 3 sends first. The question is asked only if its copy has a like, and only that copy
-    // settles it.
+    // Server 3 sends first. The question about which copy is newer is asked only if Server 3's copy
+    // has a like, and only the arrival of that copy settles it.
     for (like, questions) in [("", 0), ("~14ms.like.S3.D", 1)] {
         let trace = run(&format!(
             "servers=3&users=4&topology=line&gossip=off&skip=all&do=10ms.like.S1.B~\
@@ -102,8 +104,9 @@ fn experiments_settle_every_question_they_ask() {
     assert!(open.is_empty(), "{open:?}");
 }
 
-/// A message carries both a version vector and an event clock. The narration distinguishes the two,
-/// and states the result of comparing the versions, because an answer may be graded on it.
+/// A message carries both a version vector and an event clock. The narration must distinguish the
+/// two. It must also state the result of comparing the version vectors, because a learner's answer
+/// may be graded on that result.
 #[test]
 fn the_narration_distinguishes_version_vectors_from_event_clocks() {
     let narrated = |query: &str| {
@@ -124,7 +127,8 @@ fn the_narration_distinguishes_version_vectors_from_event_clocks() {
     }
 }
 
-/// The `users` setting only applies to the script. A command may name any other user.
+/// The `users` setting only limits which users the script involves. A command may name any other
+/// user.
 #[test]
 fn a_like_by_an_unscripted_user_counts() {
     let acts = "10ms.like.S1.B~12ms.like.S1.H~14ms.like.S2.Zoe~30ms.sync.S1~60ms.sync.S2";
@@ -152,7 +156,8 @@ fn an_event_says_what_became_of_two_concurrent_copies() {
     }
 }
 
-/// The same events give 1, 2, 2 or 3 likes under the four merge rules.
+/// With the same seed, all four merge rules see the same events. Server 1 ends with 2 likes under
+/// `per-slot-max` and `set-of-users`, 1 under `last-writer-wins`, and 3 under `add`.
 #[test]
 fn merge_rules_see_the_same_events_for_a_seed() {
     for seed in 1..=20 {
@@ -186,11 +191,13 @@ fn the_card_shows_the_likes_and_both_vectors() {
     };
     let expected = [("S1", "1"), ("S2", "1")].map(|(k, v)| (k.to_string(), v.to_string()));
     assert_eq!(cells(&row(text::card::VERSION).cells), expected);
-    // The stage shows the version vector and the likes. The card's cells show the event clock.
+    // The badge shows the version vector, the line and the picture show the likes, and the cells
+    // show the event clock.
     assert_eq!((card.badge.as_str(), card.line.as_str()), ("[1, 1]", "2 likes"));
     assert_eq!(card.picture, Some(Picture::Likes { count: 2 }));
     assert_eq!(cells(&card.cells), cells(&row(text::card::CLOCK).cells));
-    // Server 1 had five events: a like, two syncs, and two receives besides Server 2's state.
+    // Server 1's own entry of the event clock counts all of its events: likes, syncs and received
+    // messages.
     let own: u32 =
         trace.records.iter().filter(|r| r.node.is_some_and(|id| id.0 == 0)).count() as u32;
     assert_eq!(row(text::card::CLOCK).cells[0].value, own.to_string());
@@ -210,9 +217,9 @@ fn likes_cost_no_message_delay_and_each_click_is_an_operation() {
     assert_eq!(events(&set, "nothing-to-undo").len(), 1);
 }
 
-/// The question is about one reply and is settled at the server where that reply overtakes its
-/// parent. It does not matter where else the reply is already shown: about half the time it reaches
-/// Server 1, which has the parent, before Server 3.
+/// The question is about one reply, and is settled at the server where that reply overtakes its
+/// parent (Server 3). About half the time the reply first reaches Server 1, which already has the
+/// parent, and that must not settle the question.
 #[test]
 fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
     let answer = |query: &str| {

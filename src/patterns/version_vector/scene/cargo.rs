@@ -1,4 +1,5 @@
-//! The content of messages in the scene.
+//! Builds the `Cargo` of a message: the label and the vector cells on the capsule that travels
+//! between two nodes in the scene.
 
 use super::figures::amount;
 use super::{SceneContext, color};

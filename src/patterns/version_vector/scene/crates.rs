@@ -8,8 +8,8 @@ use crate::patterns::kit::words::many;
 /// Maximum number of crates in one pile.
 const CAPACITY: u64 = 20;
 
-/// Returns the number of items per crate: a round number that leaves room above the opening stock,
-/// and that grows only if one of the `amounts` would not fit.
+/// Returns the number of items per crate. It is the smallest round number (1, 2, 5, 10, 20 and so
+/// on) at which one pile can hold 1.5 times the opening stock, and also each of the `amounts`.
 pub(super) fn unit(opening: i64, amounts: impl Iterator<Item = i64>) -> i64 {
     let most = amounts.chain([opening * 3 / 2]).map(i64::unsigned_abs).max().unwrap_or(0);
     let mut units = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i64.pow(power)));
@@ -28,8 +28,8 @@ pub(super) struct Pile {
 }
 
 impl Pile {
-    /// Returns crates for `items`. Those beyond `existing` are red outlines, and a partly full
-    /// crate is drawn shorter.
+    /// Draws a pile that represents `items` items, of which only `existing` really exist. Crates
+    /// for the others are dashed red outlines. A partly full crate is drawn shorter.
     pub fn item(&self, items: i64, existing: i64) -> Item {
         let in_crates = |items: i64| (items as f64 / self.unit as f64).min(CAPACITY as f64);
         let (all, real) = (in_crates(items), in_crates(existing.clamp(0, items.max(0))));

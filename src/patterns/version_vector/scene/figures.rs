@@ -1,4 +1,5 @@
-//! Numbers, vectors and colored lines of text that fit into a given width.
+//! Drawing helpers for numbers, version vectors and multicolored lines of text, each fitted to a
+//! given width. In this file, a `room` parameter is that width.
 
 use super::color;
 use crate::draw::text::{self, MIN_SIZE};
@@ -9,7 +10,8 @@ use crate::sim::NodeId;
 /// The spans of one line of text, each with its color.
 pub(super) type Words = Vec<(String, Color)>;
 
-/// Returns `value` in full if it fits into `room`, and otherwise in thousands, millions and so on.
+/// Formats `value` in full if it fits the width `room`, and otherwise abbreviates it, as in "12k"
+/// or "3M".
 pub(super) fn amount(mut value: i64, room: f64) -> String {
     let mut words = number(value);
     for suffix in ["k", "M", "B", "T", "P", "E"] {
@@ -22,7 +24,8 @@ pub(super) fn amount(mut value: i64, room: f64) -> String {
     words
 }
 
-/// Returns a stock figure with a counting animation, or a question mark if `value` is `None`.
+/// Returns a stock as a number that counts up or down when it changes, or a question mark if
+/// `value` is `None`.
 pub(super) fn stock(center: Point, value: Option<i64>, size: f64, room: f64) -> Shape {
     let words = value.map_or("?".to_string(), |value| amount(value, room));
     Shape::label(center, words, size).fit(room).counting()
@@ -85,7 +88,8 @@ pub(super) fn line(key: &str, center: Point, words: &Words, size: f64, room: f64
     item
 }
 
-/// Returns an arrowhead whose tip is at `tip`. It points up, and is turned clockwise by `degrees`.
+/// Returns an arrowhead whose tip is at `tip`, rotated clockwise by `degrees`. At 0 degrees it
+/// points up.
 pub(super) fn arrowhead(tip: Point, degrees: f64, color: Color) -> Shape {
     Shape::path(tip, "M0 0l5 9h-10z").solid(color).rotated(degrees)
 }

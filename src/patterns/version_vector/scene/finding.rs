@@ -1,5 +1,7 @@
-//! The `Finding` that the inset reports about the latest write or sync: a conflict, its resolution,
-//! a comparison of vectors, or the record against the true stock.
+//! Decides what the inset (the scene's explanatory panel) reports about the latest write or sync.
+//!
+//! The result is a `Finding`: a conflict between versions (siblings), a write that ended a
+//! conflict, a comparison of two vectors, or the recorded stock next to the true stock.
 
 use super::figures::{Words, amount, width};
 use super::{Accuracy, SceneContext, color, cue};
@@ -19,10 +21,10 @@ pub(super) enum Finding {
     Conflict(Conflict),
     /// A write has replaced this many siblings.
     Settled(usize),
-    /// A new vector has been compared with the warehouse's own.
+    /// A received or newly written vector has been compared with the warehouse's previous one.
     Compared(Compared),
-    /// Nothing has been compared, or the record is wrong. The record is shown beside the true
-    /// stock.
+    /// There is no comparison to show, or the recorded stock is wrong. The inset shows the recorded
+    /// stock beside the true stock.
     Balance,
 }
 
@@ -32,7 +34,8 @@ pub(super) struct Conflict {
     pub name: &'static str,
     /// The reason why neither sibling replaces the other.
     pub reason: Words,
-    /// The entries in which each of two siblings is larger than the other.
+    /// If there are exactly two siblings with concurrent vectors: for each, its dot and a vector
+    /// entry in which it is larger than the other. Otherwise empty.
     pub larger: Vec<(Dot, NodeId)>,
     /// The resolution rule in words, or the reason why the conflict is false.
     pub rule: String,
@@ -42,11 +45,11 @@ pub(super) struct Compared {
     /// The new vector and the old one, each with its label.
     pub rows: [(String, Vector); 2],
     pub verdict: (&'static str, Color),
-    /// The rest of a sentence that starts with the name of the warehouse.
+    /// The rest of a sentence that starts with the name of the warehouse, such as "keeps its own".
     pub reason: &'static str,
 }
 
-/// Returns the warehouse that acted last, and the finding about it.
+/// Returns the warehouse that last wrote, sent or received a record, and the finding about it.
 pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
     let Some((id, note)) = ctx.latest() else { return (NodeId(0), Finding::Balance) };
     let stock = ctx.stock(id);
@@ -125,7 +128,8 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
                 (words, color(id))
             };
             reason = if ctx.shot.has_cue(cue::CHANGES) || ctx.shot.has_cue(cue::NO_ACKS) {
-                // The story has already compared the entries.
+                // These cues mark later parts of a chapter, where the story has already compared
+                // the entries, so a short reason is enough.
                 vec![("neither is newer".to_string(), Color::Soft)]
             } else {
                 vec![describe_entry(a, ahead, '>', ","), describe_entry(b, behind, '<', "")]
@@ -148,8 +152,9 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
     Conflict { siblings, name, reason, larger, rule }
 }
 
-/// Returns the arithmetic that turns the siblings at `id` into its stock, in a form that fits
-/// `room`.
+/// Returns the calculation that derives the stock at warehouse `id` from its siblings, such as
+/// "100 + 20 − 40 = 80". Returns `None` if the siblings are unresolved or no form of the
+/// calculation fits the width `room`.
 pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Option<Words> {
     let (lesson, stock) = (ctx.lesson, ctx.stock(id));
     let (versions, shown) = (stock.record.versions(), amount(stock.shown?, 48.0));
@@ -189,7 +194,8 @@ pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Opti
     forms.into_iter().find(|words| width(words, MIN_SIZE) <= room)
 }
 
-/// Describes the damage, if the record at `id` is wrong.
+/// If the stock recorded at warehouse `id` is wrong, returns a remark that gives the true stock or
+/// the number of oversold items.
 pub(super) fn harm(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
     let oversold = amount(ctx.truth.saturating_neg(), 48.0);
     (ctx.stock(id).accuracy == Accuracy::Wrong).then(|| match ctx.truth {
@@ -199,7 +205,7 @@ pub(super) fn harm(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
     })
 }
 
-/// Returns the color of the card on which the siblings at `id` join.
+/// Returns the color of the card that shows the resolved stock of the siblings at warehouse `id`.
 pub(super) fn outcome(ctx: &SceneContext<'_>, id: NodeId) -> Color {
     match (ctx.stock(id).shown, ctx.stock(id).accuracy) {
         (None, _) => Color::Warn,

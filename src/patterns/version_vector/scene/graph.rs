@@ -1,4 +1,5 @@
-//! The history as a graph: one card for each version, and one edge for each write.
+//! Lays out and draws the record's version history as a graph. Each version is a card, and arrows
+//! lead to it from the versions that its writer had read (its parents).
 
 use super::color;
 use super::figures::{self, arrowhead, caption, cells};
@@ -12,11 +13,12 @@ use crate::sim::{Dot, NodeId};
 /// A version with its place in the graph.
 pub(super) struct Placed {
     pub card: Card,
-    /// Its generation, from 0. Versions without a successor are all in the last one.
+    /// Its 0-based row, with older versions in earlier rows. Versions without a successor are all
+    /// in the last row.
     pub row: u32,
-    /// Its position across the direction of time, from −1 to 1.
+    /// Its position within the row, from −1 at one end to 1 at the other.
     pub side: f64,
-    /// The indexes of its parents that are shown.
+    /// The indexes in `Graph::placed` of those of its parents that are shown.
     pub parents: Vec<usize>,
 }
 
@@ -28,8 +30,9 @@ pub(super) struct Graph {
 }
 
 impl Graph {
-    /// Arranges as many `cards` as fit, dropping replaced versions first and old ones before new
-    /// ones. The `siblings` are placed side by side in the last row.
+    /// Arranges as many `cards` as fit in `rows` rows of at most `lanes` cards each. If they do not
+    /// all fit, versions that no record holds anymore are dropped first, oldest first. The
+    /// conflicting versions in `siblings` are placed side by side in the last row.
     pub fn new(mut cards: Vec<Card>, siblings: &[Dot], rows: u32, lanes: usize) -> Graph {
         const CARDS_MAX: usize = 16;
         cards.drain(..cards.len().saturating_sub(CARDS_MAX));
@@ -55,7 +58,8 @@ impl Graph {
         }
     }
 
-    /// Spreads the versions of a row so that each stays on the side of its branch.
+    /// Sets the `side` of each version in `row`, so that a branch of the history stays on the same
+    /// side from one row to the next.
     fn spread(&mut self, row: u32) {
         let mut members: Vec<usize> =
             (0..self.placed.len()).filter(|at| self.placed[*at].row == row).collect();
@@ -70,8 +74,10 @@ impl Graph {
         }
     }
 
-    /// Returns the side that a version prefers: its parent's side, or else its warehouse's. A
-    /// parent has twice the weight, so that a new branch yields to one that continues.
+    /// Returns the side that the version at index `at` prefers, as a signed weight. A version that
+    /// continues a branch prefers its parent's side. One that starts a branch prefers −1 if
+    /// Warehouse A wrote it and 1 if B did. The parent's side is doubled, so that a continuing
+    /// branch keeps its side when a new branch wants the same one.
     fn pull(&self, at: usize) -> f64 {
         let Placed { card, parents, .. } = &self.placed[at];
         match (parents.as_slice(), card.dot.map(|dot| dot.who)) {
@@ -90,7 +96,9 @@ impl Graph {
     }
 }
 
-/// Returns the parents of each card, and its distance from its farthest descendant.
+/// Returns two lists with one element per card: the indexes of its parents, and the length of the
+/// longest path from it to a descendant. Edges that start at one of the `siblings` are left out, so
+/// that the siblings end up in the last row.
 fn levels(cards: &[Card], siblings: &[Dot]) -> (Vec<Vec<usize>>, Vec<u32>) {
     let (mut parents, mut heights) = (vec![Vec::new(); cards.len()], vec![0; cards.len()]);
     for (child, card) in cards.iter().enumerate().rev() {
@@ -147,7 +155,8 @@ pub(super) fn tag_place(frame: Rect) -> Option<Rect> {
     (frame.width > 120.0).then_some(place)
 }
 
-/// Adds a stock to a card, on the left of its `tag` or else in the middle.
+/// Adds the stock to a card. It goes to the left of `tag` (the version's vector, dot or timestamp),
+/// or in the middle if there is no tag.
 pub(super) fn with_stock(card: Item, stock: Option<i64>, ink: Color, tag: Option<Item>) -> Item {
     let frame = card.bounds;
     let width = if tag.is_some() { frame.width - 73.0 } else { frame.width };
@@ -156,7 +165,8 @@ pub(super) fn with_stock(card: Item, stock: Option<i64>, ink: Color, tag: Option
     card.shape(figures::stock(center, stock, size, width - 4.0).fill(ink)).children(tag)
 }
 
-/// Returns an arrow from `from` down to `to`. It curves sideways between the y values in `bend`.
+/// Returns an arrow from `from` down to `to`. It is vertical except between the two y coordinates
+/// in `bend`, where it curves sideways.
 pub(super) fn edge(key: String, (from, to): (Point, Point), bend: (f64, f64), ink: Color) -> Item {
     let ([x, y], [dx, end]) = ([from.x, from.y], [to.x - from.x, to.y - 7.0]);
     let [dx, start, height, end] = [dx, bend.0 - y, bend.1 - bend.0, end - y].map(|it| it as i64);

@@ -1,4 +1,5 @@
-//! A warehouse with its record: the stock, the vector or timestamp, and the siblings.
+//! Draws a warehouse with its record: the stock, the version vector or timestamp, and any
+//! conflicting versions (siblings).
 
 use super::crates::{Pile, wooden};
 use super::figures::{self, caption, cells, letters};
@@ -10,7 +11,7 @@ use crate::patterns::version_vector::record::Tag;
 use crate::patterns::version_vector::version::{letter, number, warehouse};
 use crate::sim::{NodeId, Status};
 
-/// Returns the roof and the walls of a building in `frame`. The roof is `eaves` high.
+/// Returns the walls and the roof of a building in `frame`. `eaves` is the height of the roof.
 pub(super) fn building(frame: Rect, eaves: f64, color: Color, status: Status) -> [Shape; 2] {
     let (width, rise) = (frame.width as i64, 2 * eaves as i64);
     let roof = Shape::path(frame.at(0.0, eaves), format!("M0 0q{} -{rise} {width} 0z", width / 2));
@@ -85,7 +86,7 @@ fn pile(ctx: &SceneContext<'_>, stock: &Stock<'_>, frame: Rect) -> Item {
     }
 }
 
-/// Returns the vector of a record, or the time of its write.
+/// Draws the version vector of a warehouse's record or, under last-writer-wins, its timestamp.
 fn version(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let words = match ctx.stock(id).record.newness() {
         Some(Tag::Vector(vector)) => match cells(frame, &vector, &grown(ctx, id)) {
@@ -109,7 +110,8 @@ fn grown(ctx: &SceneContext<'_>, id: NodeId) -> Vec<NodeId> {
     ctx.lesson.ids().filter(|entry| now.get(*entry) > before.get(*entry)).collect()
 }
 
-/// Returns the most important status of a warehouse, in words that fit into `room`.
+/// Returns the most important status of a warehouse as a label that fits the width `room`, with its
+/// color and an optional icon.
 fn state(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<Sign>)> {
     let stock = ctx.stock(id);
     let fitting = |all: &[&str]| first_fitting(all, MIN_SIZE, room).to_string();

@@ -1,4 +1,6 @@
-//! The tall inset: the history of the record from top to bottom, and a finding below it.
+//! Draws the inset, the explanatory panel beside the warehouses. It shows the record's version
+//! history from top to bottom, and below that a `Finding` about the latest write or sync. The
+//! narrow room uses `strip.rs` instead.
 
 use super::figures::{self, caption, cells, letters};
 use super::finding::{self, Compared, Conflict, Finding};
@@ -16,14 +18,15 @@ const LANES_MAX: usize = 4;
 const EQUAL: &str = "M-11-4h22M-11 4h22";
 const NOT_EQUAL: &str = "M-11-4h22M-11 4h22M5-12L-5 12";
 
-/// The inset under construction.
+/// The data that is needed to draw the inset.
 struct Panel<'p> {
     ctx: &'p SceneContext<'p>,
     /// The warehouse that the finding is about.
     id: NodeId,
     frame: Rect,
     graph: Graph,
-    /// The factor by which vertical distances shrink in a room with little height.
+    /// The factor for vertical distances: 1 in the wide room, and less in the shorter presenting
+    /// room.
     scale: f64,
 }
 
@@ -55,7 +58,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
 }
 
 impl Panel<'_> {
-    /// Returns the point on the center line at the unscaled height `y`.
+    /// Returns the point on the inset's vertical center line that is `y * scale` below its top
+    /// edge.
     fn middle(&self, y: f64) -> Point {
         self.frame.at(self.frame.width / 2.0, y * self.scale)
     }
@@ -70,7 +74,8 @@ impl Panel<'_> {
             let center = center.offset(placed.side * (self.frame.width / 2.0 - 70.0), 0.0);
             return Rect::around(center, CARD_WIDTH, self.card_height());
         }
-        // Narrow cards leave room on their left for the labels of their edges.
+        // With more than two cards in a row, the cards are narrow. Shift them right to leave space
+        // on their left for the labels of their edges.
         let center = center.offset(8.0 + placed.side * (self.frame.width / 2.0 - 44.0), 0.0);
         Rect::around(center, 54.0, self.card_height())
     }
@@ -116,7 +121,8 @@ impl Panel<'_> {
         edges
     }
 
-    /// Returns the labels under the last row: which version was overwritten, and which was kept.
+    /// Returns the labels under the last row of the history, and the divider below them. The labels
+    /// say which version was overwritten and which was kept, or else how many branches there are.
     fn fates(&self) -> Vec<Item> {
         let has_loser = self.graph.tips().any(|it| it.card.is_overwritten);
         let fate = |placed: &Placed| {

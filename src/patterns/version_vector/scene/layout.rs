@@ -1,4 +1,5 @@
-//! The positions of the warehouses, the clerks and the inset, and the tracks between the nodes.
+//! Computes the positions of the warehouses, the clerks and the inset panel, and the tracks along
+//! which messages travel.
 
 use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::version_vector::VersionVectors;
@@ -14,7 +15,7 @@ const ENTRY: f64 = 18.0;
 /// The arrangement of the nodes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum Plan {
-    /// A and B in the top corners, and C between them below.
+    /// Warehouses A and B in the top corners, and C centered below them.
     Triangle,
     /// Two rows that face each other, with the clerks at the end of the lower one.
     Rows,
@@ -23,15 +24,16 @@ pub(super) enum Plan {
 pub(super) struct Layout {
     pub room: Room,
     pub plan: Plan,
-    /// The area of the nodes.
+    /// The area in which the warehouses and clerks are drawn.
     pub stage: Rect,
     pub inset: Rect,
-    /// The box of each node.
+    /// The bounding box of each node, indexed by node id.
     frames: Vec<Rect>,
 }
 
 impl Layout {
-    /// Returns `None` if the vectors of this many warehouses do not fit.
+    /// Creates the layout, or returns `None` if the warehouses would be too narrow to show their
+    /// vectors.
     pub fn new(lesson: &VersionVectors, room: Room) -> Option<Layout> {
         let (warehouses, nodes) = (lesson.warehouses, lesson.warehouses + lesson.clerks);
         let plan = if nodes <= 3 && lesson.clerks == 0 { Plan::Triangle } else { Plan::Rows };
@@ -74,7 +76,7 @@ impl Layout {
         self.frames[id.index()]
     }
 
-    /// Returns whether warehouses have room for their crates.
+    /// Returns whether the warehouses are drawn large enough to show their crates.
     pub fn is_large(&self) -> bool {
         self.frames[0].height > SMALL
     }
@@ -103,7 +105,8 @@ impl Layout {
         if self.plan == Plan::Rows {
             return self.across(a, b);
         }
-        // Offsets point from the upper warehouse toward the middle.
+        // The track connects A or B with C below. `side` is the horizontal direction from the upper
+        // warehouse toward the middle: right for A and left for B.
         let side = if from.0 == 0 { 1.0 } else { -1.0 };
         let (upper, lower) = (a.center(), b.center());
         if self.room == Room::Narrow {
@@ -114,7 +117,8 @@ impl Layout {
         }
         let start = upper.offset(side * a.width / 2.0, 26.0);
         if self.room == Room::Presenting {
-            // A message with a vector fits only near the middle of the gap between A and B.
+            // A message capsule with a vector is so wide that it fits only near the middle of the
+            // gap between A and B, so curve the track through there.
             let end = Point::new(lower.x - side * 10.0, b.y + 2.0);
             let (first, second) = (start.offset(side * 60.0, 4.0), end.offset(0.0, -66.0));
             return Track::from(start).curve_to(first, second, end);

@@ -1,4 +1,5 @@
-//! The remedy for overselling: an inset in which one leader takes every order.
+//! Draws the inset panel that shows how to prevent overselling: a single leader warehouse handles
+//! every customer order.
 
 use super::crates::wooden;
 use super::figures::{arrowhead, caption};
@@ -8,11 +9,12 @@ use crate::draw::things::{self, chip};
 use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
 use crate::sim::{NodeId, Status};
 
-/// The design height of the inset. The layout is stretched for a taller one.
+/// The inset height for which the y coordinates in this file are written. They are scaled to the
+/// actual height.
 const HEIGHT: f64 = 344.0;
 
-/// Returns an inset that states the limitation of version vectors and shows a leader that accepts
-/// only one order.
+/// Returns an inset which says that version vectors detect conflicts but do not prevent them. It
+/// shows a leader that sells its last item to one customer and turns the other away.
 pub(super) fn inset(frame: Rect) -> Item {
     let at = |dx: f64, y: f64| frame.at(frame.width / 2.0 + dx, y * frame.height / HEIGHT);
     let house = Rect::around(at(0.0, 127.0), 150.0, 58.0);

@@ -1,5 +1,5 @@
-//! The scene: warehouses with their records, the people and trucks around them, and an inset with
-//! the history of the record.
+//! Draws the scene of the version vector pattern: the warehouses with their records, the people and
+//! trucks around them, and the inset, an explanatory panel with the record's version history.
 
 mod cargo;
 mod crates;
@@ -33,7 +33,7 @@ use layout::Layout;
 
 /// The cues with which a chapter selects what is shown.
 pub(super) mod cue {
-    /// Shows the siblings of a new conflict, but not yet the resolved stock.
+    /// Shows the conflicting versions (siblings) of a new conflict, but not yet the resolved stock.
     pub(crate) const UNRESOLVED: &str = "unresolved";
     /// Hides the reply that this event sends.
     pub(crate) const NO_REPLY: &str = "no-reply";
@@ -45,11 +45,12 @@ pub(super) mod cue {
     pub(crate) const COPIES: &str = "copies";
     /// Explains what the entries of a vector count.
     pub(crate) const ENTRIES: &str = "entries";
-    /// Shows the list of changes that came with a sibling.
+    /// Shows the list of deliveries and shipments that came with a received sibling.
     pub(crate) const CHANGES: &str = "changes";
     /// Names the source of a record that a warehouse has copied.
     pub(crate) const SOURCE: &str = "source";
-    /// Adds the merged stock that the latest write was based on to the history.
+    /// Adds a card to the version history for the siblings' merged stock, on which the latest write
+    /// was based.
     pub(crate) const MERGED: &str = "merged";
     /// Shows customers in place of workers.
     pub(crate) const CUSTOMERS: &str = "customers";
@@ -57,9 +58,10 @@ pub(super) mod cue {
     pub(crate) const LEADER: &str = "leader";
 }
 
-/// The key of the inset, whatever it shows.
+/// The item key of the inset. It stays the same when the inset's content changes.
 const INSET: &str = "inset";
-/// Maximum length of a verdict in the settings bar, in characters.
+/// Maximum length, in characters, of `Scene::verdict`, the summary that appears beside the
+/// settings.
 const VERDICT_MAX: usize = 32;
 
 /// The drawing context: one moment of a run, with its layout.
@@ -81,7 +83,7 @@ struct Stock<'s> {
     /// The stock in its record, or `None` while its siblings are unresolved.
     shown: Option<i64>,
     accuracy: Accuracy,
-    /// The latest write by the warehouse's own workers.
+    /// The latest write that the warehouse made itself, as opposed to one made for a clerk.
     write: Option<&'s Booking>,
 }
 
@@ -119,7 +121,8 @@ fn color(id: NodeId) -> Color {
 }
 
 impl Stock<'_> {
-    /// Returns the latest delivery or shipment by the warehouse's own workers.
+    /// Returns the change in stock, if the warehouse's latest own write was a delivery or a
+    /// shipment.
     fn movement(&self) -> Option<i64> {
         match self.write?.what {
             What::Movement(delta) => Some(delta),
@@ -160,8 +163,10 @@ impl<'s> SceneContext<'s> {
                 _ if shot.has_cue(cue::UNRESOLVED) && actor == Some(id) => None,
                 shows => shows.agreed(),
             };
-            // A write that was overwritten elsewhere never arrives, so a record is final as soon as
-            // a warehouse that has seen every write holds the same versions.
+            // Judge a stock only once it is final. Waiting until this warehouse has seen every
+            // write would not work, because a write that was overwritten elsewhere never arrives.
+            // Instead, a record counts as final if a warehouse that has seen every write holds the
+            // same versions.
             let accuracy = match shown {
                 Some(..0) => Accuracy::Wrong,
                 Some(stock) if informed.contains(&it.record.dots()) => {
@@ -189,7 +194,8 @@ impl<'s> SceneContext<'s> {
         &self.stocks[id.index()]
     }
 
-    /// Returns the latest write, comparison or sync, with its warehouse. ACKs are ignored.
+    /// Returns the latest note about a stored write, a received record or a sent record, with its
+    /// warehouse. Receiving an ACK emits no such note.
     fn latest(&self) -> Option<(NodeId, &'s Note)> {
         let mut notes = self.shot.notes().iter().rev().map(|(_, id, note)| (*id, note));
         notes

@@ -1,4 +1,5 @@
-//! The tracks between the nodes, the cracks of a partition, and the messages.
+//! Draws the network: the tracks between the nodes, the messages on them, and a jagged line (a
+//! crack) that marks a partition.
 
 use super::cargo::cargo;
 use super::layout::Plan;
@@ -7,7 +8,7 @@ use crate::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track,
 use crate::patterns::version_vector::message::Message;
 use crate::sim::NodeId;
 
-/// With more nodes than this, only the tracks in use are drawn.
+/// With more nodes than this, only the tracks that carry a message or are cut are drawn.
 const SPARSE_MAX: u16 = 4;
 
 pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
@@ -49,7 +50,8 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-/// Returns the part of `track` before its cut, extended if a message capsule needs more room.
+/// Returns the first half of `track`, up to the point where a partition cuts it. If that half is
+/// too short for a message capsule, more of the track is included.
 fn up_to_cut(track: &Track, room: Room) -> Track {
     const STEPS: u32 = 12;
     let shortest = if room == Room::Narrow { 66.0 } else { 96.0 };
@@ -58,7 +60,8 @@ fn up_to_cut(track: &Track, room: Room) -> Track {
     points.fold(Track::from(track.at(0.0)), Track::line_to)
 }
 
-/// Returns a label for cut connections, and a crack around Warehouse A or B if it is cut off.
+/// If any connection between warehouses is cut, returns a "partition" label. If Warehouse A or B is
+/// cut off from all others, also returns a jagged line that separates it from them.
 fn partition(ctx: &SceneContext<'_>) -> Vec<Item> {
     let (layout, ids) = (&ctx.layout, || ctx.lesson.ids());
     if !ids().any(|a| ctx.lesson.others(a).any(|b| ctx.shot.is_cut(a, b))) {

@@ -1,4 +1,4 @@
-//! The workers, customers and clerks, and the trucks that deliver and collect items.
+//! Draws the workers, customers and clerks, and the trucks that deliver and collect items.
 
 use super::crates::Pile;
 use super::figures::{amount, arrowhead, caption, cells};
@@ -22,7 +22,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     items
 }
 
-/// Returns whether the latest write was a shipment at `id`, of items that turn out not to exist.
+/// Returns whether the run's latest write was a shipment at warehouse `id`, and a record already
+/// shows that more items were sold than exist.
 fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     let latest = ctx.shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Booked(_)));
     let is_known = ctx.truth < 0 && ctx.stocks.iter().any(|it| it.shown.is_some_and(|it| it < 0));
@@ -39,7 +40,8 @@ fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let pitch = 76.0 / f64::from(columns);
     let pile = Pile { corner: road.offset(-53.0, -14.5), pitch, columns, unit: ctx.unit };
     let missing = if has_oversold(ctx, id) { ctx.truth } else { 0 };
-    // The warehouse is above the truck, or on its left in the lower row.
+    // Place the arrow between the truck and its warehouse. A and B are above their trucks, and C is
+    // to the left of its truck.
     let (outer, inner, degrees, label) = if id.0 < 2 {
         (road.offset(-14.0, -46.0), road.offset(-14.0, -76.0), 0.0, road.offset(-2.0, -62.0))
     } else {

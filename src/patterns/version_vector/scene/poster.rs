@@ -1,4 +1,5 @@
-//! The picture on the home page: a warehouse whose record still counts crates that were shipped.
+//! Draws the pattern's picture on the home page: a warehouse whose record still includes items that
+//! were already shipped.
 
 use super::crates::Pile;
 use super::house::building;

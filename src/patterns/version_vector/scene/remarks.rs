@@ -1,10 +1,12 @@
-//! Explanatory remarks in the inset, which a chapter requests with a cue.
+//! Explanatory remarks for the inset panel. Each appears only if the current part of a chapter
+//! requests it with a cue.
 
 use super::{SceneContext, cue};
 use crate::patterns::version_vector::version::{letter, number, signed};
 use crate::sim::NodeId;
 
-/// Returns two lines that introduce the record. They fill the space that the history needs later.
+/// Returns a heading and a line of text that introduce the record or its vector. They appear while
+/// the version history is still short, in the space that it fills later.
 pub(super) fn introduction(ctx: &SceneContext<'_>) -> Option<[String; 2]> {
     if ctx.shot.has_cue(cue::COPIES) {
         let total = format!("{} items in the whole company", number(ctx.truth));
@@ -15,7 +17,8 @@ pub(super) fn introduction(ctx: &SceneContext<'_>) -> Option<[String; 2]> {
     }
 }
 
-/// Returns the changes that are listed in the sibling that `id` has received.
+/// Returns a remark that lists the deliveries and shipments in the conflicting version that
+/// warehouse `id` received from another warehouse.
 pub(super) fn changes(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
     if !ctx.shot.has_cue(cue::CHANGES) {
         return None;

@@ -1,5 +1,5 @@
-//! The compact inset for phones: a two-line finding, with a left-to-right history between the
-//! lines.
+//! Draws the compact inset panel for the narrow room (phone screens). It has two lines of text
+//! about the latest write or sync, with the version history from left to right between them.
 
 use super::figures::{self, Words, amount, arrowhead};
 use super::finding::{self, Compared, Finding};

@@ -1,4 +1,4 @@
-//! Checks the chapters' text against their runs and scenes.
+//! Checks that the runs and scenes of the chapters show what the chapters' text says.
 
 use crate::draw::{Color, Geometry, Item, Room, Scene};
 use crate::lesson::{AnyLesson, ArgKind, Catalog, Direction, Entry, Listed};
@@ -38,7 +38,8 @@ fn stocks(scene: &Scene) -> [String; 3] {
     HOUSES.map(|key| words(child(scene, key, "stock")))
 }
 
-/// Returns the number of crates of one kind in a warehouse. A partial crate counts as a fraction.
+/// Returns the number of crates in the warehouse `key` whose item key starts with `kind`, which is
+/// "crate" or "missing". A partly full crate counts as a fraction.
 fn crates(scene: &Scene, key: &str, kind: &str) -> f64 {
     let all = child(scene, key, "crates").expect("a pile").children.iter();
     let share = |item: &Item| match item.shapes[0].geometry {

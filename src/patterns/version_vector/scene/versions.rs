@@ -1,4 +1,5 @@
-//! The recent versions of the record, each with the versions that its author had read.
+//! Collects the recent versions of the record as cards for the history graph, each with the
+//! versions that its author had read.
 
 use super::{SceneContext, cue};
 use crate::patterns::version_vector::counts::pieces_found;
@@ -14,15 +15,17 @@ type Notes<'s> = &'s [(u32, NodeId, Note)];
 
 /// One version in the history.
 pub(super) struct Card {
-    /// The event that wrote it, or 0 for the opening stock.
+    /// The index of the event that wrote it. It is 0 for the opening stock and `u32::MAX` for the
+    /// merged stock of conflicting versions.
     pub event: u32,
-    /// The dot of its write. The opening stock and a merged stock have none.
+    /// The id (dot) of its write. The opening stock and a merged stock have none.
     pub dot: Option<Dot>,
     pub stock: Option<i64>,
     pub tag: Option<Tag>,
-    /// The label of the edge that leads to it.
+    /// The label of the edge that leads to it, such as "+20" or "merge".
     pub change: String,
-    /// The versions that its author had read. `None` refers to the latest card that has no dot.
+    /// The dots of the versions that its author had read. `None` refers to the nearest earlier card
+    /// without a dot, which is the opening stock or a merged stock.
     pub parents: Vec<Option<Dot>>,
     /// Whether a record still holds it.
     pub is_held: bool,
@@ -30,7 +33,8 @@ pub(super) struct Card {
     pub is_overwritten: bool,
 }
 
-/// Returns the recent versions, oldest first. With `siblings`, returns only their ancestors.
+/// Returns a card for the opening stock, followed by the recent versions, oldest first. If
+/// `siblings` is not empty, only those conflicting versions and their ancestors are included.
 pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
     let (history, notes) = (ctx.shot.world.history(), ctx.shot.notes());
     let records: Vec<Vec<Dot>> = ctx.stocks.iter().map(|it| it.record.dots()).collect();
@@ -62,7 +66,8 @@ pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
     cards
 }
 
-/// Inserts a card with the siblings' merged stock between them and the write that replaced them.
+/// If the last card is a write that replaced several siblings, inserts a card with the siblings'
+/// merged stock between the siblings and that write.
 fn insert_merged(ctx: &SceneContext<'_>, cards: &mut Vec<Card>) {
     let Some(write) = cards.last_mut() else { return };
     let holder = ctx.stocks.iter().find(|it| {
@@ -100,7 +105,8 @@ fn card(ctx: &SceneContext<'_>, event: u32, booking: &Booking, earlier: Notes<'_
     let (parents, base) = match read {
         Read::Nothing => (Vec::new(), Some(ctx.lesson.opening)),
         Read::Before => clerk_reading(booking, earlier).unwrap_or_default(),
-        // A write that lost to a later timestamp has left the record as its author saw it.
+        // A write without a tag was discarded, because the record had a later timestamp. The record
+        // is then unchanged, so it still shows the stock on which the write was based.
         Read::Here(dots) => (dots.clone(), held.shows.agreed().filter(|_| tag.is_none())),
     };
     let stock = match (what, base) {

@@ -12,8 +12,10 @@ use web_sys::Storage;
 use yew::prelude::*;
 
 thread_local! {
-    /// The drafts of each pattern. They outlive the panel, even if the browser refuses storage.
-    static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> = const { RefCell::new(SortedMap::new()) };
+    /// The drafts of each pattern. This in-memory copy keeps them after the editor is closed, even
+    /// if the browser blocks session storage.
+    static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> =
+        const { RefCell::new(SortedMap::new()) };
 }
 
 /// Returns the storage of this tab, which survives a reload. Other tabs have their own drafts.
@@ -56,7 +58,8 @@ impl Store {
     }
 }
 
-/// Returns the drafts of the session's pattern, and keeps them and the session in step.
+/// Returns the drafts of the session's pattern, and syncs them with the session in both directions:
+/// the draft follows the current run, and the draft's notes are written into the session's link.
 #[hook]
 pub(super) fn use_drafts(panel: &Panel) -> Store {
     let session = &panel.session;

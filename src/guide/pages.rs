@@ -129,7 +129,8 @@ fn comparison(id: &str, place: Place) -> Markup {
         }
         nav.more-pages aria-label="Other comparisons" {
             @for page in Page::all() {
-                @if matches!(page, Page::Comparison(other) if other != id && page != Page::WORKSHEET) {
+                @if matches!(page, Page::Comparison(other) if other != id)
+                    && page != Page::WORKSHEET {
                     a href=(place.page(page.name())) { (page.title()) }
                 }
             }

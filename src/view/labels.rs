@@ -28,10 +28,10 @@ pub fn text_width(text: &str, size: f64, face: Face) -> f64 {
 
 fn char_width(c: char, face: Face) -> f64 {
     match (face, c) {
-        // East Asian and pictorial characters take a full square in either face.
+        // East Asian characters and emoji are one em wide in either typeface.
         (_, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{ffdc}' | '\u{1f000}'..) => 1.0,
         (Face::Mono, _) => 0.61,
-        // Measured on DejaVu Sans, the widest of the faces the page falls back to.
+        // Widths in em, measured on DejaVu Sans, the widest of the page's fallback fonts.
         (Face::Sans, 'i' | 'j' | 'l' | '\'' | '|') => 0.29,
         (Face::Sans, 'f' | 'r' | 't' | '.' | ',' | ':' | ';' | ' ' | '-' | '(' | ')') => 0.40,
         (Face::Sans, 'm' | 'w' | 'M' | 'W' | '…' | '→' | '“' | '”') => 0.98,
@@ -103,7 +103,8 @@ pub fn letter(trace: &Trace, letter: &Message) -> String {
         Some(time) => format!(", held by hand at {time}"),
         None => String::new(),
     };
-    // Report the latency, because two rounded timestamps could hide so short a difference.
+    // Report the latency instead of the end time, which could round to the same text as the send
+    // time.
     let later = |event: u32| trace.record(event).time.since(letter.sent);
     let end = match letter.ending {
         Ending::Arrived(event) => format!("arrives {} later", later(event)),
@@ -114,7 +115,8 @@ pub fn letter(trace: &Trace, letter: &Message) -> String {
     format!("{name}, sent {}{held}, {end}", letter.sent)
 }
 
-/// Returns a message's label as of `now`, without revealing its outcome.
+/// Returns a message's label as of `now`, without revealing its outcome. `waits` is true if the
+/// message is waiting for a paused receiver.
 pub fn letter_so_far(trace: &Trace, letter: &Message, now: Time, waits: bool) -> String {
     let name = letter_name(trace, letter);
     let state = match letter.held {
@@ -135,8 +137,8 @@ pub fn loss(loss: Loss) -> &'static str {
     }
 }
 
-/// Returns a node's label, such as "Clinic A, v2: Allergy: penicillin", or the time of its crash or
-/// pause.
+/// Returns a node's label, such as "Clinic A, v2: Allergy: penicillin". For a crashed or paused
+/// node, it includes `since`, the time at which the node stopped.
 pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Time) -> String {
     let name = trace.name(node);
     let said = match status {

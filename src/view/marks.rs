@@ -28,7 +28,8 @@ pub fn disc(r: f64, class: &'static str) -> Shape {
     Shape::Circle { at: Point::default(), r, class: class.into() }
 }
 
-/// Draws a countdown dial for the timer that `node` is waiting for.
+/// Draws a dial that counts down the timer that `node` is waiting for at event `cursor`. Returns
+/// `None` if there is no such timer.
 pub fn dial(trace: &Trace, node: NodeId, cursor: u32, at: Point, r: f64) -> Option<Shape> {
     let (wait, now) = (trace.wait(node, cursor)?, trace.record(cursor).time);
     let (start, due, class) = (wait.start, wait.due, "dial-left".into());
@@ -90,7 +91,7 @@ pub fn frame(r: f64, class: &'static str) -> Shape {
     Shape::path(d.closed(), class)
 }
 
-/// Draws the marker for a user's request: a square with a stem on top.
+/// Draws the marker for a user's intervention, such as a command: a square with a stem on top.
 pub fn square(r: f64, class: &'static str) -> Shape {
     let side = 2.0 * r;
     let d = Stroke::default().moved(-r, -r).right(side).down(side).right(-side).closed();

@@ -1,9 +1,9 @@
-//! Layout: turns a trace and a cursor into shapes, and shapes into SVG.
+//! The views: they turn a trace and a cursor (the current event) into shapes, and shapes into SVG.
 //!
 //! | Module | Draws |
 //! |---|---|
 //! | [`stage`] | A pattern's own scene, with highlighting and motion |
-//! | [`ring`] | Nodes as cards on a ring, for patterns without a scene and for crowds |
+//! | [`ring`] | Nodes as cards on a ring, for patterns without a scene and for large clusters |
 //! | [`diagram`] | The space-time diagram |
 //! | [`chart`] | Time series, histograms and sweeps |
 //! | [`mod@svg`] | Any of these as a standalone SVG file |

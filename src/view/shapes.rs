@@ -2,15 +2,16 @@
 //!
 //! # CSS classes
 //!
-//! All colors, dash patterns and line weights are defined in `static/`, for exactly these classes.
-//! A group's classes give an item's type and state, and the classes of its shapes name its parts.
+//! All colors, dash patterns and line weights are defined in `static/`, for the classes listed
+//! here. The classes of a group give the item's type and state, and the classes of its shapes name
+//! the item's parts. "Stage" means the ring view.
 //!
 //! ## On any group
 //!
 //! | class | meaning | shown by |
 //! |---|---|---|
 //! | `selected` `hovered` | this [`Target`] is selected or hovered | page: outline, weight |
-//! | `linked` | belongs to it: a message's ends, or an event's message and lane | weight |
+//! | `linked` | an end, message or lane of the selected or hovered item | weight |
 //! | `now` | the event at the cursor, and its node | extra ring `node-now`, larger mark |
 //! | `future` | lies after the cursor; also on single paths and lines | faint |
 //! | `past` `after` `concurrent` | causal relation to the selected event | page: weight |
@@ -69,8 +70,8 @@
 //! | `letter-label` | text | its label, monospaced; needs a halo in the page's color |
 //! | `held-label` | text | the word "held" |
 //!
-//! The `from` end of a `trail` stays at the sender while the mark moves: in every frame, its `x1`
-//! and `y1` are `motion.from − (the group's current position)`.
+//! A `trail` moves with its group, but its `from` end must stay at the sender. So in every frame,
+//! its `x1` and `y1` are set to `motion.from − (the group's current position)`.
 //!
 //! ## Space-time diagram ([`diagram`](mod@super::diagram))
 //!
@@ -173,9 +174,10 @@
 //! - `kind-fault`: a `cross`, two bars (`pause`) or a clock (`mark clock`). A recovery is a check
 //!   mark (`mark tick`), and a fault with a later effect or none is a hollow square with a stem
 //!
-//! `future` must override every other opacity rule. Shade `split-band` with `fill-opacity`, so that
-//! `future` still applies. `hit` needs a transparent stroke and `pointer-events: stroke`. `catch`
-//! needs a transparent fill and `pointer-events: all`.
+//! Requirements for the style sheet: `future` must override every other opacity rule. `split-band`
+//! must be shaded with `fill-opacity`, which leaves `opacity` free for `future`. `hit` needs a
+//! transparent stroke and `pointer-events: stroke`. `catch` needs a transparent fill and
+//! `pointer-events: all`.
 //!
 //! [`Tone`]: crate::lesson::Tone
 //! [`Look`]: crate::lesson::Look
@@ -274,7 +276,7 @@ pub struct Group {
     pub label: Option<String>,
     /// Its animation between two events.
     pub motion: Option<Motion>,
-    /// The handle that it acts as when dragged.
+    /// The thing that dragging this group moves, or `None` if the group cannot be dragged.
     pub grip: Option<Grip>,
     /// Its shapes, back to front.
     pub shapes: Vec<Shape>,
@@ -285,7 +287,7 @@ pub struct Group {
 pub enum Track {
     /// A circle around `at`, clockwise from the top.
     Circle,
-    /// A line from `at` to the right, as long as the circle's circumference.
+    /// A line from `at` to the right, with the length 2π times the dial's `r`.
     Line,
 }
 
@@ -296,7 +298,7 @@ pub struct Dial {
     pub track: Track,
     /// The center of the circle, or the start of the line.
     pub at: Point,
-    /// Its radius.
+    /// The radius of the circle. For a line, its length divided by 2π.
     pub r: f64,
     /// The start of the wait.
     pub start: Time,
@@ -314,8 +316,8 @@ impl Dial {
         std::f64::consts::TAU * self.r
     }
 
-    /// Returns the elapsed length at `now`. This is the `stroke-dashoffset` if the dash is as long
-    /// as the track.
+    /// Returns the length of the part of the track that has run out at `now`. This is the
+    /// `stroke-dashoffset` to use with a dash as long as the track.
     pub fn gone(&self, now: Time) -> f64 {
         let (whole, left) = (self.due.since(self.start).0, self.due.since(now).0);
         match whole {

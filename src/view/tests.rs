@@ -18,7 +18,8 @@ use crate::sim::time::NodeId;
 use crate::sim::world::Status;
 use invariants::{check, class_of, finite, groups, texts};
 
-/// Returns every experiment of every pattern, and each pattern under every kind of fault.
+/// Returns (link, trace) for every experiment of every pattern, for each pattern's default run, and
+/// for each pattern under every kind of fault.
 fn runs() -> Vec<(String, Trace)> {
     let catalog = crate::patterns::catalog();
     let mut runs = Vec::new();
@@ -199,7 +200,7 @@ fn a_place_on_the_axis_finds_its_event() {
                     Axis::Steps => (u64::from(found), u64::from(event)),
                     Axis::Time => (trace.record(found).time.0, trace.record(event).time.0),
                 };
-                // Rounding may land on an event some microseconds away.
+                // Rounding may land on an event that is one microsecond or one step away.
                 assert!(found.abs_diff(sought) <= 1, "{link}: {found} for {sought}");
             }
             assert_eq!(event_near(&trace, &options, Point::new(-1e9, 0.0)), {
@@ -245,8 +246,8 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
                             Status::Paused => (" paused", "paused at "),
                         };
                         assert!(group.class.contains(class), "{link} at {cursor}: {group:?}");
-                        // A card shows the status as text, a tag in its tooltip, and a disc as a
-                        // cross.
+                        // A card shows the status as text, and a tag in its tooltip. A small disc
+                        // in a crowd has neither and only shows a symbol.
                         let label = group.label.as_deref().unwrap_or_default();
                         let shown = texts(group).iter().any(|text| text.starts_with(word));
                         let shown = shown || (!is_card(group) && label.contains(word));

@@ -1,4 +1,5 @@
-//! The operator tree beside the stage, drawn as an indented outline with one operator per row.
+//! Draws a tree of operators, such as a query plan, as an indented outline with one operator per
+//! row. The page shows it beside the stage.
 //!
 //! ```text
 //! ●          root            a marker shows the operator's progress
@@ -69,8 +70,9 @@ fn guide(all: &[Operator], at: usize, most: u64) -> Scene {
     Scene { width: here + INDENT / 2.0, height: ROW, label: it.progress.word().into(), shapes }
 }
 
-/// Returns an edge's width class on a logarithmic scale: each class stands for ten times the weight
-/// of the previous one.
+/// Returns an edge's width class, from 0 (no data) to `WIDTHS - 1`. `most` is the largest weight in
+/// the tree. The scale is logarithmic: each class stands for ten times the weight of the previous
+/// one.
 fn width(weight: u64, most: u64) -> u32 {
     if weight == 0 {
         return 0;

@@ -1,5 +1,6 @@
-//! `cargo xtask bench`: builds the engine benchmarks (native and wasm), the peer benchmarks and the
-//! page. The end-to-end harness then runs them all and prints one table.
+//! `cargo xtask bench`: builds the engine benchmarks (native and wasm), the page, and `peers`,
+//! which compares the engine with other tools. The end-to-end harness then runs them all and prints
+//! one table.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,8 +12,8 @@ use crate::page;
 use crate::shell::{self, Result};
 use crate::tools::{Tool, Toolbox};
 
-/// Everything is built in one invocation. Otherwise the features of shared dependencies would
-/// differ, and they would be compiled twice.
+/// Cargo arguments for all native programs. They are built in one invocation, because separate ones
+/// would enable different features of shared dependencies and compile those twice.
 const NATIVE: &str = "--release --package patternscope --bin patternscope --bench engine \
     --package peers --bin peers";
 const WASM: &str =
@@ -28,8 +29,8 @@ pub fn bench(toolbox: &mut Toolbox) -> Result {
     page::e2e_program(toolbox, "bench", &[&engine, &folder, &peers, &command])
 }
 
-/// Builds the targets and returns the paths of the executables in `names`. The paths come from
-/// cargo's output, because cargo generates the file name of a bench.
+/// Runs `cargo build` with the arguments `what`, and returns the paths of the executables in
+/// `names`. The paths are read from cargo's output, because a bench's file name is not predictable.
 fn build<const N: usize>(toolbox: &Toolbox, what: &str, names: [&str; N]) -> Result<[PathBuf; N]> {
     let line = format!("build {what} --message-format json-render-diagnostics");
     let messages = shell::run_for_output(&mut toolbox.shell.cargo(&line))?;

@@ -52,8 +52,8 @@ pub static FIREFOX: Browser = Browser {
     options: "moz:firefoxOptions",
 };
 
-/// Sets the browser's environment variables in `shell`. Returns whether the browser had to be
-/// installed.
+/// Finds or installs the browser, and sets the variables in `shell` that point to its executables.
+/// Returns whether it had to be installed.
 pub fn provide(shell: &mut Shell, browser: &Browser) -> Result<bool> {
     let missing = find(shell, browser)?.is_none();
     if missing {

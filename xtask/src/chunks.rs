@@ -6,8 +6,9 @@
 //!                   └─▶ quorum ──────────────▶ …-quorum.wasm     one module per pattern
 //! ```
 //!
-//! Splitting needs the linker's relocations, so it must precede wasm-bindgen. Trunk has no hook at
-//! that point, so it builds a complete page, and these files are replaced afterward.
+//! Splitting needs the linker's relocations, so it must run before wasm-bindgen. Trunk has no hook
+//! at that point. So trunk builds a complete page, and this module then replaces that page's wasm
+//! binary and script.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,8 +23,8 @@ use crate::tools::{Tool, Toolbox};
 /// The file name suffix of the engine's main wasm module.
 pub const ENGINE: &str = "_bg.wasm";
 
-/// Arguments for wasm-opt. Inlining large functions into their only caller would take half of its
-/// time and save nothing after compression.
+/// Arguments for wasm-opt. The second one stops it from inlining large functions into their only
+/// caller, which would take half of its running time and save nothing after compression.
 pub const WASM_OPT: [&str; 3] = ["-O", "--one-caller-inline-max-function-size=0", "--output"];
 
 /// Replaces the wasm binary of the page in `folder` with split modules.
@@ -38,7 +39,8 @@ pub fn split_engine(folder: &Path) -> Result {
     let mut split = shell.cargo("run --quiet --profile tool --package split --");
     shell::run(split.arg(&program).arg(&parts))?;
     let main = parts.join("main.wasm");
-    // The split modules need the function table, which is a linker export.
+    // The split modules import the function table. The linker exports it, and `--keep-lld-exports`
+    // stops wasm-bindgen from removing that export.
     let words = "--keep-lld-exports --target web --no-typescript --out-name page --out-dir";
     let mut bindgen = shell.command("wasm-bindgen", words.split(' '));
     shell::run(bindgen.arg(&parts).arg(&main))?;
@@ -59,8 +61,8 @@ pub fn split_engine(folder: &Path) -> Result {
     Ok(())
 }
 
-/// Returns the engine's file name without its suffix. All modules use it as a prefix, so that a
-/// host or browser with cached files never mixes two builds.
+/// Returns the engine's file name without its suffix. The name differs between builds, and all
+/// modules use it as a prefix, so that a host or browser with cached files never mixes two builds.
 fn engine_name(folder: &Path) -> Result<String> {
     let name = names(folder).find_map(|name| name.strip_suffix(ENGINE).map(str::to_owned));
     name.ok_or_else(|| format!("The page in {} has no engine.", folder.display()))
@@ -71,8 +73,9 @@ fn names(folder: &Path) -> impl Iterator<Item = String> {
     files.filter_map(|file| file.file_name().into_string().ok())
 }
 
-/// Makes index.html load `script`, and removes trunk's own script. Trunk 0.21 names that script
-/// after the engine, but 0.22 names it after its content, which is replaced here.
+/// Makes index.html load `script`, and removes trunk's own script if it has a different name. Trunk
+/// 0.21 names its script after the engine, like `script`. Trunk 0.22 names it after a hash of its
+/// content, which no longer applies once the script is regenerated.
 fn relink_script(folder: &Path, script: &str) -> Result {
     let is_old =
         |name: &String| name.starts_with("page-") && name.ends_with(".js") && name != script;
@@ -87,7 +90,8 @@ fn relink_script(folder: &Path, script: &str) -> Result {
     Ok(())
 }
 
-/// Returns a module's published file name, which spells the pattern's name as links do.
+/// Returns a module's published file name. Underscores in a pattern's name become hyphens, as in
+/// the lab's links.
 fn published_name(engine: &str, module: &Path) -> String {
     let name = module.file_stem().unwrap_or_default().to_string_lossy();
     match name.as_ref() {

@@ -64,8 +64,8 @@ pub struct ServeOptions {
     pub open: bool,
 }
 
-/// Catches the common mistake early. The native command validates the URL fully, but only at the
-/// end of the build.
+/// Rejects a URL without `http://` or `https://`, which is the common mistake. The native command
+/// validates the URL fully, but only at the end of the build.
 fn site_url(url: &str) -> Result<String> {
     if url.starts_with("https://") || url.starts_with("http://") {
         Ok(url.to_owned())
@@ -74,7 +74,8 @@ fn site_url(url: &str) -> Result<String> {
     }
 }
 
-/// Resolves a folder against the current directory, because commands run in the workspace root.
+/// Makes `folder` absolute. The user gives it relative to the current directory, but subprocesses
+/// run in the workspace root.
 fn absolute(folder: &str) -> std::io::Result<PathBuf> {
     std::path::absolute(folder)
 }

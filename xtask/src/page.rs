@@ -22,8 +22,9 @@ const UNWATCHED: [&str; 3] = ["benches", "tests", "xtask"];
 /// The cargo options with which Trunk.toml builds the development page.
 const SERVE_OPTIONS: &str = "--profile serve";
 
-/// Options for building the release page, for trunk and for cargo. They avoid `--release`, with
-/// which trunk would run wasm-opt for minutes on a binary that `seal` then splits.
+/// Options for building the release page: (for trunk, for cargo). They avoid `--release`, with
+/// which trunk would spend minutes running wasm-opt on a binary that `seal` then replaces with
+/// split modules.
 const RELEASE_OPTIONS: (&str, &str) =
     ("--cargo-profile page --features chunks", "--profile page --features chunks");
 
@@ -50,7 +51,8 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
             Ok(_) => report("The tools are installed. Waiting for the page to compile."),
             Err(_) => drop(page.kill()),
         }
-        // Trunk reuses the compiled artifacts and reports any compile errors.
+        // Ignore the exit status: trunk builds the page again, reusing the artifacts, and reports
+        // any compile errors.
         let _ = page.wait();
     }
     installed?;
@@ -78,9 +80,9 @@ fn pending_builds(tools: u32, page: u32) -> &'static str {
     }
 }
 
-/// Starts compiling the page in the background with the `options` that trunk will use, because its
-/// last crate occupies only one core. Trunk later reuses the artifacts and reports any compile
-/// errors.
+/// Starts compiling the page in the background, with the cargo `options` that trunk will use. The
+/// page's last crate occupies only one core, so other work can run meanwhile. Trunk later reuses
+/// the artifacts and reports any compile errors.
 fn compile_in_background(toolbox: &Toolbox, options: &str) -> Option<Child> {
     let line = "build --quiet --target wasm32-unknown-unknown --package page";
     let mut command = toolbox.shell.cargo(&format!("{line} {options}"));
@@ -91,7 +93,8 @@ fn compile_in_background(toolbox: &Toolbox, options: &str) -> Option<Child> {
 pub struct BackgroundBuild(Child);
 
 impl BackgroundBuild {
-    /// Returns `None` if cargo cannot be started, in which case [`build`] does all the work.
+    /// Starts the compilation. Returns `None` if cargo cannot be started, in which case [`build`]
+    /// does all the work.
     pub fn start(toolbox: &Toolbox) -> Option<Self> {
         compile_in_background(toolbox, RELEASE_OPTIONS.1).map(Self)
     }

@@ -6,8 +6,8 @@ use std::thread;
 use crate::shell::{self, Result, Shell};
 use crate::tools::report;
 
-/// Disabling optimization cuts the compile time to a third. These tools mostly wait for other
-/// processes.
+/// Cargo settings that compile a tool without optimization, which cuts the compile time to a third.
+/// The tools do not need to be fast, because they mostly wait for other processes.
 const FAST_COMPILE: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_LTO", "false"),
     ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
@@ -23,7 +23,8 @@ pub struct Program {
     /// The exclusive upper bound of the accepted versions. If `None`, only `version` is accepted.
     pub below: Option<&'static str>,
     pub names: &'static [&'static str],
-    /// Whether to disable the default features, which only add TLS for downloads that we never use.
+    /// Whether to pass `--no-default-features`. It is set where those features only add TLS, for
+    /// downloads that this project never makes.
     pub no_default_features: bool,
     /// CPU-bound dependencies, which are compiled with optimization.
     pub optimized_crates: &'static [&'static str],
@@ -32,8 +33,9 @@ pub struct Program {
 }
 
 impl Program {
-    /// Returns whether an accepted version is on PATH or in `cache`. Unless it is already on PATH,
-    /// its cache folder is added to PATH.
+    /// Returns whether an accepted version is on PATH or in `cache`. If none is on PATH, the
+    /// program's folder in `cache` is added to the PATH of `shell`, even if nothing is installed
+    /// there yet.
     pub fn is_available(&self, shell: &mut Shell, cache: &Path) -> bool {
         if self.is_on_path(shell) {
             return true;
@@ -75,7 +77,8 @@ impl Program {
         for name in self.optimized_crates {
             command.arg(format!("--config=profile.release.package.{name}.opt-level=1"));
         }
-        // Use a temporary target folder, because a shared one would keep these artifacts forever.
+        // Without CARGO_TARGET_DIR, `cargo install` builds in a temporary folder. A shared target
+        // folder would keep these artifacts forever.
         command.env_remove("CARGO_TARGET_DIR").envs(FAST_COMPILE);
         shell::run(&mut command).map_err(|_| {
             format!("{package} {version} is missing: go online and run `cargo {line}`.")

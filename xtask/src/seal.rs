@@ -24,15 +24,15 @@ use crate::chunks;
 use crate::shell::{self, Result};
 use crate::tools::Toolbox;
 
-/// Environment variable that marks a release build made without `--release`, whose wasm binary must
-/// be split.
+/// Environment variable that `cargo xtask build` sets to tell `seal` that this is a release build,
+/// although trunk ran without `--release`, and that its wasm binary must be split.
 pub const SPLIT: &str = "PATTERNSCOPE_APART";
 
 /// Environment variable with the public address of the site, for the sitemap and link previews.
 pub const SITE_URL: &str = "PATTERNSCOPE_SITE_URL";
 
-/// The Content Security Policy. Yew writes style attributes, and saving a drawing loads a locally
-/// generated image.
+/// The Content Security Policy. It allows inline style attributes because Yew writes them, and
+/// `data:` and `blob:` images because saving a drawing loads a locally generated image.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
     style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; \
     connect-src 'self'; frame-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
@@ -84,15 +84,16 @@ fn copy_previews(root: &Path, folder: &Path) -> Result {
     Ok(())
 }
 
-/// Runs the native command to generate the static documents. Skips a development page, where this
-/// would delay every rebuild.
+/// Runs the native command to generate the static documents. Does nothing for a page with trunk's
+/// auto-reload script, where this would delay every rebuild.
 fn write_documents(folder: &Path) -> Result {
     let html = read_text(&folder.join("index.html"))?;
     if inline_scripts(&html).any(|script| script.reloads()) {
         return Ok(());
     }
     let toolbox = Toolbox::open()?;
-    // It runs for a few seconds, and optimizing it would take minutes.
+    // Use the unoptimized `tool` profile: the command runs for only a few seconds, and optimizing
+    // it would take minutes to compile.
     let words = "run --quiet --profile tool --package patternscope -- --pages";
     let mut command = toolbox.shell.cargo(words);
     shell::run(command.arg(folder).args(env::var_os(SITE_URL).filter(|url| !url.is_empty())))
@@ -175,9 +176,9 @@ fn sealed_page(html: &str, version: &str, files: &[File]) -> Result<String> {
     page_with(html, POLICY, &offline, files)
 }
 
-/// Returns the HTML for `trunk serve`, whose auto-reload script starts at offset `reloads`. The
-/// policy allows that script by nonce, not by hash, because trunk inserts an address into it on
-/// every request.
+/// Returns the HTML for `trunk serve`, whose auto-reload script starts at byte offset `reloads`.
+/// The policy allows that script by the nonce `name`. A hash would not work, because trunk inserts
+/// an address into the script on every request.
 fn served_page(html: &str, reloads: usize, name: &str, files: &[File]) -> Result<String> {
     reject_inline_script(inline_scripts(html).find(|script| script.at != reloads))?;
     let (before, script) = html.split_at(reloads + SCRIPT.len());
@@ -202,9 +203,11 @@ fn page_with(html: &str, policy: &str, metas: &str, files: &[File]) -> Result<St
         "{start}<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">\n    \
          {metas}<meta{rest}"
     );
-    // This goes further down, because the encoding must be declared in the first 1,024 bytes.
+    // Insert the long list of chunks further down, before the title. At the top, it could push the
+    // charset declaration out of the first 1,024 bytes, where it must be.
     let parts = format!("<meta name=\"chunks\" content='{}'>\n    <title>", parts(engine, files));
-    // Drawings on the home page have titles, too.
+    // Split at the first `<title>` only, because the SVG drawings on the home page have titles,
+    // too.
     let (head, body) = html.split_once("<title>").ok_or("The built index.html has no title.")?;
     let html = defer_preloads(&format!("{head}{parts}{body}"));
     let progress = format!("<progress max=\"{}\"", engine.bytes.len());

@@ -8,8 +8,8 @@ use std::process::{Command, Stdio};
 /// A result whose error is one clear sentence for the user.
 pub type Result<T = ()> = std::result::Result<T, String>;
 
-/// Suffixes of programs on Windows. The bare name is not one of them: npm installs a POSIX script
-/// under that name next to each `.cmd` file.
+/// Suffixes of programs on Windows. The empty suffix is left out, because npm installs a POSIX
+/// script under the bare name next to each `.cmd` file, and Windows cannot run that script.
 const WINDOWS_SUFFIXES: &[&str] = &[".exe", ".cmd", ".bat"];
 
 /// The environment shared by all subprocesses: the workspace root as working directory, PATH and

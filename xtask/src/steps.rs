@@ -14,7 +14,8 @@ pub struct Step {
     run: fn(&mut Toolbox) -> Result,
 }
 
-/// The page is compiled in parallel with this step, because it occupies one core for minutes.
+/// The name of the step during which the page compiles in the background. That compilation occupies
+/// only one core, but for minutes.
 const NATIVE: &str = "native";
 const PAGE: &str = "page";
 
@@ -110,19 +111,23 @@ fn eslint(toolbox: &Toolbox) -> Result {
     shell::run(command.args(["--max-warnings", "0", "."]).env("NODE_PATH", modules))
 }
 
-/// Runs the wasm tests. The runner picks any configured driver, so `other_driver` is unset.
+/// Runs the wasm tests. The test runner may pick any driver whose environment variable is set, so
+/// `other_driver`, the variable of the unwanted browser, is removed.
 fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
     let words = "test --target wasm32-unknown-unknown --package patternscope --test wasm";
     let mut command = toolbox.shell.cargo(words);
     command.args(["--profile", "serve"]).env_remove(other_driver);
-    // The defaults, 20 and 5 seconds, are tight for a busy machine that starts a browser cold.
+    // The default timeouts, 20 and 5 seconds, are too short for a browser's cold start on a busy
+    // machine.
     command.env("WASM_BINDGEN_TEST_TIMEOUT", "120");
     command.env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "60");
     shell::run(&mut command)
 }
 
-/// Tests of browser-specific behavior: focus, keys, pointers, history, storage and workers. Drawing
-/// is the same in all browsers, and the wasm tests compare the digests of the runs.
+/// Name filters for the end-to-end tests that also run in Firefox. They cover browser-specific
+/// behavior: focus, keys, pointers, history, storage and workers. The other tests are not repeated,
+/// because drawing is the same in all browsers and the wasm tests already compare the runs'
+/// digests.
 const FIREFOX_TESTS: [&str; 10] = [
     "access::",
     "film::a_video",
@@ -145,7 +150,8 @@ fn e2e_tests(toolbox: &Toolbox, browser: &str) -> Result {
     command.env("E2E_DIST", &dist).env("E2E_BROWSER", browser);
     if browser == "firefox" {
         command.args(["--test", "all", "--"]).args(FIREFOX_TESTS);
-        // axe is slow in Firefox, and the dark theme differs only in colors, which Chromium checks.
+        // Skip the accessibility checks of the dark theme. axe-core is slow in Firefox, and that
+        // theme differs only in colors, which the Chromium run checks.
         command.args(["--skip", "on_a_desk_at_night", "--skip", "on_a_phone_at_night"]);
     }
     shell::run(&mut command)

@@ -11,7 +11,8 @@ use crate::shell::{self, Result, Shell};
 /// The accepted trunk versions: the minimum and the exclusive maximum. Trunk.toml has the same
 /// range.
 const TRUNK: [&str; 2] = ["0.21.14", "0.23"];
-/// The minimum wasm-opt version, which is also the default of trunk 0.21.14.
+/// The minimum version of Binaryen, which provides wasm-opt. It is the version that trunk 0.21.14
+/// uses by default.
 const BINARYEN: u32 = 123;
 const GECKODRIVER: [&str; 2] = ["0.37.1", "0.38"];
 const AXE_CORE: &str = "4.14.1";
@@ -49,7 +50,8 @@ pub struct Toolbox {
 
 impl Toolbox {
     pub fn open() -> Result<Self> {
-        // Read at run time, because a compiled-in path could refer to another clone.
+        // Read this variable at run time instead of with `env!`, because a compiled-in path could
+        // refer to another clone of the repository.
         let manifest = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
         let root = manifest
             .as_deref()
@@ -221,7 +223,8 @@ impl Toolbox {
     fn eslint(&mut self) -> Result<bool> {
         let folder = self.cache.join(ESLINT.join("-").replace(['@', '/'], "-"));
         let modules = folder.join("node_modules");
-        // npm links the programs last, so an interrupted installation is repeated.
+        // Check for the link in `.bin`, which npm creates last. An interrupted installation then
+        // counts as missing and is repeated.
         let missing = !modules.join(".bin/eslint").is_file();
         if missing && !self.npm_install(&folder, &ESLINT)? {
             self.warn_skipped("npm is missing, so ESLint is skipped.");

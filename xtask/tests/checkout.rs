@@ -1,4 +1,5 @@
-//! Checks that `.gitattributes` keeps files intact when Git is set up as on Windows.
+//! Checks that `.gitattributes` preserves line endings when Git has `core.autocrlf=true`, as is
+//! usual on Windows.
 
 use std::fs;
 use std::path::Path;
@@ -7,7 +8,8 @@ use std::process::Command;
 fn git(folder: &Path, args: &[&str]) {
     let mut git = Command::new("git");
     git.current_dir(folder).args(["-c", "core.autocrlf=true", "-c", "core.safecrlf=false"]);
-    // A Git hook sets these, and they would point at the project's own repository.
+    // Git sets these variables when the tests run from a hook. They would point at the project's
+    // own repository instead of the temporary one.
     git.env_remove("GIT_DIR").env_remove("GIT_INDEX_FILE").env_remove("GIT_WORK_TREE");
     assert!(git.args(args).status().expect("git is installed").success(), "git {args:?}");
 }

@@ -4,7 +4,7 @@
 use std::fs;
 use std::process::Command;
 
-/// Reports a failed test on its first run, and passes on later runs.
+/// A shell script that reports a failed test on its first run, and passes on later runs.
 const FAILS_ONCE: &str = "[ -e ran ] && exit 0; : >ran; echo 'test server::x ... FAILED'; exit 101";
 
 #[test]
@@ -20,7 +20,7 @@ fn a_test_that_fails_once_fails_the_step() {
         let mut xtask = Command::new(env!("CARGO_BIN_EXE_xtask"));
         xtask.args(["test", "e2e"]).env("PATH", &root).env("XDG_CACHE_HOME", &root);
         xtask.env("CARGO_MANIFEST_DIR", root.join("xtask"));
-        // The tools only have to exist, because the fake starts none of them.
+        // The tools only have to exist as files, because the fake `cargo` starts none of them.
         xtask.envs(["CHROME", "CHROMEDRIVER", "AXE"].map(|tool| (tool, root.join("test"))));
         xtask.output().unwrap().status.success()
     };

@@ -8,12 +8,13 @@ use crate::view::labels::look_class;
 use crate::view::shapes::Shape;
 use crate::view::svg::path::Stroke;
 
-/// The width of a column of bars.
+/// The width of one histogram bucket, in drawing units.
 const COLUMN: f64 = 3.0;
 
 /// Draws `events` as ticks, at most one per unit of width on each lane.
 pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
-    // Use one path per lane and state, so that ten thousand events need only a few elements.
+    // Use one path per key, so that ten thousand events need only a few elements. The key is
+    // (y-coordinate, is in the future, causal relation class, is a message loss).
     type Key = (i64, bool, &'static str, bool);
     let mut paths: SortedMap<Key, Vec<i64>> = SortedMap::new();
     for event in events {
@@ -22,7 +23,7 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
         let lost = plot.trace.record(*event).kind == RecordKind::Lost;
         let key = (place.y.round() as i64, *event > plot.past, state, lost);
         let columns = paths.entry(key).or_default();
-        // The events are in order, so duplicates are adjacent.
+        // The events are in order, so those that round to the same x-coordinate are adjacent.
         let column = place.x.round() as i64;
         if columns.last() != Some(&column) {
             columns.push(column);
@@ -43,7 +44,8 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
     shapes
 }
 
-/// Draws a histogram of the messages that end at each lane, split by message style and by loss.
+/// Draws, on each lane, a histogram of when the messages to that node arrive or are lost. Each
+/// message style has its own bars, and so do lost messages.
 pub fn density<'l>(plot: &Plot<'_>, letters: impl Iterator<Item = &'l Message>) -> Vec<Shape> {
     type Key = (u16, bool, &'static str);
     let mut bars: SortedMap<Key, Vec<u32>> = SortedMap::new();

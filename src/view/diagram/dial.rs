@@ -1,8 +1,8 @@
 //! The geometry of the dial that sets a node's clock: converts between angles, offsets and rates.
 //!
 //! The dial's outer ring sets the clock's rate, from 10% to 1000% with 100% at the top. Its hand
-//! shows the clock's reading, beside a thin hand for true time. One revolution is slightly longer
-//! than the run.
+//! shows the clock's reading, beside a thin hand for true time. One revolution of the hand takes at
+//! least as long as the run. All angles are in radians.
 
 use super::Axis;
 use super::x_axis::{nice, whole};
@@ -11,11 +11,11 @@ use crate::sim::time::{LocalTime, Span, TRUE_RATE_PPM};
 use crate::view::shapes::Point;
 use std::f64::consts::{PI, TAU};
 
-/// The angle that the rate ring extends to either side.
+/// The angle from the top to either end of the rate ring.
 const RING: f64 = 0.75 * PI;
-/// The minimum and maximum clock rate.
+/// The minimum and maximum clock rate, in parts per million.
 const RATES: (u32, u32) = (TRUE_RATE_PPM / 10, TRUE_RATE_PPM * 10);
-/// The angle within which the ring snaps to the true rate.
+/// Within this angle of the top, the rate snaps to 100%.
 const SNAP_ANGLE: f64 = 0.06;
 /// One percent, the step in which rates are set, in parts per million.
 const PERCENT: u32 = TRUE_RATE_PPM / 100;
@@ -27,7 +27,8 @@ pub struct Dial {
 }
 
 impl Dial {
-    /// Returns a dial on which one revolution is slightly longer than this run.
+    /// Returns a dial on which one revolution is the run's duration, rounded up to 1, 2 or 5 times
+    /// a power of ten microseconds.
     pub fn of(trace: &Trace) -> Dial {
         Dial { turn_us: nice(whole(trace, Axis::Time)).max(100.0) as i64 }
     }
@@ -47,7 +48,8 @@ impl Dial {
         TAU * shown.0.rem_euclid(self.turn_us) as f64 / self.turn_us as f64
     }
 
-    /// Returns the offset, in microseconds, after turning the hand by the angle `by`.
+    /// Returns the clock's new offset after the hand is turned clockwise by the angle `by`. The
+    /// result is in microseconds, rounded to a whole step.
     pub fn turned(&self, offset_us: i64, by: f64) -> i64 {
         let steps = (offset_us as f64 + by / TAU * self.turn_us as f64) / self.step_us() as f64;
         steps.round() as i64 * self.step_us()
@@ -62,7 +64,7 @@ pub fn rate_angle(rate_ppm: u32) -> f64 {
     (share / 0.9).clamp(-1.0, 1.0) * RING
 }
 
-/// Returns the rate at an angle of the ring, rounded to a whole percent.
+/// Returns the rate at an angle of the ring, in parts per million, rounded to a whole percent.
 pub fn rate_at(angle: f64) -> u32 {
     if angle.abs() < SNAP_ANGLE {
         return TRUE_RATE_PPM;

@@ -1,5 +1,5 @@
-//! Events in the space-time diagram: a marker on the lane for each, and a red line where a property
-//! first broke.
+//! Draws the events of the space-time diagram: a marker on the lane for each event, and a red line
+//! at the event that first violates a property.
 
 use super::layout::{Plot, RAIL};
 use crate::run::trace::{Look, Record, RecordKind, Relation, Standing, StretchKind};
@@ -9,17 +9,17 @@ use crate::view::marks;
 use crate::view::shapes::{Group, Point, Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// The fault transition of each event that has one, by event number.
+/// The events that start or end a fault, by event number.
 pub type Turns = SortedMap<u32, Turn>;
 
 /// The start or end of a fault.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Turn {
-    /// A node stops or links are cut.
+    /// A node crashes, or network links are cut.
     Breaks,
     /// A node pauses.
     Pauses,
-    /// A node's clock is set wrong.
+    /// A node's clock is set to a wrong time or rate.
     Skews,
     /// A node's disk speed is changed.
     Slows,
@@ -27,7 +27,7 @@ pub enum Turn {
     Mends,
 }
 
-/// Returns the transitions at the start and end of each fault interval in the run.
+/// Returns the events that start or end a fault in this run.
 pub fn turns(plot: &Plot<'_>) -> Turns {
     let mut turns = Turns::new();
     for stretch in &plot.trace.stretches {
@@ -35,7 +35,8 @@ pub fn turns(plot: &Plot<'_>) -> Turns {
             turns.entry(end).or_insert(Turn::Mends);
         }
     }
-    // A crash also ends a pause, so the start of a fault takes precedence over an end.
+    // Crashing a paused node ends one fault and starts another in the same event. Insert the starts
+    // last, so that such an event is drawn as a start.
     for stretch in &plot.trace.stretches {
         let turn = match stretch.kind {
             StretchKind::Paused(_) => Turn::Pauses,
@@ -87,7 +88,8 @@ pub fn event(plot: &Plot<'_>, at: u32, turns: &Turns, label: Option<String>) -> 
     }
 }
 
-/// Returns the style of the event's message: the one received, or else the first one sent.
+/// Returns the style of the event's message: the one that arrived or was lost in the event, or else
+/// the first one that the event sent.
 fn look(plot: &Plot<'_>, record: &Record) -> Option<Look> {
     let message = record.message.or_else(|| record.sent.first().copied())?;
     let letter = plot.trace.letters.get(message as usize)?;
@@ -102,7 +104,8 @@ fn sign(kind: RecordKind, look: Option<Look>, turn: Option<Turn>, r: f64) -> Sha
         (RecordKind::Fault, Some(Turn::Breaks)) => marks::cross(here, r * 1.4, "cross"),
         (RecordKind::Fault, Some(Turn::Skews)) => marks::clock(r * 1.4, "mark clock"),
         (RecordKind::Fault, Some(Turn::Slows)) => marks::disk(r * 1.4, "mark clock"),
-        // The fault takes effect later, or had no effect.
+        // This fault event starts or ends no fault interval: it takes effect later, or had no
+        // effect.
         (RecordKind::Fault, None) => marks::square(r * 0.9, "mark"),
         (RecordKind::Lost, _) => marks::cross(here, r, "cross"),
         (RecordKind::Deliver, _) => marks::look_mark(look.unwrap_or(Look::Request), r),
@@ -115,7 +118,8 @@ fn sign(kind: RecordKind, look: Option<Look>, turn: Option<Turn>, r: f64) -> Sha
     }
 }
 
-/// Draws the red line at event `at`, or returns `None` if no property first broke there.
+/// Draws a red line at event `at` if it is the first to violate some property. Otherwise returns
+/// `None`.
 pub fn broken(plot: &Plot<'_>, at: u32) -> Option<Group> {
     let record = plot.trace.record(at);
     if record.breaks.is_empty() {

@@ -1,6 +1,7 @@
-//! Highlighting in the diagram: the selected and hovered items, and everything linked to them. That
-//! includes a message's two ends, an event's lane and message, the causal chain between two events,
-//! and the messages that cross the cut.
+//! Highlighting in the diagram: the selected and hovered items, and everything related to them.
+//! That includes a message's send and receive events, an event's lane and message, the causal chain
+//! between two events, and the messages that cross the cut (the line through all lanes that defines
+//! a global state).
 //!
 //! The focus is computed once per drawing. Each shape then queries it for its CSS classes.
 
@@ -22,7 +23,7 @@ pub struct Focus {
     linked: Vec<Target>,
     /// The causal chain between the selected and the compared event, in order.
     chain: Vec<u32>,
-    /// The verdict on the cut.
+    /// Whether the cut is consistent, and which messages cross it. `None` if there is no cut.
     pub judged: Option<Judged>,
 }
 

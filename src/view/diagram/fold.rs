@@ -1,5 +1,5 @@
-//! Lane folding for large clusters: the most relevant nodes get lanes, and all others share one
-//! narrow band.
+//! Lane folding for large clusters: the most relevant nodes get their own lanes, and all others are
+//! "folded" into one narrow band below them.
 //!
 //! ```text
 //! Member 3   ●────────▶────●──
@@ -17,7 +17,7 @@ use crate::view::shapes::{Anchor, Group, Point, Shape};
 
 /// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
-/// Minimum number of lanes shown for a story part, however little height the diagram has.
+/// Up to this many lanes are never folded for lack of room, however little height the diagram has.
 const LANES_MIN: usize = 5;
 /// Minimum lane spacing at which a label fits between two lanes.
 const READABLE: f64 = 22.0;
@@ -66,15 +66,18 @@ impl Lanes {
         (0..).map(NodeId).zip(&self.rows).filter(|(_, row)| row.is_some()).map(|(node, _)| node)
     }
 
-    /// Returns a folded node's offset from the top of the band.
+    /// Returns the vertical distance from the top of the band at which a folded node is drawn.
     pub fn depth(&self, node: NodeId) -> f64 {
         let share = f64::from(node.0) / self.rows.len().max(2) as f64;
         EDGE + (BAND - 2.0 * EDGE) * share
     }
 }
 
-/// Picks up to `most` nodes to show. The priority is `focus`, then its peers within the window,
-/// then the targets of faults and commands there, and then the most active nodes.
+/// Picks up to `most` nodes to get a lane, based on the events in the visible window. Returns them
+/// in order of id.
+///
+/// `focus` has the highest priority, then the nodes that exchange messages with it, then the
+/// targets of faults and commands, and then the nodes with the most events.
 pub fn telling(
     trace: &Trace,
     options: &SpacetimeOptions,
@@ -110,8 +113,9 @@ pub fn telling(
     nodes
 }
 
-/// Returns `focus` and the nodes that act, send or receive from event `from` to event `to`.
-/// Returns `None` if folding the others would save no room.
+/// Returns `focus` and the nodes that have an event or exchange a message in the events
+/// `from..=to`. Returns `None`, meaning that nothing should be folded, if these are fewer than two
+/// nodes or if fewer than two other nodes would be folded.
 pub fn in_play(
     trace: &Trace,
     (from, to): (u32, u32),
@@ -129,8 +133,9 @@ pub fn in_play(
     saves_room.then(|| named.iter().copied().collect())
 }
 
-/// Like [`in_play`], but returns no more nodes than have a readable lane in the height `room`. It
-/// prefers `focus`, then the targets of faults and commands, and then the most active nodes.
+/// Like [`in_play`], but returns only as many nodes as fit into the height `room` at a readable
+/// lane spacing. It prefers `focus`, then the targets of faults and commands, and then the nodes
+/// with the most events.
 pub fn in_play_within(
     trace: &Trace,
     (from, to): (u32, u32),
@@ -162,8 +167,9 @@ pub fn in_play_within(
     Some(nodes)
 }
 
-/// Whether an event is drawn individually, because its lane is shown or it is too important to
-/// fold.
+/// Whether event `at` is drawn individually instead of as a tick in the band. That is so unless its
+/// node is folded, and always for the current and the selected event, faults and property
+/// violations.
 pub fn tells(plot: &Plot<'_>, at: u32) -> bool {
     let record = plot.trace.record(at);
     record.node.is_none_or(|node| plot.lanes.row(node).is_some())
@@ -172,7 +178,7 @@ pub fn tells(plot: &Plot<'_>, at: u32) -> bool {
         || !record.breaks.is_empty()
 }
 
-/// Whether a message begins or ends at a visible lane.
+/// Whether a message's sender or receiver has its own lane.
 pub fn carries(plot: &Plot<'_>, letter: &Message) -> bool {
     let shown = |node: NodeId| plot.lanes.row(node).is_some();
     shown(letter.name.from) || shown(letter.name.to)

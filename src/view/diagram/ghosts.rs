@@ -1,4 +1,5 @@
-//! Draws the differences of another run behind the current one, thin and gray.
+//! Draws a second run (the "ghost") behind the current one, thin and gray. Only the events and
+//! messages that the current run does not have are drawn.
 
 use super::fold;
 use super::layout::Plot;
@@ -14,7 +15,8 @@ use crate::view::svg::path::Stroke;
 const ARROWS_MAX: usize = 600;
 /// Maximum number of events drawn for the other run.
 const EVENTS_MAX: usize = 2_000;
-/// Maximum number of simultaneous events or messages to search for a match.
+/// Maximum number of same-time events or messages of the current run that are searched for a match
+/// with one of the other run.
 const CANDIDATES_MAX: usize = 64;
 const HEAD: f64 = 6.0;
 
@@ -56,7 +58,8 @@ fn visible(plot: &Plot<'_>, ghost: &Ghost) -> std::ops::Range<u32> {
     from..scale.events_until(other, scale.value(scale.right)).max(from)
 }
 
-/// Returns the paths for the other run's arrows, and for the crosses at its lost messages.
+/// Returns two paths for the messages that only the other run has: their arrows, and the crosses at
+/// those that are lost.
 fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (Stroke, Stroke) {
     let (other, scale) = (&*ghost.trace, &plot.scale);
     let (mut arrows, mut losses) = (Stroke::default(), Stroke::default());
@@ -134,7 +137,8 @@ fn marks(plot: &Plot<'_>, ghost: &Ghost) -> Stroke {
     stroke
 }
 
-/// Whether `trace` has the same message as `other`, with the same outcome at the same time.
+/// Whether `trace` has a message that matches `letter`, a message of the run `other`: the same
+/// name, label and send time, and the same outcome at the same time.
 fn has_same_message(trace: &Trace, other: &Trace, letter: &Message) -> bool {
     let end = |of: &Trace, letter: &Message| match letter.ending {
         Ending::Arrived(event) => Some((of.record(event).time, None)),

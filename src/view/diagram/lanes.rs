@@ -9,13 +9,13 @@ use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::view::svg::path::Stroke;
 
-/// Maximum number of one-way links of a partition that get an arrow.
+/// Maximum number of arrows drawn for the links that a partition cuts in one direction only.
 const ONE_WAY_MAX: usize = 4;
 
 /// Width of the flag that marks where this run diverges from another.
 pub const DIFFERS_WIDE: f64 = 104.0;
 
-/// Draws the grid lines at round values, their labels, and the rail.
+/// Draws the grid lines at round values, their labels, and the axis line (the rail).
 pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     let (left, right) = (plot.scale.left, plot.scale.right);
@@ -62,7 +62,7 @@ pub fn splits(plot: &Plot<'_>) -> Vec<Shape> {
         };
         let one_way = one_way(pairs);
         let (top, low) = match lanes_of(plot, &one_way) {
-            // A purely one-way partition shades only the lanes involved.
+            // If all links are cut in one direction only, shade only the lanes involved.
             Some(lanes) if one_way.len() == pairs.len() => lanes,
             _ => (RAIL, plot.bottom()),
         };
@@ -131,7 +131,7 @@ pub fn differs(plot: &Plot<'_>) -> Option<Shape> {
         return None;
     }
     let (low, width, high) = (plot.bottom(), DIFFERS_WIDE, 15.0);
-    // At the right end the flag hangs to the left.
+    // Near the right edge, the flag points left so that it stays inside the plot.
     let side = if x + width > plot.scale.right { -1.0 } else { 1.0 };
     let cloth = Stroke::default().moved(0.0, low - high).right(side * width).down(high);
     let anchor = if side > 0.0 { Anchor::Start } else { Anchor::End };
@@ -259,7 +259,7 @@ fn fault_line(
     halves(plot, stretch, left, right).into_iter().map(half).collect()
 }
 
-/// Returns the visible x-range of a fault interval.
+/// Returns the visible x-range of a fault interval, or `None` if none of it is visible.
 fn visible(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, f64)> {
     let (left, right) = (plot.scale.left, plot.edge);
     let from = plot.scale.x_event(plot.trace, stretch.from);
@@ -274,7 +274,8 @@ fn visible(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, f64)> {
     (from <= to && from <= right && to >= left).then_some((from, to))
 }
 
-/// Splits a fault interval at the playhead. The flag is true for the future part.
+/// Splits the x-range `left..right` of a fault interval at the playhead. Returns each nonempty part
+/// as (left, right, is in the future).
 fn halves(plot: &Plot<'_>, stretch: &Stretch, left: f64, right: f64) -> Vec<(f64, f64, bool)> {
     let now = match stretch.from > plot.past {
         true => left,

@@ -1,8 +1,10 @@
 //! The layout of the space-time diagram: the positions of lanes, events and messages, and their
 //! relation to the cursor and the selected event.
 //!
-//! The axis line at the top is the rail, which also holds the events that belong to no node. The
-//! lanes follow below it, `gap` apart. Lane names are in a gutter to the left of the plot.
+//! The axis line at the top is called the rail. It also holds the events that belong to no node.
+//! The lanes follow below it, `gap` apart, and their names are in a gutter to the left of the plot.
+//! Above each lane are up to two rows of chips, the small labels that show a node's new state. All
+//! lengths are in drawing units.
 
 use super::SpacetimeOptions;
 use super::focus::Focus;
@@ -21,7 +23,7 @@ pub const RAIL: f64 = 24.0;
 pub const ROW: f64 = 18.0;
 /// The height of the playhead's handle.
 pub const HANDLE: f64 = 9.0;
-/// Below this width a diagram shows codes instead of names.
+/// Below this diagram width, lanes show codes such as "S2" instead of numbered names.
 const NARROW: f64 = 520.0;
 /// Maximum lane spacing.
 const GAP_MAX: f64 = 84.0;
@@ -54,9 +56,9 @@ pub struct Plot<'t> {
     pub past: u32,
     /// The x-coordinate at which the past ends.
     pub now: f64,
-    /// The last revealed event.
+    /// The last event that is drawn. Later events are hidden until the story reveals them.
     pub known: u32,
-    /// The x-coordinate at which the revealed part ends. It is the right edge if nothing is hidden.
+    /// The x-coordinate of event `known`, or the plot's right edge if no event is hidden.
     pub edge: f64,
     /// The distance between lanes.
     pub gap: f64,
@@ -66,7 +68,7 @@ pub struct Plot<'t> {
     pub focus: Focus,
     /// The mean message latency.
     pub usual: Span,
-    /// The visible lanes.
+    /// The assignment of nodes to lanes.
     pub lanes: Lanes,
     first_lane: f64,
 }
@@ -151,8 +153,9 @@ impl<'t> Plot<'t> {
         Point::new(x, y)
     }
 
-    /// Returns the y-coordinate at which a message ends: on the receiver's lane, just short of it,
-    /// or between the lanes.
+    /// Returns the y-coordinate at which a message's arrow ends. That is the receiver's lane, just
+    /// short of that lane if the receiver is down or paused, or between the two lanes if the
+    /// message is lost on the way.
     pub fn letter_end(&self, letter: &Message) -> f64 {
         let (from, to) = (self.lane(letter.name.from), self.lane(letter.name.to));
         let apart = f64::from(letter.name.to.0) - f64::from(letter.name.from.0);
@@ -161,8 +164,8 @@ impl<'t> Plot<'t> {
             Ending::Lost(_, Loss::Down) => to - apart.signum() * self.door(),
             Ending::Lost(..) if letter.held.is_some() => self.held_height(letter),
             Ending::Lost(..) => {
-                // Keep the end off a third node's lane, where it would suggest that the third node
-                // lost the message.
+                // End the arrow halfway to the receiver. If a third node's lane is there, stop a
+                // little earlier, or that node would seem to have lost the message.
                 let lanes = apart.abs() / 2.0;
                 let aside = if lanes.fract() == 0.0 { 0.4 } else { 0.0 };
                 from + apart.signum() * (lanes - aside) * self.gap
@@ -178,7 +181,8 @@ impl<'t> Plot<'t> {
         from + (to - from) * 0.4
     }
 
-    /// Returns the distance from a lane at which a message stops if the node does not accept it.
+    /// Returns the gap between the receiver's lane and the end of an arrow if the receiver is down
+    /// or paused.
     pub fn door(&self) -> f64 {
         (self.gap * 0.3).min(11.0)
     }
@@ -193,7 +197,8 @@ impl<'t> Plot<'t> {
         self.focus.relation(at)
     }
 
-    /// Appends the classes of event `at` that depend on the cursor and the selection.
+    /// Appends to `class` the CSS classes that depend on the cursor and the selection, for an item
+    /// `target` that is drawn at event `at`.
     pub fn states(&self, class: &mut String, target: Target, at: u32, relation: Option<Relation>) {
         if at > self.past {
             class.push_str(" future");
@@ -228,7 +233,7 @@ impl<'t> Plot<'t> {
     }
 }
 
-/// Returns the CSS class for an event's relation to the selected event.
+/// Returns the CSS class for an event's relation to the selected event, with a leading space.
 pub fn relation_class(relation: Option<Relation>) -> &'static str {
     match relation {
         Some(Relation::Before) => " past",
@@ -260,7 +265,7 @@ pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
 fn lane_text<'t>(trace: &'t Trace, options: &SpacetimeOptions, node: NodeId) -> &'t str {
     let actor = &trace.cast[node.index()];
     // In a narrow diagram, abbreviate only numbered names: "S2" still reads as "Service 2", but a
-    // lone letter does not identify a role.
+    // lone letter does not identify a role. If the lanes are very close, abbreviate all names.
     let is_numbered = actor.name.contains(' ');
     if lane_gap(options) < 14.0 || (options.width < NARROW && is_numbered) {
         &actor.code

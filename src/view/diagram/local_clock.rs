@@ -8,8 +8,8 @@
 //! paused    ┼────┼╌╌╌╌╌╌╌╌╌╌╌┼────┼────┼    a gap: the clock runs, but the node cannot read it
 //! ```
 //!
-//! Ticks are drawn only for nodes whose clock matters, and only on the time axis. With one step per
-//! event, equal distances would not be equal times.
+//! Ticks are drawn only for nodes whose clock the pattern declares relevant or an intervention
+//! sets. They are omitted on the event axis, where equal distances are not equal times.
 
 use super::Axis;
 use super::layout::Plot;
@@ -101,7 +101,8 @@ pub fn times(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
             let aside = (x + half + 6.0).min(plot.scale.right - half);
             let middles = [(x, -12.0), (x, 13.0), (aside, -12.0), (aside, 13.0), (x, 27.0)];
             let middles = middles.map(|(x, y)| Point::new(x, lane + y));
-            // A reading must stay at its tick, but the label of a jump may move aside.
+            // A reading must stay at its tick, so it tries only the first two positions. The label
+            // of a jump may also move aside or further down.
             let middles = if class == JUMP { &middles[..] } else { &middles[..2] };
             let space = |at: &Point| Space::around(*at, 2.0 * half + 4.0, SIZE + 1.0);
             if let Some(place) = placer.place(middles.iter().map(space)) {
@@ -114,7 +115,8 @@ pub fn times(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     shapes
 }
 
-/// Describes a change to a clock: "+2s", "150%" or both.
+/// Describes a change to a clock by the size of the jump ("+2s"), the new rate ("150%") or both.
+/// Returns `None` if neither changed.
 fn jump(old: &Piece, new: &Piece) -> Option<String> {
     let at = new.since;
     let by = new.clock.local(at).0.saturating_sub(old.clock.local(at).0);

@@ -1,9 +1,10 @@
 //! The space-time diagram: a lane per node, an arrow per message (Lamport 1978).
 //!
-//! The level of detail falls as more of a run becomes visible: first labels and chips are dropped,
-//! then individual arrows and events. The playhead and its event, crashes, partitions, flags and
-//! broken properties are always drawn. This keeps ten thousand events below [`ELEMENTS_MAX`]
-//! elements.
+//! The level of detail falls as more of a run becomes visible. First the descriptions and the chips
+//! (labels that show a node's new state) are dropped, and then individual arrows and events. Every
+//! level still draws the playhead and its event, crashes, partitions, flags (labels for what a node
+//! announces) and violated properties. This keeps a run of ten thousand events below
+//! [`ELEMENTS_MAX`] SVG elements.
 
 mod arrow_labels;
 mod arrows;
@@ -46,15 +47,18 @@ use x_axis::Scale;
 
 /// Maximum number of elements in a diagram; see [`Scene::elements`].
 pub const ELEMENTS_MAX: usize = 4_500;
-/// Number of elements per event, message and tag, at full detail and at plain detail.
+/// Number of SVG elements per (event, message, event with a chip or flag), at full detail and at
+/// plain detail.
 const COST_FULL: (usize, usize, usize) = (4, 9, 3);
 const COST_PLAIN: (usize, usize, usize) = (2, 2, 0);
 /// Number of elements per logical clock, at any level of detail.
 const COST_CLOCK: usize = 2;
-/// The element budget that decides the level of detail. The rest of the maximum is reserved for
-/// lanes, axis, fault intervals and the playhead.
+/// The most detailed level whose estimated number of elements fits into this budget is drawn. The
+/// rest of `ELEMENTS_MAX` is a reserve for shapes that the estimate omits, such as the axis and the
+/// playhead.
 const ELEMENT_BUDGET: usize = 3_600;
-/// Maximum number of items of one kind that a dense diagram draws individually.
+/// Maximum number of messages, faults or flags that are drawn individually at reduced detail. The
+/// limit applies to each of the three separately.
 const SINGLES_MAX: usize = 60;
 
 /// The unit of the x-axis.
@@ -89,18 +93,19 @@ pub struct SpacetimeOptions {
     pub hovered: Option<Target>,
     /// The last event to draw, or `None` for the whole run.
     pub until: Option<u32>,
-    /// Whether to hide the chips and flags of future events, as is done while a question is open.
+    /// Whether to hide the chips and flags of events after the cursor. This is set while the story
+    /// asks a question, so that the diagram does not give away the answer.
     pub discreet: bool,
     /// Whether to show each event's logical clock beside it, where there is room.
     pub clocks: bool,
     /// A second event to compare with the selected one. The causal chain between them is
     /// highlighted if there is one.
     pub compared: Option<u32>,
-    /// A cut across the lanes.
+    /// A cut to draw: a line across all lanes that defines a global state.
     pub cut: Option<Cut>,
     /// Another run of the same cluster, drawn behind this one.
     pub ghost: Option<Ghost>,
-    /// A message that is being dragged, and the arrival time to preview.
+    /// The id of a message that is being dragged, and the arrival time to preview.
     pub dragged: Option<(u32, Time)>,
     /// The event at which this run first differs from another.
     pub differs: Option<u32>,
@@ -178,7 +183,8 @@ pub fn with_labels(
         Detail::Plain => draw_plain(&plot, &visible, &mut placer, &mut events),
         Detail::Dense => draw_dense(&plot, &visible, &mut placer, &mut events),
     }
-    // Bars are drawn underneath, but their labels are placed after the flags.
+    // Bars lie underneath the events, so their shapes are added first. They are computed only now,
+    // so that the flags had the first choice of label positions.
     let bars = bars::drawn(&plot);
     shapes.extend(bars::bars(&plot, &bars, &mut placer));
     shapes.extend(overlaps::bands(&plot));
@@ -241,7 +247,7 @@ pub fn event_near(trace: &Trace, options: &SpacetimeOptions, point: Point) -> u3
     }
 }
 
-/// Returns the x-coordinates of both ends of the window `from..to`.
+/// Returns the x-coordinates of the window's two ends, `options.from` and `options.to`.
 pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
     scale_of(trace, options).window()
 }
@@ -401,8 +407,8 @@ fn has_flag(plot: &Plot<'_>, at: u32) -> bool {
     dense::matters(plot, at) || notes.iter().any(|note| note.flag.is_some())
 }
 
-/// Draws the markers of broken properties, and the chips and flags of the `wanted` events. The
-/// current and the selected event are placed first.
+/// Draws the markers of violated properties, and the chips and flags of the events for which
+/// `wanted` is true. The current and the selected event get the first choice of positions.
 fn label(
     plot: &Plot<'_>,
     visible: &Visible,
@@ -425,8 +431,8 @@ fn label(
     }
 }
 
-/// Draws the events' logical clocks, after all other text. The current, selected and compared
-/// events come first, and a dense diagram shows only those.
+/// Draws the events' logical clocks in the space that other labels have left free. The current,
+/// selected and compared events are placed first, and a dense diagram shows only their clocks.
 fn clocks(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
     let is_focused = |at: u32| dense::matters(plot, at) || plot.focus.compares(at);
     let is_shown = |at: &u32| !plot.options.discreet || *at <= plot.cursor;

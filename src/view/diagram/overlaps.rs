@@ -36,7 +36,8 @@ struct Drawn {
     low: f64,
 }
 
-/// Returns the revealed overlaps that are at least partly within the window.
+/// Returns the overlaps that are at least partly within the window. They are cut off at the last
+/// event that the story has revealed.
 fn drawn(plot: &Plot<'_>) -> Vec<Drawn> {
     let known = if plot.options.discreet { plot.cursor } else { plot.known };
     let now = plot.trace.record(known).time;
@@ -102,7 +103,7 @@ pub fn words(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     shapes
 }
 
-/// Returns diagonal lines that fill a rectangle.
+/// Returns the path of the diagonal lines that hatch a rectangle. `low` is its bottom edge.
 fn hatching(left: f64, right: f64, top: f64, low: f64) -> Stroke {
     let high = low - top;
     let count = (((right - left + high) / HATCH) as usize).min(400);

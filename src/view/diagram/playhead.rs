@@ -8,7 +8,7 @@ use crate::sim::time::Time;
 use crate::view::shapes::{Grip, Group, Motion, Point, Shape};
 use crate::view::svg::path::Stroke;
 
-/// Hit radius of the handle, measured from its tip.
+/// Radius around the handle's tip within which the pointer can grab it.
 const HIT_RADIUS: f64 = 11.0;
 
 /// Draws the line at the cursor. During playback it moves toward the next event.
@@ -73,6 +73,6 @@ pub fn motion(trace: &Trace, scale: &Scale, axis: Axis, cursor: u32) -> Option<M
         start,
         end,
     };
-    // Simultaneous events leave no time to move in.
+    // If the events have the same time, the motion would have no duration, so there is none.
     (motion.end > motion.start).then_some(motion)
 }

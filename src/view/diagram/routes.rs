@@ -9,7 +9,7 @@ use crate::view::shapes::Point;
 pub struct Route {
     /// The polylines along which it travels, from left to right.
     pub ways: Vec<Vec<Point>>,
-    /// The segment along which it was held or waited.
+    /// The horizontal segment along which the user held it, or it waited for a paused receiver.
     pub wait: Option<[Point; 2]>,
 }
 
@@ -43,7 +43,8 @@ pub fn route(plot: &Plot<'_>, letter: &Message) -> Route {
     Route { ways, wait: Some([stop, leave]) }
 }
 
-/// Returns the x-range of a message. If it never ends, the range extends beyond the right edge.
+/// Returns the x-coordinates of a message's start and end. If it is still held or waiting when the
+/// run ends, its end lies beyond the right edge.
 pub fn span(plot: &Plot<'_>, letter: &Message) -> (f64, f64) {
     let (trace, scale) = (plot.trace, &plot.scale);
     let begin = scale.x_event(trace, letter.sent_by);
@@ -55,8 +56,9 @@ pub fn span(plot: &Plot<'_>, letter: &Message) -> (f64, f64) {
     (begin, end.max(begin))
 }
 
-/// Returns the mean message latency. It stands in for the unknown time at which an undelivered
-/// message reached its receiver.
+/// Returns the mean latency of the first 1,000 messages that arrived without being held. It is used
+/// to estimate when a message that is waiting for a paused receiver got there, which the trace does
+/// not record.
 pub fn usual(trace: &Trace) -> Span {
     let took = |letter: &Message| match (letter.ending, letter.held) {
         (Ending::Arrived(event), None) => Some(trace.record(event).time.since(letter.sent).0),

@@ -1,4 +1,6 @@
-//! Chips, flags and clocks: small labels on a lane, placed greedily so that none overlap.
+//! The small labels at an event on a lane, placed greedily so that none overlap. A chip shows the
+//! node's new badge (its state in brief), a flag shows something that the node announced, and a
+//! clock shows the event's logical time.
 
 use super::layout::{Plot, ROW};
 use crate::lesson::Tone;
@@ -11,7 +13,7 @@ const SIZE: f64 = SMALL;
 const CHIP_HIGH: f64 = 17.0;
 const CHIP_TEXT: f64 = 90.0;
 const FLAG_TEXT: f64 = 112.0;
-/// Distance from a lane up to the center of its first row.
+/// Distance from a lane up to the center of the first row of chips and flags.
 const FIRST_ROW: f64 = 14.5;
 /// Distance from a lane down to the center of a clock.
 const CLOCK_ROW: f64 = 14.5;
@@ -64,7 +66,8 @@ impl Placer {
         self.taken.push(space);
     }
 
-    /// Occupies the first free box of `candidates` and returns its index.
+    /// Occupies the first box of `candidates` that is free, and returns its index. Returns `None`
+    /// if none is free.
     pub fn place(&mut self, candidates: impl IntoIterator<Item = Space>) -> Option<usize> {
         let free = |space: &Space| !self.taken.iter().any(|taken| taken.overlaps(space));
         let found = candidates.into_iter().enumerate().find(|(_, space)| free(space));
@@ -81,7 +84,8 @@ pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>)
     if plot.rows == 0 || !plot.scale.shows(x) {
         return;
     }
-    // The chip is placed first but drawn last, so that it covers a flag's pole.
+    // The chip gets the first choice of position, but is drawn last so that it covers any flag pole
+    // behind it.
     let chip = record.chip.as_ref().zip(record.node).and_then(|((text, tone), node)| {
         chip(plot, at, Point::new(x, plot.lane(node)), (text, *tone), placer)
     });
@@ -179,7 +183,8 @@ pub fn clock(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
     let text = plot.trace.clock_text(at)?;
     let width = text_width(&text, SIZE, Face::Mono) + 4.0;
     let (lane, half) = (plot.lane(node), width / 2.0);
-    // Try below the event's marker: centered, then shifted so that one end stays under the marker.
+    // First try below the event's marker: centered, then shifted right and left so that one end
+    // stays under the marker. Then try the rows above the lane.
     let mut places: Vec<Point> =
         [0.0, half - 6.0, 6.0 - half].map(|aside| Point::new(x + aside, lane + CLOCK_ROW)).into();
     places.extend((0..plot.rows).map(|row| Point::new(x, lane - FIRST_ROW - f64::from(row) * ROW)));

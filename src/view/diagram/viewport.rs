@@ -15,12 +15,13 @@ const TIME_LEAST_US: u64 = 40;
 /// Scales the window's width by `factor`, where less than 1 zooms in. The axis fraction `around`
 /// keeps its screen position, as far as the ends of the axis allow.
 ///
-/// To limit the zoom to a useful level, pass `factor.max(least_width(…) / (to − from))`.
+/// This function allows windows that are too narrow to be useful. To prevent that, pass
+/// `factor.max(least_width(…) / (to − from))` as the factor.
 pub fn zoomed((from, to): (f64, f64), factor: f64, around: f64) -> (f64, f64) {
     let old = (to - from).clamp(NARROWEST, 1.0);
     let factor = if factor.is_finite() { factor.max(0.0) } else { 1.0 };
     let width = (old * factor).clamp(NARROWEST, 1.0);
-    // Without a finite anchor, zoom around the center.
+    // If `around` is not finite, zoom around the center.
     let place = match (around - from) / old {
         place if place.is_finite() => place.clamp(0.0, 1.0),
         _ => 0.5,
@@ -40,8 +41,8 @@ fn fitted(from: f64, width: f64) -> (f64, f64) {
     (from, from + width)
 }
 
-/// Returns the width of the narrowest useful window: about eight events where they are densest, or
-/// 40 µs.
+/// Returns the width of the narrowest useful window, as a fraction of the axis. That window holds
+/// about eight events where they are densest. On the time axis, it spans at least 40 µs.
 pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
     let whole = whole(trace, axis);
     let least = match axis {
@@ -89,7 +90,7 @@ pub fn frontier_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f
     (0..left).rev().find(mine).unwrap_or(0)
 }
 
-/// Returns the axis value at `x`, with `x` clamped to the drawing.
+/// Returns the axis value (µs or event number) at `x`, with `x` clamped to the plot area.
 fn value(scale: &Scale, x: f64) -> f64 {
     let x = if x.is_nan() { scale.left } else { x };
     scale.value(x.clamp(scale.left, scale.right))

@@ -10,7 +10,7 @@ use crate::view::labels::{Face, SMALL, text_width};
 
 /// Padding on both sides of the window, so that the first and last events are not on the edge.
 const PAD: f64 = 12.0;
-/// The narrowest window, as a fraction of the axis: 4 µs of an hour.
+/// The narrowest window, as a fraction of the axis. In a run of one hour, this is about 4 µs.
 pub const NARROWEST: f64 = 1e-9;
 /// Minimum distance between ticks.
 const TICK_GAP: f64 = 64.0;
@@ -20,19 +20,20 @@ const TICK_SIZE: f64 = SMALL;
 #[derive(Clone, Debug)]
 pub struct Scale {
     axis: Axis,
-    /// Left end of the drawing.
+    /// The x-coordinate of the plot area's left edge.
     pub left: f64,
-    /// Right end of the drawing.
+    /// The x-coordinate of the plot area's right edge.
     pub right: f64,
-    /// The value (µs or events) at the left end.
+    /// The axis value (µs or event number) at `left`.
     from: f64,
-    /// The value at the right end.
+    /// The axis value at `right`.
     to: f64,
 }
 
 impl Scale {
-    /// Maps the `window` of `trace`, given as fractions of the axis, to `left..right`. Some padding
-    /// at both ends shows what is next to the window.
+    /// Maps the `window` of `trace`, given as fractions of the axis, to `left..right`. The window
+    /// is inset by a small padding at both ends, in which the events just outside it remain
+    /// visible.
     pub fn new(trace: &Trace, axis: Axis, window: (f64, f64), left: f64, right: f64) -> Scale {
         let whole = whole(trace, axis);
         let (from, to) = window_of(window);
@@ -89,7 +90,7 @@ impl Scale {
         }
     }
 
-    /// Whether `x` is within the drawing.
+    /// Whether `x` is within the plot area, `left..=right`.
     pub fn shows(&self, x: f64) -> bool {
         (self.left..=self.right).contains(&x)
     }
@@ -103,7 +104,8 @@ impl Scale {
         first..self.events_until(trace, self.to).max(first)
     }
 
-    /// Returns the number of the first event after an axis value.
+    /// Returns the number of events at or before an axis value, which is also the number of the
+    /// first event after it.
     pub fn events_until(&self, trace: &Trace, value: f64) -> u32 {
         match self.axis {
             Axis::Time => trace.records.partition_point(|r| r.time.0 as f64 <= value) as u32,
@@ -118,7 +120,7 @@ impl Scale {
         }
     }
 
-    /// Returns the tick interval, in axis values (µs or events) and in drawing units.
+    /// Returns the interval between two ticks twice: (in µs or events, in drawing units).
     pub fn step(&self) -> (i64, f64) {
         let width = self.right - self.left;
         let mut step = nice((self.to - self.from) * TICK_GAP / width);
@@ -149,8 +151,8 @@ impl Scale {
     }
 }
 
-/// Returns the position of event `at` as a fraction of the axis. A window must contain it to show
-/// the event.
+/// Returns the position of event `at` as a fraction (0 to 1) of the whole axis, the unit in which
+/// windows are given.
 pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
     value_of(trace, axis, at) / whole(trace, axis)
 }

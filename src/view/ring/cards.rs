@@ -8,8 +8,8 @@
 //! ╰────────────────────────╯
 //! ```
 //!
-//! Grouped cells are drawn as a more compact [`log_strip`], and a node's illustration by
-//! [`pictures`].
+//! Cells that have a group, such as log entries with a term, are drawn more compactly by
+//! [`log_strip`]. Cards with an illustration are drawn by [`pictures`].
 
 use super::Stage;
 use super::layout::{CARD_HIGH, CELLS_HIGH, STRIP_CARD_HIGH, STRIP_CARD_LOW};
@@ -32,9 +32,9 @@ const LABEL_SIZE: f64 = SMALL;
 const VALUE_SIZE: f64 = SMALL;
 /// Padding between a card's edge and its text.
 const PAD: f64 = 12.0;
-/// Maximum width of a tag with a log strip.
+/// Maximum width of a tag (the small form of a card) that has a log strip.
 const TAG_WIDE: f64 = 92.0;
-/// The radius of a dial.
+/// The radius of a countdown dial.
 pub const DIAL: f64 = 5.5;
 /// The radius of a gauge beside a strip.
 const GAUGE: f64 = 13.0;
@@ -55,7 +55,7 @@ pub enum Row {
     Picture,
 }
 
-/// The text widths of the cells in a run.
+/// The widths of the widest cell label and the widest cell value in a run.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Widths {
     label: f64,
@@ -69,7 +69,8 @@ impl Row {
     pub fn card(&self, most: f64) -> Point {
         match self {
             Row::Cells(widths) => Point::new(widths.card(most), CARD_HIGH + CELLS_HIGH),
-            // A strip needs no minimum width, because entries that do not fit are folded.
+            // A strip needs no minimum width, because entries that do not fit are merged into one
+            // cell.
             Row::Strip(_) => Point::new(0.0, STRIP_CARD_HIGH),
             Row::Picture => pictures::CARD,
         }
@@ -84,8 +85,8 @@ impl Row {
         }
     }
 
-    /// Returns the preferred tag size for this row: room for a fold and three entries, or for a
-    /// picture.
+    /// Returns the size that a tag needs for this row: room for a picture, or for three log entries
+    /// and the cell that stands for all older ones. It is zero for plain cells.
     pub fn tag(&self) -> Point {
         match self {
             Row::Cells(_) => Point::default(),
@@ -120,8 +121,8 @@ impl Widths {
         self.most as f64 * (self.width() + CELL_GAP) - CELL_GAP
     }
 
-    /// Returns the card width, up to `most`. Labels are dropped if necessary, and cells that still
-    /// do not fit are cut off.
+    /// Returns the card width that the cells need, with their labels if that is at most `most`, or
+    /// else without them. If even that is too wide, returns `most`, and some cells are hidden.
     fn card(&self, most: f64) -> f64 {
         let widths = [self.whole(), Widths { label: 0.0, ..*self }.whole()];
         let mut widths = widths.into_iter().map(|width| width + 2.0 * PAD + 1.0);
@@ -161,7 +162,8 @@ pub fn row(trace: &Trace) -> Option<Row> {
     if cards().any(pictures::fills) {
         return Some(Row::Picture);
     }
-    // A log may be empty at the start, and fully compacted into a snapshot at the end.
+    // Check for marks as well as grouped cells: only the first and last state are examined, and a
+    // log may have no entries in either (empty at the start, compacted into a snapshot at the end).
     if cards().any(|card| !card.marks.is_empty() || grouped(&card.cells)) {
         let written = cells().filter(|cell| cell.group.is_some()).map(log_strip::written);
         let widest = written.map(|text| log_strip::cell_wide(&text)).fold(0.0, f64::max);
@@ -178,8 +180,9 @@ pub fn badge_class(card: &Card) -> String {
     format!("node-badge {}", labels::tone_class(card.badge_tone))
 }
 
-/// Draws a card: name and badge, then the summary line and the cells. A stopped node shows when it
-/// stopped instead of its summary.
+/// Draws a card: name and badge, then the summary line and the cells. A crashed or paused node
+/// shows `since`, the time at which it stopped, instead of its summary. `old` is the card before
+/// the current event.
 pub fn card(
     stage: &Stage<'_>,
     id: NodeId,
@@ -277,13 +280,15 @@ pub fn card(
     shapes
 }
 
-/// Returns the cells of `card` with only the node's own marks.
+/// Returns a card with only the cells of `card` and the node's own marks, such as its commit index.
+/// The marks for its peers are dropped.
 pub fn with_own_marks(card: &Card) -> Card {
     let marks = card.marks.iter().filter(|mark| mark.whose.is_empty()).cloned().collect();
     Card { marks, cells: card.cells.clone(), ..Card::default() }
 }
 
-/// Draws a node's log strip. A crashed node shows only its durable entries.
+/// Draws a node's log strip from the top left corner `left`. `entry` is the width of one log entry,
+/// and `room` the available width. A crashed node shows only its durable entries.
 pub fn strip_of(
     card: &Card,
     old: &Card,

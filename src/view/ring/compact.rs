@@ -1,4 +1,5 @@
-//! The compact forms of a node on the ring: tag and disc.
+//! The two small forms of a node on the ring, used when full cards do not fit. A tag is a small box
+//! with the node's code and badge. A disc is a circle with at most the code.
 //!
 //! ```text
 //! ╭──────╮   ╭──────────╮   with a log strip, code and badge share the top line; other cells
@@ -18,11 +19,11 @@ use crate::view::labels::{self, Face, fit, text_width};
 use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Point, Shape};
 
-/// The radius of a dial.
+/// The radius of the countdown dial on a tag.
 const DIAL: f64 = 4.0;
 
-/// Draws a tag: the node's code above its badge and, on a small stage, miniature cells without
-/// text. With a log strip, code and badge share the line above it.
+/// Draws a tag: the node's code above its badge. With `options.compact`, miniature cells without
+/// text follow below. If the node has a log strip, code and badge share one line above the strip.
 pub fn tag(
     stage: &Stage<'_>,
     id: NodeId,
@@ -71,7 +72,7 @@ pub fn tag(
     shapes
 }
 
-/// Draws a tag's badge, or the crash or pause symbol.
+/// Draws a tag's badge at `at`, or the crash or pause symbol at `sign`.
 fn badge_or_status(
     card: &Card,
     status: Status,
@@ -141,7 +142,8 @@ pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
 mod tests {
     use super::*;
 
-    /// A phone's stage has no room for text, but still shows what a crash would lose.
+    /// A phone's stage has no room for the text of cells, but still shows which ones a crash would
+    /// lose.
     #[test]
     fn a_small_stage_shows_what_is_durable() {
         let (kept, open) = (Durability::Durable, Durability::Volatile);

@@ -1,5 +1,5 @@
-//! Large clusters on the ring: discs too small for text, with labels only for the few nodes in
-//! focus.
+//! Large clusters ("crowds") on the ring. Their nodes are discs too small for text, so only a few
+//! get a name label. "Active" below means the node of the current event.
 //!
 //! ```text
 //!    · · · · Member 17      names of the active, selected and hovered nodes
@@ -20,12 +20,12 @@ use crate::view::diagram::tags::{Placer, Space};
 use crate::view::labels::{self, Face, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 
-/// Maximum number of discs that is not yet a crowd.
+/// A ring with more discs than this is a crowd.
 const FEW: usize = 24;
 const NAME_SIZE: f64 = 13.0;
 
 impl Stage<'_> {
-    /// Whether the discs are too small for their labels.
+    /// Whether the ring is a crowd: so many discs that they are too small for labels.
     pub fn crowded(&self) -> bool {
         self.ring.form == Form::Disc && self.ring.places.len() > FEW
     }
@@ -65,7 +65,8 @@ pub fn part(shapes: Vec<Shape>) -> Shape {
     Shape::Group(Group { class: "part".into(), shapes, ..Group::default() })
 }
 
-/// Draws the card of a crowd's focused node in the center of the ring.
+/// Draws the card of a crowd's focused node in the center of the ring. `card` is (current, before
+/// the current event). Returns `None` if the card would cover a disc.
 pub fn focused(
     stage: &Stage<'_>,
     node: NodeId,

@@ -1,4 +1,5 @@
-//! Ring layout: places the nodes on an ellipse, grouped by kind, in the largest form that fits.
+//! Ring layout: places the nodes on an ellipse, grouped by kind, and chooses the largest form
+//! (card, tag or disc) in which they all fit.
 //!
 //! The layout does not depend on the cursor, so no node moves during playback.
 
@@ -52,7 +53,7 @@ pub struct Needs<'n> {
     pub badges: &'n [f64],
     /// The width of each node's dial, which is beside the badge. Empty if no node has a dial.
     pub dials: &'n [f64],
-    /// The preferred tag size for a log strip or a picture, or 0 without one.
+    /// The tag size that a log strip or a picture needs, or zero if the nodes have neither.
     pub tag: Point,
 }
 
@@ -72,12 +73,12 @@ const TAG_HIGH: f64 = 38.0;
 /// Margin above and below the ring for messages that a node sends to itself.
 pub const LOOP_ROOM: f64 = 38.0;
 const MARGIN: f64 = 12.0;
-/// Number of nodes from which they are staggered on two concentric rings.
+/// With at least this many nodes, they are staggered on two concentric rings.
 const CROWD: usize = 60;
-/// Maximum number of nodes for which even spacing is tried. More than that fit only as discs
-/// anyway.
+/// Maximum number of nodes for which `spread` is tried on cards and tags. More nodes than that fit
+/// only as discs anyway.
 const SPREAD_MAX: usize = 32;
-/// The gap between kinds of nodes, measured in node positions.
+/// The extra gap between two kinds of nodes, as a fraction of the angle between neighbors.
 const GAP: f64 = 0.5;
 
 /// The closed curve on which the nodes are placed.
@@ -100,8 +101,9 @@ impl Curve {
 }
 
 impl Ring {
-    /// Lays out `cast` on a stage of this size, in the largest form that fits. Cells and the gaps
-    /// between kinds are given up before cards shrink to tags.
+    /// Lays out `cast` on a stage of this size, in the largest form that fits. Before it shrinks
+    /// cards to tags, it tries dropping the gaps between kinds of nodes and the cards' row of
+    /// cells.
     pub fn new(cast: &[Actor], stage: Point, needs: Needs<'_>) -> Ring {
         let margin = Point::new(MARGIN, if needs.loops { LOOP_ROOM } else { MARGIN });
         let (card, tag) = (card_width(cast, &needs), tag_width(cast, needs.badges));
@@ -173,9 +175,9 @@ impl Ring {
         alone && self.width + 4.0 <= stage.x && self.height + 4.0 <= stage.y
     }
 
-    /// Spaces neighbors evenly along the curve, because equal angles crowd the ends of a flat
-    /// ellipse. Distance is measured relative to the box size plus `apart`, so vertical neighbors
-    /// need less of it than horizontal ones.
+    /// Spaces the nodes evenly along the curve, because equal angles crowd the ends of a flat
+    /// ellipse. Horizontal distance is measured in box widths and vertical distance in box heights,
+    /// each plus `apart`. Boxes are wide, so vertical neighbors end up closer than horizontal ones.
     fn spread(&mut self, angles: &[f64], way: Curve, apart: f64) {
         const STEPS: usize = 720;
         let (wide, high) = (self.width + apart, self.height + apart);
@@ -227,7 +229,8 @@ impl Ring {
         let length = a.distance(b).max(0.01);
         let (dx, dy) = ((b.x - a.x) / length, (b.y - a.y) / length);
         let reach = self.reach(dx, dy, pad);
-        // Limit the distance to under half the line, because neighboring nodes may almost touch.
+        // Neighboring nodes may almost touch. Keep each endpoint in its own half of the line, so
+        // that the two do not swap.
         let reach = reach.min(length * 0.45);
         let aside = match self.form {
             Form::Disc => (self.width * 0.15).min(2.0),
@@ -284,8 +287,8 @@ impl Ring {
     }
 }
 
-/// Returns each node's angle. Nodes are grouped by kind, with `gap` positions between groups and
-/// the first group at the top.
+/// Returns each node's angle. Nodes are grouped by kind, with the first kind at the top. `gap` is
+/// the extra space between kinds, as a fraction of the angle between neighbors.
 fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
     let count = cast.len();
     let mut kinds: Vec<&'static str> = Vec::new();
@@ -309,7 +312,8 @@ fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
         for (at, _) in cast.iter().enumerate().filter(|(_, actor)| actor.kind == kind) {
             angles[at] = match count {
                 2 => start + PI * at as f64,
-                // With three nodes, the two below the first are ordered from left to right.
+                // Place three nodes counterclockwise, so that the second and third read from left
+                // to right below the first.
                 3 => start - TAU * (slot - first) / slots,
                 _ => start + TAU * (slot - first) / slots,
             };

@@ -1,5 +1,6 @@
-//! A replicated log on a card: a strip of entries labeled with their group (term), and marks for
-//! the log positions of this node and its peers.
+//! Draws a replicated log on a node's card, as a strip of entries labeled with their group (in
+//! Raft, the term). Marks show log positions, such as the node's commit index or a peer's last
+//! entry.
 //!
 //! In this example, 184 older entries are folded into one cell, followed by entries of terms 2 and
 //! 3:
@@ -34,7 +35,7 @@ const RAILS: usize = 2;
 
 /// The content of a strip.
 pub struct Shown<'c> {
-    /// The cells, followed by those that this step truncated from the end.
+    /// The current cells, followed by those that the current event truncated from the end.
     pub cells: Vec<Beside<'c>>,
     /// The log positions of the node and its peers.
     pub marks: &'c [Mark],
@@ -45,8 +46,8 @@ pub struct Shown<'c> {
 /// Returns the strip of a running node. Entries that this step truncated are shown one last time.
 pub fn shown<'c>(card: &'c Card, old: &'c Card) -> Shown<'c> {
     let mut cells = beside(&old.cells, &card.cells);
-    // Entries compacted into a snapshot vanish from the front, and the snapshot's cell represents
-    // them.
+    // Of the cells that are gone, keep only those truncated from the end. Entries that vanished
+    // from the front were compacted, and the snapshot's cell represents them.
     let left = |cell: &Cell| card.cells.iter().any(|it| it.label == cell.label);
     let cut = old.cells.iter().rev().take_while(|cell| !left(cell)).count();
     let is = card.cells.len();
@@ -63,7 +64,8 @@ pub fn cell_wide(text: &str) -> f64 {
     text_width(text, TEXT_SIZE, Face::Mono) + 2.0 * PAD
 }
 
-/// Returns the width of a fold followed by `entries` entries.
+/// Returns the width of a fold (the cell that stands for all older entries) followed by `entries`
+/// entries of width `entry`.
 pub fn few(entry: f64, entries: u32) -> f64 {
     cell_wide(&fold_text(99)) + f64::from(entries) * (entry + GAP)
 }
@@ -212,8 +214,8 @@ struct Places<'l> {
 }
 
 impl Places<'_> {
-    /// Returns the extent of the cell that a mark points at. It has zero width before the first
-    /// cell and after the last.
+    /// Returns the left and right edge of the cell that a mark points at. Both are equal if the
+    /// mark is before the first cell or after the last.
     fn of(&self, mark: &Mark) -> Ends {
         let end = self.all.last().map_or(0.0, |place| place.1);
         match (mark.at as usize).checked_sub(1) {
@@ -249,8 +251,9 @@ impl Places<'_> {
         shapes
     }
 
-    /// Draws the peers' marks as node codes above their positions. A mark directly after another of
-    /// the same peer is the normal case, and is omitted.
+    /// Draws the peers' marks as node codes above their positions. A mark is omitted if the same
+    /// peer has another mark one entry earlier, because that is the normal case: a peer's next
+    /// entry follows its last one.
     fn others(&self, strip: &Shown<'_>) -> Vec<Shape> {
         let others = || strip.marks.iter().filter(|mark| !mark.whose.is_empty());
         let names = mark_names(others());

@@ -1,7 +1,7 @@
 //! Messages on the ring: those in flight at the cursor's time, and the one that just ended.
 //!
 //! The drawing does not reveal the future: a message that will be lost looks like any other until
-//! then. Only its animation ends at the point of loss.
+//! it is lost. The only difference is that its animation ends at the point of loss.
 
 use super::Stage;
 use super::layout::{Form, LOOP_ROOM, Ring};
@@ -53,7 +53,8 @@ pub struct Letters {
     pub above: Vec<Shape>,
 }
 
-/// Draws the messages in flight at the cursor, and those that ended there.
+/// Draws the messages in flight at the cursor, and those that arrived or were lost in that event.
+/// `usual` is the mean latency, which is assumed for a message that has no end time.
 pub fn letters(stage: &Stage<'_>, usual: Span, placer: &mut Placer) -> Letters {
     let trace = stage.trace;
     let mut flights: Vec<Flight<'_>> = trace
@@ -62,7 +63,8 @@ pub fn letters(stage: &Stage<'_>, usual: Span, placer: &mut Placer) -> Letters {
         .take(MESSAGES_MAX)
         .map(|(id, letter)| flight(stage, id, letter, usual))
         .collect();
-    // Scan all messages, because an intervention can end one in an event that is not its own.
+    // Scan all messages instead of using the event's `message`, because an intervention can end a
+    // message that the event does not refer to.
     for (id, letter) in (0..).zip(&trace.letters) {
         let state = match letter.ending {
             Ending::Arrived(event) if event == stage.cursor => State::Landed,
@@ -237,7 +239,8 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
     for flight in flights {
         placer.take(Space::around(flight.at, 2.0 * r, 2.0 * r));
     }
-    // Group indistinguishable messages: same link, same title and same position.
+    // Group the messages that would look the same. The key is (sender, receiver, approximate
+    // distance traveled, title).
     let mut alike: SortedMap<(u16, u16, i64, &str), Vec<usize>> = SortedMap::new();
     for (number, flight) in flights.iter().enumerate().filter(|(_, it)| !it.letter.is_routine) {
         let name = flight.letter.name;
@@ -248,7 +251,7 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
         alike.entry(key).or_default().push(number);
     }
     let mut groups: Vec<&Vec<usize>> = alike.values().collect();
-    // Label the messages that have just ended first.
+    // Messages that have just ended get the first choice of label positions.
     sort_by_key(&mut groups, |group| {
         let state = flights[group[group.len() - 1]].state;
         (!matches!(state, State::Landed | State::Lost), group[0])
@@ -266,9 +269,9 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
     labels
 }
 
-/// Places a label at the first free position around its message: above or below on a flat path, and
-/// beside it on a steep one. Positions that pass under a card between the previous and the next
-/// event come last.
+/// Places a label at the first free position around its message: preferably above or below on a
+/// flat path, and beside it on a steep one. A position is tried last if a card would cover the
+/// label when the message is where it is at the previous or the next event.
 fn label(
     stage: &Stage<'_>,
     flight: &Flight<'_>,
@@ -286,7 +289,8 @@ fn label(
     let (from, to) = (flight.motion.from, flight.motion.to);
     let loops = flight.letter.name.from == flight.letter.name.to;
     let upright = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
-    // On a flat path, these positions trail the message without covering the path.
+    // Two more positions, above and below but behind the message. On a flat path, they do not cover
+    // the path.
     let (back, behind) = match to.x > from.x {
         true => (2.0, Anchor::End),
         false => (-2.0, Anchor::Start),

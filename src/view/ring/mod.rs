@@ -1,4 +1,5 @@
-//! The ring view of a cluster: its nodes, their state, and the messages in flight between them.
+//! The ring view of a cluster: its nodes, their state, and the messages in flight between them. In
+//! this module, "stage" means the area in which the ring is drawn.
 
 mod cards;
 mod compact;
@@ -28,7 +29,8 @@ use crate::view::svg::path::Stroke;
 use cards::Row;
 use layout::{CARD_WIDE, Form, Needs, Ring};
 
-/// Maximum number of links drawn. More would merge into a gray disc.
+/// With more network links than this, the intact ones are not drawn, because they would merge into
+/// a gray disc.
 const LINKS_MAX: usize = 1_500;
 /// Stage height below which compact cards are used.
 const LOW: f64 = 360.0;
@@ -80,7 +82,8 @@ pub struct Stage<'t> {
     pub ring: Ring,
     /// The kind of row on the cards, if there is room for one.
     pub row: Option<Row>,
-    /// The nodes in order, if they are drawn in a line. Empty for a ring.
+    /// The nodes from left to right, if they are drawn in a row, as in a thumbnail. Empty for a
+    /// ring.
     pub line: Vec<NodeId>,
 }
 
@@ -90,12 +93,14 @@ impl Stage<'_> {
         self.trace.record(self.cursor).time
     }
 
-    /// Whether this node is on the stage.
+    /// Whether this node is drawn. Unless `options.whole` is set, it is hidden until the story
+    /// needs it.
     pub fn has(&self, node: NodeId) -> bool {
         self.options.whole || self.trace.is_needed(node, self.cursor)
     }
 
-    /// Whether this message is drawn. In a line, only messages between neighbors are.
+    /// Whether this message is drawn. If the nodes are in a row, only messages between neighbors
+    /// are.
     pub fn has_way(&self, name: MessageName) -> bool {
         let mut two = self.line.windows(2);
         self.line.is_empty() || two.any(|two| two.contains(&name.from) && two.contains(&name.to))
@@ -108,8 +113,9 @@ impl Stage<'_> {
         cards.any(|place| Space::around(*place, width, height).overlaps(space))
     }
 
-    /// Appends the classes `selected` and `hovered` if they apply to `target`. An event is
-    /// represented by its node and its message, so that a highlight in one view appears in all.
+    /// Appends the classes `selected` and `hovered` if they apply to `target`. The ring draws no
+    /// events, so an event that is selected or hovered in another view highlights its node and its
+    /// message here.
     pub fn mark(&self, class: &mut String, target: Target) {
         let shows = |of: Option<Target>| match of {
             Some(Target::Event(at)) if at <= self.trace.last() => {
@@ -144,8 +150,8 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     let outlines = outlines::outlines(&stage, &mut placer);
     let letters = messages::letters(&stage, usual, &mut placer);
     let cards = trace.stage().glances(cursor);
-    // The previous event's cards, for marking changed cells. Without cells or a previous event, the
-    // current cards are used.
+    // Compare with the previous event's cards to mark the changed cells. If there are no cells or
+    // no previous event, compare the current cards with themselves, which marks nothing.
     let before = cursor.checked_sub(1);
     let before = before.filter(|_| whole.is_some_and(|row| row != cards::Row::Picture));
     let before = before.map(|at| trace.stage().glances(at));
@@ -188,9 +194,9 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     }
 }
 
-/// Splits the nodes into those left and right of the infinite line from `a` to `b`, looking along
-/// the line. A node on the line counts as left. For a line drawn downward, left is the reader's
-/// right.
+/// Splits the nodes into those left and right of the infinite line from `a` to `b`, as seen from
+/// `a` facing `b`. A node on the line counts as left. For a line drawn downward, "left" is
+/// therefore the right side of the screen.
 pub fn sides_of_line(
     trace: &Trace,
     options: &TopologyOptions,
@@ -239,7 +245,7 @@ pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
     let loops = trace.letters.iter().any(|letter| letter.name.from == letter.name.to);
     let row = cards::row(trace);
     let low = row.and_then(|row| row.low());
-    // A low stage uses compact cards, to leave room beside them.
+    // A stage with little height uses compact cards, to leave room beside them.
     let high = row.map(|row| row.card(CARD_WIDE.1));
     let cells = if options.height < LOW { low.or(high) } else { high };
     Ring::new(
@@ -336,8 +342,9 @@ pub(super) fn node(
     if stage.options.compared == Some(id) {
         class.push_str(" compared");
     }
-    // In a crowd, only one node is a tab stop and is announced by screen readers. The others are
-    // named on hover, and can be selected by key or by name.
+    // In a crowd, only the focused node (or else node 0) is a tab stop and is announced by screen
+    // readers. The others show their name on hover, and can be selected with the keyboard or by
+    // name.
     let small = stage.crowded() && stage.focus().unwrap_or(NodeId(0)) != id;
     if small {
         class.push_str(" small");

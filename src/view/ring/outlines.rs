@@ -20,8 +20,8 @@ use crate::view::labels::{Face, look_class, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape};
 use crate::view::svg::path::Stroke;
 
-/// Padding of the first and the second outline. They differ, so that both stay visible around
-/// shared nodes.
+/// Padding of the first and the second outline. The values differ, so that the two outlines do not
+/// coincide around nodes that are in both groups.
 const PADS: [f64; 2] = [10.5, 6.0];
 const CORNER: f64 = 15.0;
 const SIZE: f64 = 13.0;
@@ -150,7 +150,8 @@ fn beside(
     let mut sides: Vec<(Point, Point)> =
         (0..count).map(|at| (hull[at], hull[(at + 1) % count])).collect();
     sides.retain(|(from, to)| from.distance(*to) >= EDGE_MIN);
-    // Prefer the edges that face the rim of the stage, because messages travel between the cards.
+    // Prefer the edges that face away from the center of the stage, because messages travel inside
+    // the ring and a caption there would be in their way.
     let middle = stage.ring.middle;
     sort_by_key(&mut sides, |(from, to)| {
         let at = from.toward(*to, 0.5);

@@ -90,7 +90,8 @@ pub fn aside(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) -> Sid
 /// little as possible.
 pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f64, f64)) -> Point {
     const APART: f64 = 10.0;
-    /// The covered area that costs as much as one unit of distance.
+    /// The weight of distance in the cost: being one unit farther from the node is as bad as
+    /// covering this much node area.
     const FAR: f64 = 8.0;
     let options = &sized(options);
     let ring = ring(trace, options);

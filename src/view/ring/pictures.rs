@@ -1,7 +1,7 @@
-//! Cards and tags with an illustration of the node's state. The illustrations themselves are in
-//! `illustrations`.
+//! Draws the cards and tags (small cards) that have an illustration of the node's state. The
+//! illustrations themselves are in `illustrations`.
 //!
-//! A stopped node shows its status instead of the illustration.
+//! A crashed or paused node shows its status instead of the illustration.
 
 mod illustrations;
 
@@ -24,8 +24,8 @@ pub const TAG: Point = Point::new(86.0, 58.0);
 /// Padding between a card's edge and its content.
 const PAD: f64 = 10.0;
 
-/// Whether the card's picture is its only content. A gauge is not, because it is drawn beside a
-/// log.
+/// Whether the card has a picture that fills the space below its name. A gauge does not, because it
+/// is drawn beside a log.
 pub fn fills(card: &Card) -> bool {
     card.picture.as_ref().is_some_and(|picture| !matches!(picture, Picture::Gauge { .. }))
 }
@@ -112,7 +112,7 @@ pub fn tag(
     let sign = Point::new(half - 5.0, baseline - 4.5);
     shapes.push(match status {
         Status::Up => {
-            // Omit the badge if it repeats the amount, or does not fit: a truncated version is
+            // Omit the badge if it repeats the amount or does not fit. A truncated badge would be
             // meaningless.
             let fits = text_width(&card.badge, BADGE_SIZE, Face::Mono) <= room;
             let is_new = !matches!(picture, Picture::Money { amount, .. } if *amount == card.badge);

@@ -32,8 +32,8 @@ const MESSAGE_GAP_MIN: f64 = 40.0;
 const PADS: [f64; 2] = [8.0, 4.0];
 const CAPTION_SIZE: f64 = 12.0;
 
-/// Draws a thumbnail of the nodes with these `codes` at event `cursor`. Without codes, it shows the
-/// nodes that have state to display, as many as fit.
+/// Draws a thumbnail of the nodes with these `codes` at event `cursor`. If `codes` is empty, it
+/// shows the first few nodes that have state to display.
 pub fn tableau(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64, f64)) -> Scene {
     let cursor = cursor.min(trace.last());
     let line: Vec<NodeId> = match codes {
@@ -73,7 +73,8 @@ pub fn tableau(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64
     Scene { width, height, label: trace.record(cursor).text.clone(), shapes }
 }
 
-/// Returns the nodes that have a picture or cells, in order of id.
+/// Returns the first `MOST` nodes that have a picture or cells, in order of id. If fewer than two
+/// have, returns the first `MOST` of all nodes that the story has introduced.
 fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
     let cards = trace.stage().glances(cursor);
     let all = || (0..).map(NodeId).zip(&cards).filter(|(node, _)| trace.is_needed(*node, cursor));

@@ -1,4 +1,4 @@
-//! Describes the cut connections as text.
+//! Describes the network connections that are cut (partitioned) as short text.
 
 use crate::run::Trace;
 use crate::sim::NodeId;

@@ -1,4 +1,4 @@
-//! Shapes as SVG elements, for the page and for standalone files.
+//! Converts the shapes of a pattern's scene to SVG elements, for the page and for standalone files.
 
 use crate::draw::{Color, Dash, Geometry, Item, Point, Scene, Shape};
 use crate::view::number;
@@ -20,7 +20,7 @@ pub struct Element<'s> {
     pub text: Option<&'s str>,
 }
 
-/// Converts `shape` to an element. `paint` gives the value of a color.
+/// Converts `shape` to an SVG element. `paint` converts a color to its attribute value.
 pub fn element<'s>(shape: &'s Shape, paint: &dyn Fn(Color) -> String) -> Element<'s> {
     let fill = ("fill", shape.fill.map_or_else(|| "none".to_string(), paint));
     let mut element = Element { tag: "path", attributes: vec![fill], text: None };

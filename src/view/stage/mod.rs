@@ -15,7 +15,8 @@ use crate::draw::{Item, Room, Scene};
 use crate::lesson::{AnyLesson, Direction};
 use crate::run::Trace;
 
-/// Returns the scene after `event`, or `None` if the pattern draws none.
+/// Returns the scene after `event`, or `None` if the pattern draws none. It highlights the items in
+/// `direction.focus` or, if that is empty, the node of the event.
 pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
     let event = event.min(trace.last());
     let mut scene = trace.stage().scene(trace, event, room, direction)?;

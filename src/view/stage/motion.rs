@@ -8,7 +8,8 @@ use crate::draw::{Capsule, Geometry, Item, Scene, Shape};
 /// Distance that a new item drops while it fades in.
 const DROP: f64 = 8.0;
 
-/// Returns the picture at `time`, from 0 (`from`) to 1 (`to`).
+/// Returns the picture at a point in the transition. `time` runs from 0, which gives `from`, to 1,
+/// which gives `to`.
 ///
 /// `from` may itself be a frame, so a transition can be interrupted without a jump.
 pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
@@ -65,9 +66,11 @@ fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s Capsule> {
 
 fn capsule(old: Option<&Capsule>, new: &Capsule, share: f64) -> Capsule {
     let (start, opacity) = old.map_or((0.0, 0.0), |old| (old.share, old.opacity));
-    // A lost message is drawn as broken only once it reaches the point of loss.
+    // Keep the old appearance until the movement is complete, so that a lost message is drawn as
+    // broken only once it reaches the point of loss.
     let look = old.filter(|old| share < 1.0 && old.track == new.track).unwrap_or(new);
-    // A message fades in as it leaves, and fades out only at the end of its path.
+    // A message that disappears into its receiver fades only during the last quarter of its
+    // movement. Any other fades during the first half, so that a new one appears as it leaves.
     let fade = if new.is_absorbed() { 4.0 * share - 3.0 } else { 2.0 * share };
     Capsule {
         share: lerp(start, new.share, share),
@@ -78,7 +81,7 @@ fn capsule(old: Option<&Capsule>, new: &Capsule, share: f64) -> Capsule {
 
 fn items(from: &[Item], to: &[Item], share: f64) -> Vec<Item> {
     let among = |all: &[Item], item: &Item| all.iter().position(|other| other.key == item.key);
-    // Old items are mostly gone before new ones appear, so their texts do not mix.
+    // Old items have mostly faded out before new ones fade in, so that their texts do not overlap.
     let (fade_out, fade_in) = ((1.0 - 1.6 * share).max(0.0), (1.6 * share - 0.6).max(0.0));
     let mut all: Vec<Item> = to
         .iter()
@@ -161,7 +164,8 @@ fn lifted(item: &Item, by: f64) -> Item {
     item
 }
 
-/// Interpolates between two texts that differ only in their first integer.
+/// Returns `from` with its first integer interpolated toward that of `to`. Returns `None` unless
+/// the two texts differ in that integer and in nothing else.
 fn counted(from: &str, to: &str, share: f64) -> Option<String> {
     let ((before, start, after), (new_before, end, new_after)) = (number_in(from)?, number_in(to)?);
     if (before, after) != (new_before, new_after) || start == end {

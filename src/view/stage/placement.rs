@@ -7,8 +7,8 @@ use crate::sim::sorted::sort_by_key;
 /// The gap between a menu and its subject.
 const GAP: f64 = 8.0;
 
-/// Returns the nodes on the left and on the right of the infinite line from `a` to `b`, looking
-/// along the line.
+/// Returns the nodes on the left and on the right of the infinite line from `a` to `b`, as seen
+/// from `a` facing `b`.
 pub fn sides_of_line(scene: &Scene, a: Point, b: Point) -> (Vec<NodeId>, Vec<NodeId>) {
     let (mut left, mut right) = (Vec::new(), Vec::new());
     for item in &scene.items {

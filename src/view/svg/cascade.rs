@@ -12,8 +12,8 @@
 
 use simplecss::{AttributeOperator, PseudoClass, StyleSheet};
 
-/// The CSS properties that have a presentation attribute of the same name. The other properties
-/// only affect interaction.
+/// The CSS properties that are exported, each as the presentation attribute of the same name. The
+/// style sheet's other properties are handled separately or only affect interaction.
 const ATTRIBUTES: [&str; 14] = [
     "fill",
     "fill-opacity",
@@ -30,8 +30,7 @@ const ATTRIBUTES: [&str; 14] = [
     "font-style",
     "text-decoration",
 ];
-/// Minimum font weight that is exported as bold. Half of all viewers support no intermediate
-/// weights.
+/// Minimum font weight that is exported as bold. Many viewers support only normal and bold.
 const BOLD: u32 = 600;
 
 /// A node in the memoized element tree: its computed style, and the children seen so far.
@@ -70,8 +69,8 @@ impl<'c> Cascade<'c> {
         Cascade { sheet: StyleSheet::parse(css), all: Vec::new() }
     }
 
-    /// Returns the index of the element with this name and class inside the parent `parent`, adding
-    /// it if it is new.
+    /// Returns the index of the child of `parent` that has this name and class, and adds that child
+    /// if it is new. `parent` is `None` for the root.
     pub(super) fn intern(
         &mut self,
         parent: Option<usize>,
@@ -167,9 +166,11 @@ impl simplecss::Element for Element<'_> {
     }
 }
 
-/// Rewrites the selectors that `simplecss` does not support as attribute selectors of the same
-/// specificity: `:not(.a, .b)` and `[class*="a"]`. It also replaces the newer focus states, because
-/// an unknown pseudo-class would invalidate its whole selector list.
+/// Rewrites `:not(.a, .b)` and `[class*="a"]`, which `simplecss` does not support, as made-up
+/// attribute selectors of the same specificity. `attribute_matches` implements those.
+///
+/// Also replaces `:focus-visible` and `:focus-within` with `:focus`, because an unknown
+/// pseudo-class would invalidate its whole selector list.
 pub(super) fn simplify_selectors(css: &str) -> String {
     let css = css.replace("[class*=", "[class-has=");
     let css = css.replace(":focus-visible", ":focus").replace(":focus-within", ":focus");

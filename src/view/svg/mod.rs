@@ -6,8 +6,9 @@
 //!   <rect class="paper" fill="#fffefb"/>shapes, each with its colors</g></svg>
 //! ```
 //!
-//! Half of the programs that open SVG files support neither style sheets, `paint-order` nor font
-//! fallbacks. So all styling uses attributes, and a text's halo is a second text below it.
+//! Many programs that open SVG files do not support style sheets, `paint-order` or font fallbacks.
+//! So all styling uses attributes, and a text's halo (its outline in the background color) is a
+//! second text element behind it.
 
 mod cascade;
 pub(super) mod path;
@@ -22,7 +23,7 @@ use std::fmt::{self, Write};
 /// The kind of drawing, which selects its top-level class in `static/drawing.css`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Sheet {
-    /// The stage.
+    /// The ring of nodes, or a thumbnail of it.
     Stage,
     /// The space-time diagram.
     Diagram,
@@ -201,7 +202,8 @@ impl fmt::Display for Escaped<'_> {
         for c in self.0.chars() {
             match c {
                 '<' => f.write_str("&lt;")?,
-                // Content must not contain `]]>`, not even across two pieces of text.
+                // XML content must not contain `]]>`. Escape every `>`, because the `]]` could be
+                // at the end of the previous piece of text.
                 '>' => f.write_str("&gt;")?,
                 '&' => f.write_str("&amp;")?,
                 '"' => f.write_str("&quot;")?,
@@ -214,8 +216,8 @@ impl fmt::Display for Escaped<'_> {
     }
 }
 
-/// Replaces each `var(--name)` in `css` with its value from the first block, and drops that block.
-/// Many viewers do not support variables.
+/// Replaces each `var(--name)` in `css` with its value from the first rule, which defines the
+/// palette, and drops that rule. Many viewers do not support variables.
 fn resolved(css: &str) -> String {
     let (palette, mut rest) = css.split_once('}').unwrap_or(("", css));
     let lines = palette.split_once('{').map_or("", |cut| cut.1).split(';');

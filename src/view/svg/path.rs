@@ -1,7 +1,7 @@
 //! Formats lengths to a tenth of a unit, and builds SVG path data from them.
 //!
-//! The formatting is hand-written, because general floating-point formatting is slower and the page
-//! would have no other use for it.
+//! The formatting is hand-written, because the standard library's floating-point formatting is
+//! slower, and the page would have to include its code only for this.
 
 use crate::view::shapes::Point;
 

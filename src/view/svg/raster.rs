@@ -58,7 +58,8 @@ mod tests {
             assert!(across <= SIDE && down <= SIDE, "{context}");
             let whole = across >= width * SCALE && down >= height * SCALE;
             assert_eq!(pixels.fewer, !whole, "{context}: a reduced resolution is reported");
-            // The picture is as large as the limits allow, and distorted by at most a pixel.
+            // A reduced picture is nearly as large as the limits allow. Rounding distorts its
+            // aspect ratio by at most about a pixel.
             let full = across * down > 0.98 * AREA || across.max(down) > SIDE - 2.0;
             assert!(whole || full, "{context}");
             let (width, height) = (width.max(1.0), height.max(1.0));

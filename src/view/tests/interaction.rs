@@ -34,7 +34,7 @@ fn group_of(scene: &Scene, class: &str, target: Target) -> Option<Group> {
 fn a_drawing_with_everything_at_once_is_sound() {
     let runs = runs();
     for (number, (link, trace)) in runs.iter().enumerate() {
-        // Use a different run as the ghost.
+        // The ghost is the next link in the list, run by the catalog's first pattern.
         let other = &runs[(number + 1) % runs.len()].0;
         let lesson = crate::patterns::catalog();
         let other = lesson
@@ -260,7 +260,7 @@ fn a_line_across_the_stage_splits_the_nodes() {
             group.at
         };
         let (top, low) = (Point::new(380.1, 0.0), Point::new(380.1, 10.0));
-        // For a line drawn downward, left is the reader's right.
+        // For a line drawn downward, "left" is the right side of the screen.
         let (left, right) = sides_of_line(&trace, &options, top, low);
         assert_eq!(left.len() + right.len(), trace.cast.len(), "{link}");
         assert!(left.iter().all(|node| place(node).x >= 380.1), "{link}: {left:?}");

@@ -30,7 +30,8 @@ pub fn check(scene: &Scene, place: &str) {
                 assert!(inside, "{place}: moves to {spot:?}");
             }
         }
-        // Layers and a crowd's focus card are only containers, so they need no label.
+        // Layers and the card in the center of a large ring are only containers, so they need no
+        // label.
         let holds = ["part", "focus"].contains(&&*group.class) || group.class.contains("focused");
         let words = holds || group.label.is_some() || group.target.is_some();
         assert!(words, "{place}: a group of which nothing is said: {:?}", group.class);
@@ -57,7 +58,8 @@ fn apart(spaces: &[Space], place: &str) {
     }
 }
 
-/// Returns the bounding boxes of nodes, or of the texts of chips and flags.
+/// Returns the bounding boxes within the groups whose first class is `class`: the node's border for
+/// "node", and the texts for any other class.
 fn boxes(scene: &Scene, class: &str) -> Vec<Space> {
     let mut found = Vec::new();
     for group in groups(&scene.shapes) {
@@ -114,7 +116,8 @@ pub fn class_of(shape: &Shape) -> &str {
     }
 }
 
-/// Collects the extreme points of a shape.
+/// Appends to `spots` the points that bound a shape, offset by `origin`. A text contributes only
+/// its anchor point.
 fn extent(shape: &Shape, origin: Point, spots: &mut Vec<Point>) {
     let place = |at: &Point| Point::new(origin.x + at.x, origin.y + at.y);
     match shape {

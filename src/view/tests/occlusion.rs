@@ -1,5 +1,5 @@
-//! Occlusion tests. With up to three nodes, a panel over the stage never covers one. Labels in the
-//! diagram do not cover each other.
+//! Tests that nothing hides anything else: a panel over a ring of up to three nodes covers none of
+//! them, and labels in the diagram do not cover each other.
 
 use super::runs;
 use crate::view::diagram::tags::Space;
@@ -73,7 +73,8 @@ fn text_boxes(by: Point, shapes: &[Shape], wanted: &str, size: f64, face: Face) 
     shapes.iter().filter_map(space).collect()
 }
 
-/// A strand's label avoids the flags and chips of the lane below, however close that lane is.
+/// The label of a strand (one of several concurrent versions on a lane) avoids the flags and chips
+/// of the lane below, however close that lane is.
 #[test]
 fn strand_labels_are_not_covered() {
     let catalog = crate::patterns::catalog();

@@ -1,5 +1,5 @@
-//! Tests of how clocks are drawn: skewed ticks, each side's view of a lease, and overlapping
-//! holders.
+//! Tests of how the diagram draws clocks and leases: the ticks of a skewed clock, the time at which
+//! each side expects a lease to end, and periods in which two nodes hold it.
 
 use super::invariants::{check, class_of, groups};
 use crate::link::Link;
@@ -81,7 +81,7 @@ fn a_fast_clock_ticks_closer_and_a_slow_one_further_apart() {
             // Coordinates are rounded to a tenth.
             assert!(gap.iter().all(|gap| (gap - expected).abs() < 0.11), "{skew}: {gap:?}");
         }
-        // Every fifth tick is long, and a true clock has a long tick at each grid line.
+        // A clock without skew, like B's, has one long tick at each grid line.
         let long: Vec<f64> = b.iter().filter(|tick| tick.1 > 6.0).map(|tick| tick.0).collect();
         let grid: Vec<f64> = scale_of(&trace, &wide()).ticks().iter().map(|tick| tick.0).collect();
         assert_eq!(long.len(), grid.len());
@@ -168,7 +168,8 @@ fn two_holders_are_shaded_and_one_is_not() {
     for query in [
         "lease",
         "lease?latency=constant&skip=all&do=1s.cut.A-L",
-        // A is paused past its lease, which expires by its own clock although it cannot react.
+        // A is paused beyond the end of its lease. The lease still expires on time by A's clock,
+        // although A cannot react, so there are never two holders.
         "lease?latency=constant&skip=all&do=1s.pause.A~8s.resume.A",
     ] {
         let trace = run(query);
@@ -183,7 +184,7 @@ fn a_lease_is_drawn_until_its_node_expects_it_to_end() {
     // The lease expires at 3.3 s by A's clock, and A notices when it resumes.
     assert_eq!(bar.end(&trace).map(|end| end.0), Some(3_300_000));
     assert_eq!(trace.record(bar.to.expect("it wakes")).time.0, 8_000_000);
-    // Before that, both sides show when they expect the lease to end.
+    // While A holds the lease, both A and the node that granted it show when they expect it to end.
     let holds = trace.event_at(crate::sim::time::Time(40_000));
     let scene = spacetime(&trace, holds, &wide());
     let ends: Vec<f64> = groups(&scene.shapes)

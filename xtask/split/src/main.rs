@@ -9,9 +9,10 @@
 //! ```
 //!
 //! A split point is a function that is imported and exported under names that
-//! `wasm_split_cli_support` recognizes (src/split.rs declares them). The functions and data
-//! that each one needs are found from the relocations that the linker keeps with `--emit-relocs`.
-//! All modules share the memory and the function table, through which they call each other.
+//! `wasm_split_cli_support` recognizes (src/split.rs declares them). The splitter finds the
+//! functions and data that each split point needs from the relocations, which the linker keeps with
+//! `--emit-relocs`. All modules share the memory and the function table, and call each other
+//! through that table.
 
 mod merge;
 
@@ -55,8 +56,9 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
     let patterns: Vec<&str> = needs.keys().filter_map(|name| name.strip_suffix(CHECKS)).collect();
     // The linker places read-only data first, followed by mutable data.
     let constants_end = data(&program)?.get(1).map_or(0, |mutable| mutable.start);
-    // The splitter emits one piece for every set of split points that share code. There are dozens,
-    // most of them smaller than the overhead of a request, so they are merged.
+    // The splitter emits one piece (a wasm file) for every set of split points that share code.
+    // There are dozens, most of them smaller than the overhead of an HTTP request, so they are
+    // merged into a few modules.
     let mut parts: BTreeMap<String, Vec<Vec<u8>>> = BTreeMap::new();
     for file in files {
         let piece = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
@@ -95,9 +97,12 @@ fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
     Ok(places)
 }
 
-/// Returns the modules that get a piece shared by several split points. A piece that only one
-/// pattern shares with other code is duplicated, so that no other pattern has to load it. A piece
-/// with mutable data is never duplicated, because loading the second copy would reset that data.
+/// Returns the names of the modules that get a copy of a piece that the split points `users` share.
+/// `is_constant` is true if the piece has no mutable data.
+///
+/// A piece that exactly one pattern shares with unrelated split points goes into both that
+/// pattern's module and `SEARCH`, so that no other pattern has to load it. A piece with mutable
+/// data goes into `COMMON` instead, because loading a second copy would reset that data.
 fn parts_of<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -> Vec<&'n str> {
     let (own, others): (Vec<&str>, Vec<&str>) = users.iter().partition(|it| patterns.contains(it));
     match own[..] {

@@ -9,8 +9,9 @@ use wasm_encoder::{
 };
 use wasmparser::{DataKind, Parser, Payload};
 
-/// The sections of the merged module. Split modules define functions and data, and import
-/// everything else. They all have the type section of the original binary and import no functions.
+/// The sections of the merged module. Each input module defines functions and data, and imports
+/// everything else, but never a function. All inputs have the same type section, that of the
+/// original binary.
 #[derive(Default)]
 struct Merged {
     types: Option<TypeSection>,

@@ -1,5 +1,5 @@
-//! The illustrations of node state, such as a patient chart, money or crates, each fitted into its
-//! card.
+//! The illustrations of node state, such as a patient's medical chart, money or crates. Each is
+//! scaled to the space that its card has for it.
 
 use crate::lesson::Picture;
 use crate::sim::time::NodeId;
@@ -64,8 +64,8 @@ pub fn thing(stage: &Stage<'_>, node: NodeId, picture: &Picture, room: Room) -> 
     }
 }
 
-/// Draws a number in the largest font size that fits into `room`. The first size is tried only if
-/// `large` is set.
+/// Draws a number in the largest of `SIZES` at which it fits into the width `room`. The largest
+/// size of all is allowed only if `large` is set.
 fn numeral(text: &str, at: Point, room: f64, large: bool, anchor: Anchor) -> Shape {
     let sizes = if large { &SIZES[..] } else { &SIZES[1..] };
     let fits = |(size, _): &&(f64, &str)| text_width(text, *size, Face::Sans) * 1.06 <= room;
@@ -110,7 +110,7 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
         true => note.rsplit(": ").next().unwrap_or(note).to_string(),
         false => fit(note, room, size, Face::Sans),
     };
-    // If the text does not fit, show only the warning sign.
+    // If a note that is not blank does not fit, show only the warning sign.
     let alone = !is_blank && long > room;
     let signed = alone || !is_blank && long + SIGN <= room;
     let text = if alone { String::new() } else { text };
@@ -194,7 +194,8 @@ fn lock(at: Point) -> Vec<Shape> {
 }
 
 /// Draws the last four expected heartbeats, with the missed ones flat, above a bar for the
-/// suspicion level. The bar marks two thresholds: the node alerts at `alert` and acts at 100.
+/// suspicion level. `level` and `alert` are percentages of the threshold at which the node takes
+/// action. The bar has a mark at `alert` and one at 100.
 fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Room) -> Vec<Shape> {
     const BEATS: u8 = 4;
     const BAR: f64 = 6.0;
@@ -233,8 +234,8 @@ fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Room) -> Vec<Shape> {
     shapes
 }
 
-/// Draws stock as crates of ten items, or of a higher power of ten if there are many. Conflicting
-/// versions are drawn as separate piles.
+/// Draws stock as crates, with one pile for each conflicting version. A crate stands for ten items,
+/// or for a higher power of ten if the crates would not fit otherwise.
 fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
     const SIDE: f64 = 9.0;
     const STEP: f64 = SIDE + 1.5;
@@ -280,7 +281,8 @@ fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
     shapes
 }
 
-/// Draws a price, and a bar for the time left in which its node may change it.
+/// Draws a price. If there is a caption `time`, also draws a countdown bar for the time in which
+/// the node may still change the price.
 fn price_tag(
     stage: &Stage<'_>,
     node: NodeId,
@@ -323,7 +325,7 @@ fn price_tag(
     shapes
 }
 
-/// Draws a gauge: a half circle with a needle, red above its limit.
+/// Draws a gauge: an arc with a needle. The part of the arc above the limit is red.
 pub fn gauge(picture: &Picture, middle: Point, r: f64) -> Vec<Shape> {
     let Picture::Gauge { value, limit, words } = picture else { return Vec::new() };
     /// The arc runs from the lower left over the top to the lower right.
@@ -376,7 +378,8 @@ fn cylinder(at: Point, r: f64) -> Vec<Shape> {
     let (wide, rim) = (r * 0.92, r * 0.36);
     let (top, low) = (at.y - r + rim, at.y + r - rim);
     let place = |x: f64, y: f64| Point::new(at.x + x * wide, y);
-    // Control points of a half ellipse above or below the line between its ends.
+    // Returns the two Bézier control points for a half ellipse that starts at the left (`from` =
+    // −1) or right (`from` = 1) side at height `y`. `by` is their vertical offset.
     let over = |from: f64, y: f64, by: f64| (place(from, y + by), place(-from, y + by));
     let by = rim * 4.0 / 3.0;
     let (up, down, foot) = (over(-1.0, top, -by), over(1.0, top, by), over(1.0, low, by));

@@ -1,9 +1,11 @@
-//! Split points, at which `xtask/split` cuts the wasm binary into lazily loaded chunks.
+//! The `split_point!` macro, which marks where `xtask/split` cuts the WebAssembly binary into
+//! chunks that load on demand.
 
 /// Defines the function `$enter` as the entry point of the chunk `$name`. It calls `$to`.
 ///
 /// A chunk holds the code that is reachable only through its split point, so nothing else may call
-/// `$to`. `xtask/split` recognizes a split point by an import and an export with these names.
+/// `$to`. `xtask/split` recognizes a split point by the import and the export that this macro
+/// declares, whose names start with `__wasm_split_`.
 #[cfg(feature = "chunks")]
 #[doc(hidden)]
 #[macro_export]

@@ -1,4 +1,5 @@
-//! Points of interest in a run: the event that wrote a cell, and the crash points within an event.
+//! Finds two kinds of moments in a run: the event that wrote a value shown on a node's card, and
+//! the points within an event at which its node can crash.
 
 use super::Session;
 use crate::lesson::Cell;
@@ -9,13 +10,14 @@ use crate::sim::time::{NodeId, Time};
 pub struct CrashPoint {
     /// A description, such as "after 1 of 3 messages".
     pub words: String,
-    /// The intervention, with its time.
+    /// The intervention that causes this crash, as text for a link: `12ms.crash.B`.
     pub act: String,
 }
 
 impl Session {
-    /// Returns the event that gave a cell of `node` its current value: the last one up to the
-    /// cursor that changed it.
+    /// Returns the event that gave a cell on the card of `node` its current value: the last event
+    /// up to the cursor that changed it. `row` is the name of the cell's row, and `cell` is its
+    /// label.
     pub fn origin(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
         let stage = self.trace.stage();
         let find = |at: u32| -> Option<Cell> {
@@ -24,7 +26,7 @@ impl Session {
             row.cells.iter().find(|one| one.label == cell).cloned()
         };
         let now = find(self.cursor)?;
-        // A node's own state changes only in its own events.
+        // A node's state changes only in its own events, so skip all others except the start.
         let mine = |at: &u32| {
             let record = self.trace.record(*at);
             record.node == Some(node) || *at == 0
@@ -52,8 +54,9 @@ impl Session {
             let letters = trace.record(at).sent.iter().map(|id| &trace.letters[*id as usize]);
             letters.filter(|letter| letter.copy_of.is_none()).count()
         };
-        // The crash is armed just before this instant and counts sends, so include the messages
-        // that the node sends in earlier events at the same time.
+        // The crash is scheduled 1 µs before this event, and takes effect after a given number of
+        // sends. That number must include the messages that the node sends in earlier events with
+        // the same timestamp.
         let same = |at: &u32| {
             let other = trace.record(*at);
             other.time == record.time && other.node == Some(node) && other.kind.is_a_step()
@@ -98,7 +101,7 @@ mod tests {
     fn a_cell_leads_to_the_event_that_wrote_it() {
         let session = open("vector-clock?at=11");
         let node = NodeId(1);
-        // The second server's like is event 2. The first server's count reaches it in event 4.
+        // Server S2 counts its own like in event 2. It learns the counter of S1 in event 4.
         for (cell, event) in [("S2", 2), ("S1", 4)] {
             assert_eq!(session.origin(node, "version vector", cell), Some(event), "{cell}");
         }
@@ -109,7 +112,8 @@ mod tests {
         assert_eq!(session.selected, Some(crate::view::Target::Event(4)));
     }
 
-    /// At every crash point of every event, exactly the stated number of messages is sent.
+    /// Crashes the node at every crash point of every event, and checks that it sends exactly as
+    /// many messages as the crash point's description says.
     #[test]
     fn a_crash_happens_at_its_crash_point() {
         let catalog = catalog();

@@ -1,7 +1,8 @@
-//! Annotations that are shared with a run's link: `note=17.Why+does+D+wait%3F`.
+//! Notes: annotations on the events of a run, which are stored in its link. For example,
+//! `note=17.Why+does+D+wait%3F` attaches a question to event 17.
 //!
-//! A note is attached to an event, and playback stops there. With `note=17-.…`, playback continues.
-//! The reserved entry `note=no-story` hides the pattern's own story.
+//! Playback stops at a note's event, unless a `-` follows the event number: `note=17-.…`. The
+//! reserved value `note=no-story` is not a note. It hides the pattern's own story.
 
 use super::Session;
 use crate::link::Complaint;
@@ -11,7 +12,8 @@ pub const NOTES_MAX: usize = 20;
 /// Maximum number of characters in a note.
 pub const LETTERS_MAX: usize = 280;
 
-/// The `note` entry that hides the story. It names no event, so it was never a valid note.
+/// The value of `note=` that hides the story. It has no event number, so no link can have used it
+/// as a note.
 pub(super) const NO_STORY: &str = "no-story";
 
 /// An annotation on an event.
@@ -44,7 +46,8 @@ impl Note {
     }
 }
 
-/// Parses the notes of a link. Returns the usable ones, and complaints about the rest.
+/// Parses the `note=` values of a link, for a run whose last event is `last`. Returns the usable
+/// notes in event order, and complaints about those that were dropped or truncated.
 pub(super) fn read(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
     for (place, text) in typed.iter().filter(|text| *text != NO_STORY).enumerate() {
@@ -88,8 +91,8 @@ impl Session {
         self.notes.iter().any(|note| note.at == at && note.stops)
     }
 
-    /// Returns the notes to show now: the most recent ones, unless a later story part has replaced
-    /// them.
+    /// Returns the notes to show now: those of the latest annotated event up to the cursor. Returns
+    /// none if the story has since moved on to a new part.
     pub fn notes_now(&self) -> &[Note] {
         let come = self.notes.partition_point(|note| note.at <= self.cursor);
         let Some(last) = self.notes[..come].last() else { return &[] };

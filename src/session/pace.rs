@@ -4,13 +4,15 @@ use super::{SPEEDS, Session};
 use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
 
-/// Screen time at 1× for the median gap between two events.
+/// Screen time at 1× for the median gap between two events. Other gaps are scaled in proportion.
 const TYPICAL_MS: f64 = 400.0;
 /// Screen time at 1× between two simultaneous events.
 const SAME_TIME_MS: f64 = 250.0;
-/// Target for the longest playback. A run that would take longer starts at a higher speed.
+/// Target for the maximum duration of playback. A run that would take longer at 1× starts at a
+/// higher speed.
 const PLAYBACK_MAX_MS: f64 = 240_000.0;
-/// Highest speed, in percent, that still shortens the reading time.
+/// Maximum speed, in percent, that applies to reading time. Faster playback shortens only the gaps
+/// between events.
 const READING_SPEED_MAX: u16 = 200;
 /// Reading speed at 1×, in words per minute.
 const WORDS_PER_MINUTE: f64 = 200.0;
@@ -24,7 +26,8 @@ const SENTENCES_MS: f64 = 40_000.0;
 pub(super) struct Pace {
     /// The median of the gaps between events that are not simultaneous.
     typical_us: u64,
-    /// The fraction of the full reading time that is granted. It is below 1 in a long run.
+    /// The factor, at most 1, by which the reading time of every caption is scaled so that the
+    /// total stays within `SENTENCES_MS`.
     reading_fraction: f64,
 }
 
@@ -39,7 +42,7 @@ impl Pace {
         Pace { typical_us: gaps.get(gaps.len() / 2).copied().unwrap_or(1_000), reading_fraction }
     }
 
-    /// Returns the screen time of event `at` at 1×.
+    /// Returns the screen time from event `at` to the next event at 1×, without reading time.
     fn gap_ms(self, trace: &Trace, at: u32) -> f64 {
         match trace.record(at + 1).time.since(trace.record(at).time).0 {
             0 => SAME_TIME_MS,
@@ -56,7 +59,8 @@ impl Pace {
     }
 }
 
-/// Returns the time to read an event's caption, or 0 if the event has no announcements.
+/// Returns the time to read an event's caption. It is 0 unless the node announced something in that
+/// event (`Record::notes`).
 fn sentence_ms(trace: &Trace, at: u32) -> f64 {
     let record = trace.record(at);
     let notes = record.notes.iter().map(|note| note.text.as_str());
@@ -102,7 +106,8 @@ impl Session {
         if chosen { self.speed } else { next.speed }
     }
 
-    /// Returns the extra time for reading the current event's caption. It is 0 in free play.
+    /// Returns the extra time for reading the current event's caption. It is 0 if the reader does
+    /// not follow the story, or if playback stops at this event anyway.
     fn reading_ms(&self) -> f64 {
         match self.follows() && !self.stops_at(self.cursor) {
             true => sentence_ms(&self.trace, self.cursor) * self.pace.reading_fraction,

@@ -1,5 +1,7 @@
-//! Converts between a selection and its text in a link: `B`, `event.12`, `A-B.3`, `A-B.3.2` (the
-//! message's second copy).
+//! Converts between a selected node, event or message and its text in a link.
+//!
+//! `B` is a node, and `event.12` is an event. `A-B.3` is the third message from A to B. If that
+//! message was duplicated, `A-B.3.2` is its second copy.
 
 use crate::run::Trace;
 use crate::run::trace::Message;

@@ -1,9 +1,10 @@
-//! The story's prediction questions so far, and the grading of the reader's answers.
+//! The questions in which the story asks the reader to predict what happens next, and the grading
+//! of the reader's answers.
 //!
-//! The story asks a question, the reader answers, and a later event decides it. The verdict is
-//! shown from that event on.
+//! The story asks a question, and the reader answers. A later event decides the question: it shows
+//! which option is correct. The verdict (right or wrong) is shown from that event on.
 //!
-//! A verdict depends only on the answer and the current event, not on the navigation in between. It
+//! A verdict depends only on the answer and the current event, not on how the reader got there. It
 //! is shown even if another question has opened, or the reader jumped over the deciding event.
 
 use super::{Guess, Session};
@@ -19,12 +20,14 @@ pub struct Question<'s> {
     pub puzzle: &'s trace::Question,
     /// The reader's answer.
     pub guess: Option<Guess>,
-    /// The correct option and the event that decides it, once the cursor has reached that event.
+    /// The index of the correct option, and the event that decides the question. `None` until the
+    /// cursor has reached that event.
     pub answer: Option<(usize, u32)>,
 }
 
 impl Question<'_> {
-    /// Whether the reader was right, or `None` until both the reader and the run have answered.
+    /// Whether the reader was right. `None` if the reader has not chosen an option, or the cursor
+    /// has not reached the deciding event.
     pub fn verdict(&self) -> Option<bool> {
         match (self.guess?, self.answer?) {
             (Guess::Chose(said), (right, _)) => Some(said == right),
@@ -46,11 +49,14 @@ impl Session {
     /// Returns the questions and answers to display at the current event.
     pub fn predictions(&self) -> Predictions<'_> {
         let mut reached: Vec<Question> = self.reached().collect();
-        // Choose the question to show, in this order: an open one at the current event, the latest
-        // open one, an answered one that the run has not decided, and the last decided one until
-        // the story moves on.
+        // Show the first of these that exists:
+        // 1. An open question that is asked at the current event.
+        // 2. The latest open question.
+        // 3. The latest question that the reader has answered but the run has not decided yet.
+        // 4. The question that was decided last, unless the story has since reached a new part.
         let here = |one: &Question| one.told.at == Some(self.cursor);
-        // Moving on without an answer skips the question.
+        // A question is open only while its part is current, so moving on without an answer skips
+        // it.
         let open = |one: &Question| {
             one.answer.is_none() && one.guess.is_none() && self.is_current_part(one.told)
         };
@@ -72,8 +78,8 @@ impl Session {
 
     /// Returns the indexes of a question's options in the order in which they are shown.
     ///
-    /// Questions outside chapters mostly list the usual answer first, so their options are rotated
-    /// by an amount that depends only on the question's text.
+    /// Questions outside chapters tend to declare the usual answer first. To avoid giving it away,
+    /// their options are rotated by an amount that depends only on the question's text.
     pub fn option_order(&self, question: &trace::Question) -> Vec<usize> {
         let count = question.options.len();
         let checksum: usize = question.question.bytes().map(usize::from).sum();
@@ -187,8 +193,8 @@ mod tests {
     fn a_new_question_does_not_hide_an_earlier_verdict() {
         let catalog = catalog();
         for link in ["vector-clock?at=3", "two-phase-commit?at=4", "quorum?at=11"] {
-            // `seed=1` gives the default run without its chapter, because the link then has a
-            // setting.
+            // `seed=1` gives the same run as the default link. But the link now has a setting, so
+            // it is not a chapter's link, and the run gets the story without chapters.
             let session = open(&catalog, &format!("{link}&seed=1"));
             assert!(session.question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);

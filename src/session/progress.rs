@@ -1,5 +1,5 @@
 //! The learner's progress in stories, exercises and interview questions. It is stored in the
-//! browser as one JSON string and never leaves it.
+//! browser as one JSON string, and is never sent anywhere.
 //!
 //! ```text
 //! {"version":1,
@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 
 /// The version of the format.
 const VERSION: u8 = 1;
-/// Number of other questions to ask before repeating one that went badly.
+/// Number of other interview questions to ask before repeating one that the learner answered badly.
 const RETRY_AFTER: usize = 2;
 
 /// The learner's saved progress.
@@ -27,7 +27,7 @@ pub struct Progress {
     /// The stories that were started, most recent first.
     #[serde(default)]
     pub stories: Vec<Story>,
-    /// The questions that were answered, most recent first.
+    /// The interview questions that were answered, most recent first.
     #[serde(default)]
     pub answers: Vec<Answer>,
     /// Exercises that were solved.
@@ -36,7 +36,8 @@ pub struct Progress {
     /// The furthest part reached in each story that has chapters.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     bookmarks: Vec<Bookmark>,
-    /// The chapters that were read to their end, each as a pattern and an index.
+    /// The chapters that were read to their end, each as the pattern's name and the chapter's
+    /// index.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     chapters: Vec<(String, usize)>,
 }
@@ -70,18 +71,18 @@ pub struct Story {
 /// The latest result for an interview question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
-    /// The question: its pattern and its id.
+    /// The question's name, made of its pattern and its id: `quorum.choose`.
     pub question: String,
-    /// Whether it went well.
+    /// Whether the learner answered it well.
     pub well: bool,
 }
 
 /// An exercise that was solved.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Solved {
-    /// The exercise: its pattern and its id.
+    /// The exercise's name, made of its pattern and its id: `quorum.lost-write`.
     pub exercise: String,
-    /// The fewest interventions so far.
+    /// The number of interventions in the learner's shortest solution so far.
     pub used: u32,
 }
 
@@ -115,8 +116,9 @@ impl Progress {
         self.stories.iter().find(|story| story.pattern == pattern)
     }
 
-    /// Records that the story of `pattern` has reached a part, or its end. Jumping into the middle
-    /// of a story does not count as progress.
+    /// Records that the learner has reached part `part` out of `of` in the story of `pattern`.
+    /// `done` means that the story was played to its end. Unless it is done, a part that skips
+    /// ahead of the next unread one is ignored.
     pub fn came(&mut self, pattern: &str, (part, of): (u32, u32), done: bool) {
         let at = self.stories.iter().position(|story| story.pattern == pattern);
         let known = at.map_or(0, |at| self.stories[at].part);
@@ -135,8 +137,8 @@ impl Progress {
         self.bookmarks.iter().find(|bookmark| bookmark.pattern == pattern)
     }
 
-    /// Whether the saved `text` lists the chapter of `pattern` with this index as read to its end.
-    /// It searches the text, so that a first visit does not have to load the parser.
+    /// Whether the saved progress `text` lists this chapter of `pattern` as read to its end. Uses a
+    /// substring search, so that the page does not have to load the JSON parser on a first visit.
     pub fn lists_chapter(text: &str, pattern: &str, chapter: usize) -> bool {
         text.contains(&format!("[\"{pattern}\",{chapter}]"))
     }
@@ -148,7 +150,8 @@ impl Progress {
         let place = session.place_in_story().filter(|_| !session.is_closed());
         if let Some((part, of)) = place {
             let known = self.bookmark(pattern).map_or(0, |bookmark| bookmark.part as usize);
-            // A link into the middle of a chapter does not count as reading up to there.
+            // Advance the bookmark only to the next unread part or to the first part of a chapter.
+            // Following a link into the middle of a chapter does not count as reading up to there.
             if part > known && (part == known + 1 || page.number == 1) {
                 let link = Link { at: session.link.at.clone(), ..session.link.experiment() };
                 self.bookmarks.retain(|bookmark| bookmark.pattern != pattern);
@@ -166,7 +169,7 @@ impl Progress {
         }
     }
 
-    /// Records the result for a question.
+    /// Records whether the learner answered an interview question well.
     pub fn answered(&mut self, question: &str, well: bool) {
         self.answers.retain(|answer| answer.question != question);
         self.answers.insert(0, Answer { question: question.to_string(), well });
@@ -186,8 +189,9 @@ impl Progress {
         }
     }
 
-    /// Picks the next question to ask, in this order of priority: one that went badly a while ago,
-    /// one never asked, one that went badly recently, and the least recently asked one.
+    /// Returns the index in `all` of the next interview question to ask. In order of priority, this
+    /// is: one that was answered badly at least `RETRY_AFTER` questions ago, one that was never
+    /// asked, one that was answered badly more recently, or the least recently asked one.
     pub fn next(&self, all: &[String]) -> Option<usize> {
         let place = |answer: &Answer| all.iter().position(|known| *known == answer.question);
         // The index of each question already asked and whether it went well, most recent first.
@@ -296,7 +300,7 @@ mod tests {
         for _ in 0..9 {
             let at = progress.next(&all).expect("a question");
             asked.push_str(&all[at]);
-            // Only the first question goes badly, and only at first.
+            // Only question "a" is answered badly, and only the first time that it is asked.
             let is_first = asked.matches('a').count() == 1;
             progress.answered(&all[at], !(all[at] == "a" && is_first));
         }

@@ -53,7 +53,8 @@ impl Session {
             compared: None,
             beside: None,
             cut: None,
-            // Start in free play, which a `Some` here indicates, because a log has no story.
+            // A log has no story, so start in free play. The session is in free play whenever
+            // `story` is `Some`.
             story: Some(Rc::new(link.clone())),
             exercise: None,
             refused: None,

@@ -1,4 +1,4 @@
-//! Reruns the simulation with a changed link while keeping the current moment. This handles
+//! Reruns the simulation with a changed link, and keeps the cursor at the same moment. This handles
 //! interventions, parameter changes, and the browser's Back and Forward buttons.
 
 use super::{Action, Authorship, Guess, Session, pointer};
@@ -10,7 +10,7 @@ use crate::sim::sorted::SortedMap;
 use crate::sim::time::{NodeId, Span, Time};
 use std::rc::Rc;
 
-/// Number of earlier runs whose answers are kept.
+/// Number of earlier runs for which the reader's answers to the story's questions are kept.
 const RUNS_REMEMBERED: usize = 20;
 
 impl Session {
@@ -74,13 +74,15 @@ impl Session {
         })
     }
 
-    /// Returns the index in the link and the text of a new intervention at the current time.
+    /// Prepares the intervention `act` for the current time. Returns the index that it will have in
+    /// `link.acts`, and its text with the time prepended.
     pub(super) fn intervention(&self, act: &str) -> (usize, String) {
         (self.link.acts.len(), format!("{}.{act}", self.act_time().exact()))
     }
 
-    /// Returns the index and text of an intervention that sets a clock at the current time. If the
-    /// link already sets that clock at that time, the index is that of the existing intervention.
+    /// Prepares an intervention that sets the clock of `node` at the current time. Returns its
+    /// index in `link.acts` and its text. If the link already sets that clock at that time, the
+    /// index is that of the existing intervention, which is then replaced.
     pub(super) fn clock_set(&self, node: NodeId, offset_us: i64, rate_ppm: u32) -> (usize, String) {
         let time = self.act_time();
         let prefix = format!("clock.{}.", self.trace.cast[node.index()].code);
@@ -96,7 +98,8 @@ impl Session {
         (place.unwrap_or(self.link.acts.len()), act)
     }
 
-    /// Returns the link with the intervention at this index replaced or appended.
+    /// Returns the link with `act` at index `place` of its interventions. It replaces the
+    /// intervention there, or is appended if there is none.
     fn with_intervention(&self, (place, act): (usize, String)) -> Link {
         let mut link = self.link.clone();
         match link.acts.get_mut(place) {
@@ -135,8 +138,8 @@ impl Session {
         link
     }
 
-    /// Returns the link in which message `letter` arrives at `time`, replacing any earlier delay of
-    /// that message. A message cannot arrive before it is sent.
+    /// Returns a link in which the message with index `letter` arrives at `time`, but no sooner
+    /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
     pub(super) fn arriving(&self, letter: u32, time: Time) -> Link {
         let Some(letter) = self.trace.letters.get(letter as usize) else {
             return self.link.clone();
@@ -184,7 +187,8 @@ impl Session {
         next.at(cursor).selecting(selected).cutting(cut)
     }
 
-    /// Returns `fresh` with the state that carries over from this session.
+    /// Returns the newly opened session `fresh`, with the state that carries over from this one:
+    /// the speed, the revealed events, the reader's answers and the previous run.
     pub(super) fn followed_by(&self, fresh: Session) -> Session {
         let differs = first_difference(&self.trace, &fresh.trace);
         let until = differs.unwrap_or(u32::MAX);
@@ -193,7 +197,8 @@ impl Session {
             let part = fresh.trace.beats.iter().find(|part| part.name == title);
             part.and_then(|part| part.at).is_some_and(|at| at < until)
         };
-        // An answer that the old run has decided is not graded against the new run.
+        // If the reader has already seen an answer's verdict in the part of the old run that has
+        // now changed, mark the answer as skipped instead of grading it against the new run.
         let judged = |title: &str| {
             let part = self.trace.beats.iter().find(|part| part.name == title);
             let answer = part.and_then(|part| part.predict.as_ref()?.answer);
@@ -206,7 +211,8 @@ impl Session {
             .map(|(title, guess)| (title, if judged(title) { &Guess::Skipped } else { guess }));
         let mut guesses: SortedMap<&'static str, Guess> =
             kept.map(|(title, guess)| (*title, *guess)).collect();
-        // Undoing a change restores the answers given before it.
+        // Remember the answers of each run by its digest, so that undoing a change restores the
+        // answers given before it.
         let mut answered = self.answered.clone();
         answered.retain(|(run, _)| *run != self.trace.digest());
         let before = answered.iter().find(|(run, _)| *run == fresh.trace.digest());

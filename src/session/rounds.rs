@@ -1,10 +1,12 @@
-//! A deprecated round-robin scheduler for checks. Starting a check does not cancel the others.
+//! A deprecated round-robin scheduler that runs several model checks side by side. Its replacement
+//! is `jobs::Desk`.
 #![allow(deprecated, reason = "what is deprecated is here")]
 
 use crate::lesson::{Checked, Checking};
 use std::collections::VecDeque;
 
-/// The queue of running checks, each identified by its index in the list. The front one runs next.
+/// The queue of running checks. The caller identifies each by its index in the pattern's list of
+/// checks. The check at the front runs next.
 #[derive(Default)]
 #[deprecated(note = "now `jobs::Desk`")]
 pub struct Rounds {
@@ -55,7 +57,8 @@ mod tests {
     use super::*;
     use crate::lesson::Found;
 
-    /// A fake check that holds after a given number of states.
+    /// A fake check. Its fields are the number of states explored so far, and the number after
+    /// which it reports that the property holds.
     struct Holds(u32, u32);
 
     impl Checking for Holds {

@@ -1,4 +1,4 @@
-//! The scene at a session's current event.
+//! Draws the pattern's scene for a session's current event, as shapes or as an SVG file.
 
 use super::Session;
 use crate::draw::{Room, Scene};

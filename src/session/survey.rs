@@ -1,10 +1,12 @@
-//! Monte Carlo surveys: metrics measured over many seeds, beside their theoretical values.
+//! Monte Carlo surveys, which measure a pattern's metrics over many seeds and compare them with the
+//! values that theory predicts.
 //!
-//! A `Survey` has a line for each setting. A line has a row for each value of the varied parameter,
-//! and a row has a run for each seed.
+//! A `Survey` has one or more lines, each of which is a curve in the chart and has its own fixed
+//! parameters. A line has a row for each value of the varied parameter, and a row has a run for
+//! each seed.
 //!
-//! One mechanism serves both a pattern's declared [`Sweep`] and an ad hoc survey of the current
-//! experiment, which has one line. Runs are split into batches that any worker can take.
+//! A survey is either a [`Sweep`] that the pattern declares, or an ad hoc survey of the current
+//! link, which has a single line. The runs are split into batches that any worker can execute.
 
 mod table;
 mod tally;
@@ -27,7 +29,7 @@ const ROWS_MAX: i64 = 9;
 /// Many runs of a link, or of several links that differ in a parameter or two.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Survey {
-    /// The experiment.
+    /// The base link, from which the links of all runs are derived.
     pub link: Link,
     /// The varied parameter, if any.
     pub over: Option<Over>,
@@ -42,13 +44,13 @@ pub struct Survey {
 pub struct Over {
     /// Its name in links.
     pub name: &'static str,
-    /// Its label in the form.
+    /// Its label in the settings form.
     pub label: &'static str,
-    /// The spacing of its values.
+    /// Whether its values are spaced linearly or logarithmically on a chart's axis.
     pub spacing: Spacing,
 }
 
-/// The runs under one setting.
+/// One curve of a survey: runs that differ only in the varied parameter and the seed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SurveyLine {
     /// The line's name. Empty if the survey has only one line.
@@ -70,7 +72,8 @@ pub struct SurveyRow {
     pub done: u32,
     /// All measured values, by metric.
     pub samples: SortedMap<&'static str, Sample>,
-    /// For each broken property, the number of runs that broke it and the lowest such seed.
+    /// Maps the title of each broken property to the number of runs that broke it and the lowest
+    /// seed among those runs.
     pub broken: SortedMap<&'static str, (u32, u32)>,
     /// The theoretical predictions. Empty before the first run.
     pub theory: Vec<Theory>,
@@ -83,7 +86,7 @@ pub struct SurveyRow {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Finding {
-    /// The plain statement of what happened.
+    /// The violation, in plain language.
     pub statement: String,
     /// Number of runs in which it happened.
     pub count: u32,
@@ -91,7 +94,8 @@ pub struct Finding {
     pub example: Link,
 }
 
-/// A batch of pending runs: the row's index, its link and an inclusive range of seeds.
+/// A batch of pending runs: the row's index in `Survey::rows`, the row's link, and an inclusive
+/// range of seeds.
 pub type Parcel = (usize, Link, (u32, u32));
 
 /// The measured values of one metric.
@@ -149,9 +153,10 @@ impl Survey {
         Survey { link, over, runs: sweep.seeds.clamp(1, RUNS_MAX), lines }
     }
 
-    /// Returns a link that measures the pattern rather than its story's script: `link` with the
-    /// settings in `measure`, and without interventions or skips. Returns `None` if `measure`
-    /// changes no setting.
+    /// Returns a link that measures the pattern under a workload instead of the story's script.
+    /// `measure` is the query that selects the workload, such as `workload=probe`. The result is
+    /// `link` with those settings, and without interventions or skipped script lines. Returns
+    /// `None` if `measure` changes no setting.
     pub fn bare(link: &Link, measure: &str) -> Option<Link> {
         let asked = Link::parse(&format!("{}?{measure}", link.pattern)).params;
         let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
@@ -187,7 +192,7 @@ impl Survey {
         open.into_iter().flat_map(parcel).collect()
     }
 
-    /// Merges a tally into the row with this index.
+    /// Merges a batch's results into the row with index `at` in `Survey::rows`.
     pub fn take(&mut self, at: usize, tally: Tally) {
         if let Some(row) = self.lines.iter_mut().flat_map(|line| &mut line.rows).nth(at) {
             row.take(tally);
@@ -245,7 +250,7 @@ impl Survey {
         self.rows().any(|row| plain(&row.link) == wanted)
     }
 
-    /// Returns the parameters that can be varied, given `values`.
+    /// Returns the names of the parameters that can be varied under the current `values`.
     pub fn varying(params: &Params, values: &Values) -> Vec<&'static str> {
         let chosen = |param: &&Param| values.get(param.name) != Value::Several(0);
         let names = params.applying(values).filter(chosen).map(|param| param.name);
@@ -284,12 +289,12 @@ impl SurveyRow {
         }
     }
 
-    /// Returns the run whose value is closest to the mean.
+    /// Returns the link of the run whose value for the metric of `plot` is closest to the mean.
     pub fn typical(&self, plot: &Plot) -> Option<Link> {
         self.nearest(plot, self.summary(plot)?.mean)
     }
 
-    /// Returns the run whose value is closest to `figure`.
+    /// Returns the link of the run whose value for the metric of `plot` is closest to `figure`.
     pub fn nearest(&self, plot: &Plot, figure: f64) -> Option<Link> {
         let sample = self.samples.get(plot.metric)?;
         let all = sample.figures.iter().zip(&sample.seeds);
@@ -304,7 +309,8 @@ impl SurveyRow {
     }
 }
 
-/// Returns up to nine values of a parameter as text: all choices, or numbers spread over its range.
+/// Returns the values to try for the parameter `name`, as text: all available choices, or up to
+/// nine numbers or durations within its range.
 fn spread(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
     let param = params.get(name)?;
     let (least, most) = param.range_for(values);
@@ -324,7 +330,8 @@ fn spread(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
             let steps = (most - least).clamp(1, ROWS_MAX - 1);
             (0..=steps).map(|step| least + (most - least) * step / steps).collect()
         }
-        // Durations span orders of magnitude, so keep doubling from a sixteenth of the default.
+        // Durations span orders of magnitude, so double at each step, from a sixteenth of the
+        // current value to sixteen times that value.
         Kind::Span => {
             let default = values.span_or_off(name).map_or(least.max(1_000), |span| span.0 as i64);
             (-4..=4)

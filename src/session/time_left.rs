@@ -29,7 +29,8 @@ mod tests {
             (0.0, 0.25, 2.0, Some("about 6\u{a0}s left")),
             (0.0, 0.125, 3.0, Some("about 25\u{a0}s left")),
             (0.0, 0.125, 20.0, Some("about 3\u{a0}min left")),
-            // Work done before a pause does not count toward the rate.
+            // The job was already half done when timing began, as after a pause. That half does not
+            // count toward the rate.
             (0.5, 0.75, 4.0, Some("about 4\u{a0}s left")),
             (0.0, 0.25, 0.5, None),
             (0.5, 0.5, 9.0, None),

@@ -28,8 +28,8 @@ pub struct Judged<'s> {
 }
 
 impl Judged<'_> {
-    /// For a wrong answer, returns a run in which it would be right, as a link without the
-    /// pattern's name.
+    /// If the reader's answer is wrong, returns another run in which it would be right. The run is
+    /// given as a link's query, without the pattern's name.
     pub fn elsewhere(&self) -> Option<&'static str> {
         let Some(Guess::Chose(said)) = self.question.guess else { return None };
         let runs = &self.question.puzzle.elsewhere;
@@ -47,9 +47,10 @@ pub struct Page<'s> {
     pub of: usize,
     /// The parts to show.
     pub parts: Vec<&'s NarratedPart>,
-    /// The answers graded since the reader last moved.
+    /// The answers whose verdict is new: they were decided during the cursor's last move, or since
+    /// the current stop.
     pub judged: Vec<Judged<'s>>,
-    /// The question that waits for the reader, or for the run.
+    /// The question that the reader has yet to answer, or that the run has yet to decide.
     pub question: Option<Question<'s>>,
     /// The answers graded earlier.
     pub earlier: Vec<Judged<'s>>,
@@ -57,7 +58,7 @@ pub struct Page<'s> {
 
 impl Session {
     /// Whether the reader follows the story. False in free play, in an exercise, in a link that
-    /// hides the story, and in an embed without it.
+    /// hides the story, and in an embedded page that has no story panel.
     pub fn follows(&self) -> bool {
         self.is_guided() && !self.hides_story()
     }
@@ -112,9 +113,9 @@ impl Session {
         (self.cursor + 1..last).find(|at| self.stops_at(*at)).unwrap_or(last)
     }
 
-    /// Returns the first and the last event of the part that is playing. It runs from the last stop
-    /// before the cursor to the next one, and includes the sending of the last message that arrives
-    /// in it or at its start.
+    /// Returns the first and the last event of the story part that is playing. The range runs from
+    /// the last stop before the cursor to the next stop. If the last message that arrives in this
+    /// range was sent before it, the range is extended back to that send.
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.beats.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;
@@ -158,8 +159,8 @@ impl Session {
         for question in answered.into_iter().filter(|it| it.guess.is_some()) {
             let Some((_, event)) = question.answer else { continue };
             if let Some(reason) = self.quiz_reason(question.told) {
-                // Show the verdict with the part right after the question. `place` counts from 0,
-                // `number` from 1.
+                // In a chapter, the verdict is new only in the part right after the question.
+                // `place` counts from 0 and `number` from 1, so that part's number is `place + 2`.
                 let is_next = question.told.place as usize + 2 == number;
                 let judged = Judged { question, reason: Some(reason.to_string()) };
                 if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
@@ -180,9 +181,12 @@ impl Session {
         Some(chapter.parts.get(asked.place as usize)?.quiz?.reason)
     }
 
-    /// Returns the explanation of the answer decided at `event`, which is the story text there. If
-    /// several of that event's parts are on the page, the first is moved out of `shown` to serve as
-    /// the explanation. A single part stays on the page.
+    /// Returns the explanation of the answer that was decided at `event`: the text of the first
+    /// story part there, or else the event's own text.
+    ///
+    /// `shown` holds the parts on the page, and no text may appear twice. If those parts belong to
+    /// `event` and there are several, the first is removed from `shown` and returned. If there is
+    /// only one, it stays on the page and the result is `None`.
     fn reason(&self, event: u32, shown: &mut Vec<&NarratedPart>) -> Option<String> {
         let on_page = shown.first().is_some_and(|part| part.at == Some(event));
         if on_page {
@@ -215,8 +219,8 @@ mod tests {
         let catalog = catalog();
         for lesson in catalog.iter() {
             let name = lesson.about().name;
-            // `seed=1` gives the default run without its chapter, because the link then has a
-            // setting.
+            // `seed=1` gives the same run as the default link. But the link now has a setting, so
+            // it is not a chapter's link, and the run gets the story without chapters.
             let mut session = open(&format!("{name}?seed=1"));
             let stops = session.stops().len();
             // Each part of a stop is on the page, either by itself or as the explanation of an

@@ -1,5 +1,5 @@
-//! The "Compare settings" table: runs one experiment with each value of one parameter, on the same
-//! seed. Each value is a column, as in this example:
+//! The "Compare settings" table, which repeats the current run with different values of one
+//! parameter and the same seed. Each value is a column, as in this example:
 //!
 //! ```text
 //!                       off    hints   sloppy      one run each: same seed, script, interventions
@@ -25,14 +25,14 @@ use crate::sim::time::NodeId;
 use crate::sim::world::Status;
 use serde::{Deserialize, Serialize};
 
-/// The runs of an experiment under every value of a parameter.
+/// The runs of one link under several values of a parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variants {
-    /// The current experiment.
+    /// The link of the current run, without its view state.
     pub link: Link,
     /// The parameter's name in links.
     pub name: &'static str,
-    /// The parameter's label in the form.
+    /// The parameter's label in the settings form.
     pub label: &'static str,
     /// One variant per value, in declared or ascending order.
     pub all: Vec<Variant>,
@@ -43,14 +43,14 @@ pub struct Variants {
 pub struct Variant {
     /// The value, as text.
     pub value: String,
-    /// The description of a choice. Empty for a number.
+    /// The description of this value if the parameter is a choice. Otherwise empty.
     pub about: &'static str,
-    /// Whether this is the current experiment's value.
+    /// Whether the current run has this value.
     pub here: bool,
-    /// The experiment with this value.
+    /// The link of the run with this value.
     pub link: Link,
     amount: Value,
-    /// Descriptions of the dependent parameters that change along with this one.
+    /// Descriptions of the other parameters whose effective values change because of this value.
     dependent_changes: Vec<String>,
     outcome: Option<Outcome>,
 }
@@ -70,18 +70,18 @@ struct Fact {
     cell: Cell,
 }
 
-/// The category of a line in the comparison, in display order.
+/// The category of a line (a row of the comparison table), in display order.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
 pub enum Topic {
     /// A guarantee's final verdict.
     Guarantee,
     /// A metric that the pattern measures.
     Figure,
-    /// A cost.
+    /// A cost, such as the number of messages sent.
     Cost,
     /// A node's state at the end.
     Node,
-    /// The time and reason of the run's end.
+    /// The end of the run: its number of events, its duration and the reason why it ended.
     End,
 }
 
@@ -92,7 +92,7 @@ pub struct Cell {
     pub text: String,
     /// The tone, such as good or bad.
     pub tone: Tone,
-    /// The event that demonstrates it.
+    /// The event at which a guarantee was broken or reached, if the cell reports that.
     pub event: Option<u32>,
 }
 
@@ -119,8 +119,8 @@ impl Variants {
         (values.len() > 1).then(|| Variants::over(&params, link, param, values))
     }
 
-    /// Rebases the comparison on `link`. Keeps the columns if `link` has one of their values, and
-    /// reuses finished runs.
+    /// Returns the comparison of the same parameter for a new current run, `link`. Keeps the
+    /// columns if the value in `link` is one of them, and reuses finished runs.
     pub fn again(&self, lesson: &dyn AnyLesson, link: &Link) -> Option<Variants> {
         let params = lesson.params();
         let param = params.get(self.name)?;
@@ -164,7 +164,7 @@ impl Variants {
         Variants { link, name, label: param.label, all }
     }
 
-    /// Simulates one more run, starting with the current experiment. Returns false if none is left.
+    /// Simulates one more variant, starting with the current value. Returns false if none is left.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
         let open = self.all.iter_mut().filter(|variant| variant.outcome.is_none());
         let Some(next) = open.min_by_key(|variant| !variant.here) else { return false };
@@ -172,7 +172,8 @@ impl Variants {
         true
     }
 
-    /// Returns the pending runs with their indexes, starting with the current experiment.
+    /// Returns the index and link of each variant that has not been run yet, starting with the
+    /// current value.
     pub fn open(&self) -> Vec<(usize, Link)> {
         let open = self.all.iter().enumerate().filter(|(_, variant)| !variant.done());
         let mut open: Vec<_> = open.map(|(at, it)| (at, it.link.clone())).collect();
@@ -195,14 +196,16 @@ impl Variants {
     /// Returns the parameters that can be compared, given `values`. The seed is excluded, because
     /// it is held constant.
     pub fn choices(params: &Params, values: &Values) -> Vec<&'static str> {
-        // A multiple-choice parameter is compared with its empty value, so it needs a selection.
+        // A multi-select parameter is compared with the empty selection, so there is nothing to
+        // compare unless something is selected.
         let chosen = |param: &&Param| values.get(param.name) != Value::Several(0);
         let names = params.applying(values).filter(chosen).map(|param| param.name);
         names.filter(|name| *name != "seed").collect()
     }
 
-    /// Returns the parameter to compare by default: the one that the pattern declares if it applies
-    /// under `values`, or else the first choice that does.
+    /// Returns the parameter to compare by default. This is the pattern's suggestion `declared`, if
+    /// it applies under `values`. Otherwise it is the first applicable parameter of
+    /// `Group::Pattern`, preferring one that is a choice.
     pub fn first(
         params: &Params,
         values: &Values,
@@ -229,8 +232,8 @@ impl Variants {
         lines
     }
 
-    /// Returns a sentence for each guarantee that is broken with some value, those that depend on
-    /// the value first. Empty until every run is finished.
+    /// Returns a sentence for each guarantee that is broken with at least one value. Guarantees
+    /// that are broken with every value come last. Empty until every run is finished.
     pub fn findings(&self, lesson: &dyn AnyLesson) -> Vec<String> {
         if self.done() < self.all.len() {
             return Vec::new();
@@ -268,7 +271,7 @@ impl Variants {
         Line { topic, label, cells, differs }
     }
 
-    /// Returns the index of the current experiment.
+    /// Returns the index of the variant that has the current value.
     pub fn here(&self) -> Option<usize> {
         self.all.iter().position(|variant| variant.here)
     }
@@ -279,8 +282,9 @@ impl Variants {
         let own = self.here().and_then(|at| self.all[at].outcome.as_ref());
         let own: &[_] = own.map_or(&[], |outcome| &outcome.unused);
         let unused = variant.outcome.iter().flat_map(|outcome| &outcome.unused);
-        // Report every ineffective intervention of the link, but a script line only if it is
-        // effective in the current run.
+        // Always report the link's own interventions that had no effect. Report any other
+        // intervention, such as a script line, only if the current run does not have the same
+        // remark.
         let reported = unused.filter(|one| matches!(one.0, Source::Link(_)) || !own.contains(one));
         variant
             .dependent_changes
@@ -388,7 +392,8 @@ fn unused(link: &Link, trace: &Trace, planned: &Planned) -> Option<String> {
         Source::Given(place) => link.given.get(place as usize).map(String::as_str),
         Source::Script(_) => None,
     };
-    // A message fault is always accepted, and then waits for a message of that name to be sent.
+    // A fault on a message that does not exist yet is not rejected: it waits for that message to be
+    // sent. So check separately whether the message ever was.
     let sent = |name| pointer::read(trace, name).is_some();
     let unsent = typed.and_then(intervention::message).is_some_and(|name| !sent(name));
     let why = match (&planned.unread, planned.void, planned.event) {

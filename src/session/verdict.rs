@@ -33,19 +33,21 @@ pub struct Now {
 pub struct Violation {
     /// The plain statement of what happened.
     pub headline: String,
-    /// The run's own reason, as a sentence.
+    /// The details of the violation in this run, as a sentence.
     pub reason: String,
     /// The event that broke the guarantee.
     pub event: u32,
     /// The reason why these settings do not promise the guarantee, if they do not.
     pub unpromised: Option<String>,
-    /// The id of a line that is off, if the run keeps the guarantee with that line on.
+    /// The id of a switched-off pseudocode line that is to blame: with that line switched on, the
+    /// run keeps the guarantee.
     pub culprit: Option<&'static str>,
 }
 
 impl Session {
-    /// Returns the most important guarantee that is broken at the cursor. One that a rule is to
-    /// blame for comes first. Chapters and exercises report violations in their own words.
+    /// Returns the most important guarantee that is broken at the cursor, preferring one that
+    /// `blame` attributes to a switched-off line. Returns `None` in chapters and exercises, which
+    /// report violations in their own words.
     pub fn violation(&self, blame: &Blame) -> Option<Violation> {
         if self.part().is_some() || self.exercise.is_some() {
             return None;
@@ -85,7 +87,8 @@ impl Session {
             (Standing::Reached(event), _) if reached(*event) => {
                 (Sign::Holds, happened("Reached"), Some(*event))
             }
-            // A single run need not reach the state, so this is not a violation.
+            // A "sometimes" guarantee only has to be reached in some run, so missing it in this run
+            // is not a violation.
             (Standing::NeverReached, _) if over => (Sign::Open, absent("Not in this run"), None),
             (_, "sometimes") => (Sign::Open, not_yet("Not reached yet"), None),
             (Standing::Unjudged(why), _) if over => {

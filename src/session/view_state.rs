@@ -1,4 +1,9 @@
-//! View state: parsing the view half of a link, selection, comparison and linked highlighting.
+//! A session's view state: the cursor, the selection, the item that it is compared with, the cut
+//! and the embed mode.
+//!
+//! These settings are the "view half" of a link (`at=`, `select=`, `with=`, …), which does not
+//! affect the run. This file parses and updates them. It also decides which items all views
+//! highlight, and describes what the current event changed on a node's card.
 
 use super::chapters::split_part;
 use super::experiments::SETUP;
@@ -16,7 +21,8 @@ use crate::view::Target;
 /// The highlight of an item, which is the same in every view.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Lit {
-    /// The item is selected, or is an end of the selected message.
+    /// The item is selected, belongs to the selected item (see `Session::belongs`), or is compared
+    /// with it.
     Selected,
     /// The item is hovered, or belongs to the hovered item.
     Hovered,
@@ -54,7 +60,7 @@ impl Embed {
 /// A change that one step made to a node's card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// The name of the row.
+    /// The name of the row, cell or mark that changed.
     pub name: String,
     /// The old value, or `None` if the row was added.
     pub was: Option<String>,
@@ -63,7 +69,7 @@ pub struct Change {
 }
 
 /// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
-/// as typed.
+/// as the user entered them.
 pub fn exactly(params: &Params, commands: &[CommandSpec], trace: &Trace, link: Link) -> Link {
     let mut link = canonical_view(trace, link);
     link.params = params.exactly(&link.params);
@@ -73,7 +79,8 @@ pub fn exactly(params: &Params, commands: &[CommandSpec], trace: &Trace, link: L
     link
 }
 
-/// Canonicalizes the view half of `link`.
+/// Repairs near misses in the `at`, `select`, `with` and `cut` values of `link`, such as stray
+/// characters around an event number. A value is replaced only if the result is valid.
 fn canonical_view(trace: &Trace, mut link: Link) -> Link {
     let event = |text: &str| {
         let number = text.trim_matches(|c: char| !c.is_ascii_digit());
@@ -120,8 +127,8 @@ impl Session {
         self.notes = notes;
         self.complaints.extend(complaints);
         if self.link.at.as_deref() == Some(SETUP) {
-            // Replace `at=setup` by the event number, so that a link shared from here always opens
-            // at that event.
+            // Replace `at=setup` with the event number that it stands for, so that a link shared
+            // from here always opens at that event. Omit `at` if the run opens there anyway.
             let setup = self.setup();
             self.link.at = (setup != self.cursor).then(|| setup.to_string());
         }
@@ -233,7 +240,7 @@ impl Session {
         self
     }
 
-    /// Selects the next item of this kind, wrapping around after the last.
+    /// Selects the next node or the next message in flight, and wraps around after the last.
     pub(super) fn next(self, kind: Kind) -> Session {
         let all: Vec<Target> = match kind {
             Kind::Letter => {
@@ -249,7 +256,7 @@ impl Session {
         }
     }
 
-    /// Returns the part to show if the page is embedded: the run and one panel beside it.
+    /// Returns the panel to show beside the run if the page is embedded, or `None` if it is not.
     pub fn embed(&self) -> Option<Embed> {
         let word = self.link.embed.as_deref()?;
         Embed::WORDS.iter().find(|(known, _)| *known == word).map(|(_, part)| *part)
@@ -270,8 +277,9 @@ impl Session {
         shows(self.hovered).then_some(Lit::Hovered)
     }
 
-    /// Whether `target` is highlighted along with `of`: it is `of` itself, the send or end event of
-    /// the message `of`, or the node or message of the event `of`.
+    /// Whether `target` is highlighted along with `of`. Every item belongs to itself. A message
+    /// also highlights the events that send it and that deliver or lose it. An event also
+    /// highlights its node and its message.
     fn belongs(&self, target: Target, of: Target) -> bool {
         let letter = |letter: u32, event: u32| {
             let letter = self.trace.letters.get(letter as usize);
@@ -355,8 +363,8 @@ impl Session {
 /// Maximum number of changed cells in a row that are listed individually.
 const CELLS_LISTED_MAX: usize = 3;
 
-/// Returns the changed cells and marks of a row, or a single change for the whole row if there are
-/// many.
+/// Returns a change for each changed cell and each moved mark of a row. If there are none, or too
+/// many cells changed, returns a single change that only names the row.
 fn cell_changes(old: &inspect::Row, new: &inspect::Row) -> Vec<Change> {
     let beside = inspect::beside(&old.cells, &new.cells);
     let changed: Vec<_> = beside.iter().filter(|one| one.changed()).collect();

@@ -1,4 +1,5 @@
-//! Relates a session to a worksheet: the item that it shows, and the answer that it gives.
+//! Connects a session to a worksheet: finds the worksheet item that the current run belongs to, and
+//! derives the student's answer to that item from the run.
 
 use super::Session;
 use super::view_state::exactly;
@@ -25,7 +26,8 @@ impl Session {
             Kind::Exercise(_) => item.is_attempted_by(&self.hand_in(), student),
             Kind::Chapter(link) | Kind::Run(link) if link.pattern != self.link.pattern => false,
             Kind::Chapter(link) | Kind::Run(link) => {
-                // The notes identify a run even after the student has changed it.
+                // If the item's link has notes, they identify its run even after the student has
+                // changed the settings or interventions.
                 let has_notes = !link.notes.is_empty() && link.notes == self.link.notes;
                 let (params, commands) = (&self.declared.params, &self.declared.commands);
                 let link = exactly(params, commands, &self.trace, link.clone());
@@ -36,8 +38,9 @@ impl Session {
         }
     }
 
-    /// Returns the answer that this session gives to its [item](Session::worksheet_item): a solution,
-    /// or that the student has reached the end. Returns `None` until then.
+    /// Returns the student's answer to this session's [item](Session::worksheet_item). For an
+    /// exercise, it is the solution. For a chapter or a run, it is `Answer::Seen`. Returns `None`
+    /// until the student has solved the exercise or reached the end.
     pub fn worksheet_answer(
         &self,
         catalog: &Catalog,
@@ -55,8 +58,9 @@ impl Session {
         has_ended.then_some(Answer::Seen)
     }
 
-    /// Whether this run solves the worksheet's copy of the exercise. The session's own copy comes
-    /// from the address, where a locked setting may have been edited.
+    /// Whether this run solves the exercise as the worksheet defines it in `task`. The session's
+    /// own copy of the exercise is not trusted: it comes from the URL, where the student may have
+    /// edited a locked setting.
     fn solves(&self, catalog: &Catalog, task: &Link) -> bool {
         let Some(exercise) = catalog.exercise(task) else { return false };
         let (params, commands) = (&self.declared.params, &self.declared.commands);

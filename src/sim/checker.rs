@@ -41,8 +41,8 @@ pub struct Checker<P: Protocol> {
     pub mail: Mail,
     /// Whether timers may fire.
     pub timers: bool,
-    /// Maximum total number of timer firings. Periodic timers would otherwise make the search
-    /// infinite.
+    /// Maximum total number of timer firings, or `u8::MAX` for no limit. Periodic timers need a
+    /// limit, because they would otherwise make the search infinite.
     pub timeouts: u8,
     /// Maximum number of distinct states to explore.
     pub states_max: u32,
@@ -51,11 +51,12 @@ pub struct Checker<P: Protocol> {
 /// The network model: whether delivery consumes a message.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Mail {
-    /// Delivery removes the message. Drops and duplicates are explicit moves, and are counted.
+    /// Delivery removes the message. Drops and duplicates are separate moves, limited by `drops`
+    /// and `duplicates`.
     Taken,
-    /// A sent message stays in the network and may be delivered at any time, which models any loss,
-    /// duplication and delay. Keeps the state space finite when timers resend forever. The system
-    /// never becomes quiescent.
+    /// A sent message stays in the network forever, and may be delivered any number of times. This
+    /// models any loss, duplication and delay. Resending a message adds nothing, so the state space
+    /// stays finite even if timers resend forever. The system never becomes quiescent.
     Kept,
 }
 
@@ -64,17 +65,18 @@ type InFlight<P> = SortedMap<Letter<<P as Protocol>::Message>, u8>;
 
 type State<P> = Place<P, InFlight<P>, Spent>;
 
-/// The commands issued so far, and the used part of each fault and timeout budget.
+/// The number of commands issued so far, and the number of faults and timeouts counted against each
+/// of the checker's bounds.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub struct Spent {
     commands: u8,
     crashes: u8,
-    /// Crashes per node. Tracked only if `crashes_each` is bounded.
+    /// Crashes per node. Tracked only if `crashes_each` is below `u8::MAX`.
     crashed: SortedMap<NodeId, u8>,
     restarts: u8,
     drops: u8,
     duplicates: u8,
-    /// Tracked only if the number of timeouts is bounded.
+    /// Timer firings. Tracked only if the checker's `timeouts` is below `u8::MAX`.
     timeouts: u8,
 }
 
@@ -97,7 +99,8 @@ impl<P: Protocol> Checker<P> {
         }
     }
 
-    /// Returns every state that the opening can reach from `start`, with the moves that lead to it.
+    /// Plays the moves of `opening` from `start`. Returns every resulting state (random rolls can
+    /// give several), with the moves that lead to it.
     ///
     /// # Panics
     ///
@@ -129,7 +132,7 @@ impl<P: Protocol> Checker<P> {
         all
     }
 
-    /// Counts `event` against the budgets.
+    /// Counts `event` in `spent`, if it is a command, or a timeout or fault that has a bound.
     fn spend(&self, spent: &mut Rc<Spent>, event: &Event<P>) {
         match event {
             Event::Command { .. } => Rc::make_mut(spent).commands += 1,
@@ -222,7 +225,8 @@ impl<P: Protocol> Space for Checker<P> {
 }
 
 impl<P: Protocol> Local for Checker<P> {
-    /// Returns a command's index as its time if the protocol compares timestamps, and 0 otherwise.
+    /// Returns the time of a move, which is normally 0. If the protocol compares timestamps, a
+    /// command happens at the time equal to its index, so that later commands get later timestamps.
     /// Commands have a fixed order, so this adds no states.
     fn when(&self, state: &State<P>, mv: &Move<P>) -> Time {
         match mv {

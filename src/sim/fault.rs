@@ -3,10 +3,10 @@
 use super::protocol::Protocol;
 use super::time::{NodeId, Span};
 
-/// A fault of nodes, links, clocks or disks.
+/// A fault of nodes, network links, clocks or disks, or the repair of one.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fault {
-    /// The node stops. Any state that `boot` does not copy is lost.
+    /// The node stops. It loses all state that `Protocol::boot` does not carry over at the restart.
     Crash(NodeId),
     /// The node crashes mid-step, right after sending the given number of further messages. With 0,
     /// it crashes right before its next send.
@@ -17,15 +17,16 @@ pub enum Fault {
     Pause(NodeId),
     /// A paused node continues and processes the queued events.
     Resume(NodeId),
-    /// Cuts these directed links. A message is lost if its link is cut when it is sent or when it
-    /// would arrive.
+    /// Cuts these directed network links, each given as (from, to). A message is lost if its link
+    /// is cut when it is sent or when it would arrive.
     Cut(Vec<(NodeId, NodeId)>),
     /// Restores all cut links.
     Heal,
     /// Sets the clock's offset (µs) and rate (parts per million; 1,000,000 is the true rate).
     Clock(NodeId, i64, u32),
-    /// Sets the node's fsync latency; `None` restores the network's default. A pending write is
-    /// timed from its request, and becomes durable now if the new latency has already elapsed.
+    /// Sets the node's fsync latency; `None` restores the default from `Network::force`. The new
+    /// latency also applies to pending writes, counted from when each was requested. A write that
+    /// has already waited that long becomes durable now.
     Disk(NodeId, Option<Span>),
 }
 
@@ -46,7 +47,8 @@ pub struct MessageName {
 pub enum MessageFault {
     /// The message never arrives.
     Drop,
-    /// A second copy is sent, with the same latency as the original.
+    /// A second copy is sent now, with the same latency as the original. The copy of a held message
+    /// arrives at once.
     Duplicate,
     /// The message stays in flight until it is released.
     Hold,
@@ -68,7 +70,7 @@ pub enum Intervention<P: Protocol> {
 }
 
 impl Fault {
-    /// Returns the affected node, or `None` for a link fault.
+    /// Returns the affected node, or `None` for a fault of network links.
     pub fn node(&self) -> Option<NodeId> {
         match self {
             Fault::Crash(node)

@@ -1,10 +1,12 @@
-//! Stable hashes for the digests in shared links.
+//! Fingerprints: hashes of simulation state that stay the same across versions. A shared link holds
+//! a digest built from them, which shows whether the link still reproduces its run.
 //!
 //! A derived `Hash` covers every field, so it changes whenever a type grows. That suits the model
 //! checker, which must tell all states apart, but would invalidate stored links. A fingerprint
 //! covers only the fields and variants that [`fingerprints!`] lists, in the order of that list.
 //!
-//! The lists are frozen: leave a new field out, and list a new variant last.
+//! Those lists are frozen, because changing one would change existing digests. Do not add a new
+//! field to its list, and add a new enum variant only at the end.
 
 use super::fault::{Fault, MessageFault};
 use super::protocol::OpId;
@@ -21,7 +23,8 @@ pub(crate) trait Fingerprint {
     /// Feeds the value to `hasher`.
     fn feed(&self, hasher: &mut Quick);
 
-    /// Feeds the items of a slice to `hasher`. Integers override this to feed packed bytes.
+    /// Feeds the items of a slice to `hasher`. Primitive types override this with
+    /// `Hash::hash_slice`, which feeds a slice of integers as one run of bytes.
     fn feed_slice(items: &[Self], hasher: &mut Quick)
     where
         Self: Sized,
@@ -99,7 +102,8 @@ fingerprints! {
     enum MessageFault { Drop, Duplicate, Hold, Deliver, Delay(span) }
 }
 
-// `usize` is missing on purpose: a slice of them has different bytes on wasm32.
+// `usize` is omitted on purpose. It has 4 bytes on wasm32 and 8 natively, so a slice of them would
+// hash differently.
 macro_rules! primitives {
     ($($type:ty),*) => {$(
         impl Fingerprint for $type {

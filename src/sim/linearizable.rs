@@ -3,7 +3,8 @@
 //!
 //! The search is Wing and Gong's (1993), with Lowe's memoization of visited configurations (2017).
 //! It picks an operation that no remaining operation precedes, applies it to the model and
-//! continues. Each pair (linearized operations, state) is cached, so no dead end is explored twice.
+//! continues. A configuration is the set of operations linearized so far, together with the model's
+//! state. Each is visited once, so no dead end is explored twice.
 
 use super::sorted::SortedSet;
 use crate::sim::sorted::sort_by_key;
@@ -22,13 +23,14 @@ pub trait Model {
     fn start(&self) -> Self::State;
     /// Returns the state after `call`, and the correct answer.
     fn step(&self, state: &Self::State, call: &Self::Call) -> (Self::State, Self::Answer);
-    /// Whether `call` could be the cause of `answer`. The search skips a call with an unknown
-    /// outcome if it explains no answer. Returning `true` is always correct, only slower.
+    /// Whether `call` could be the cause of another operation's `answer`, as a write is for a read
+    /// of the same value. The search leaves out a call with an unknown outcome if it explains no
+    /// answer in the history. Returning `true` is always correct, only slower.
     fn explains(&self, _call: &Self::Call, _answer: &Self::Answer) -> bool {
         true
     }
-    /// Whether `call` is read-only in every state, which makes the search much faster. Returning
-    /// `false` is always correct, only slower.
+    /// Whether `call` is read-only in every state. Knowing this makes the search much faster.
+    /// Returning `false` is always correct, only slower.
     fn only_looks(&self, _call: &Self::Call) -> bool {
         false
     }
@@ -51,9 +53,9 @@ pub struct Operation<C, A> {
 pub enum Verdict {
     /// Some sequential order explains every answer.
     Linearizable,
-    /// The history is not linearizable. Holds the indices of a minimal counterexample: these
-    /// operations have no valid order whatever the others did, but removing any one of them allows
-    /// one.
+    /// The history is not linearizable. Holds the indices of the operations in a minimal
+    /// counterexample. These have no valid order, no matter when or whether the other operations
+    /// took effect. With any one of them removed, the rest do.
     Not(Vec<usize>),
     /// The search reached its step limit without a result.
     Unknown,
@@ -63,8 +65,8 @@ pub enum Verdict {
 pub type History<M> = [Operation<<M as Model>::Call, <M as Model>::Answer>];
 
 /// Checks whether `history` is linearizable, in at most `bound` steps. Minimizing a counterexample
-/// may take a few times as many. If those steps run out, the counterexample is valid but may not be
-/// the smallest.
+/// may take up to five times as many more. If those steps run out, the counterexample is valid but
+/// may not be the smallest.
 pub fn judge<M: Model>(model: &M, history: &History<M>, bound: u32) -> Verdict {
     if history.len() <= bound as usize && is_valid_sequential(model, history) {
         return Verdict::Linearizable;
@@ -145,14 +147,16 @@ fn segments<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C
 struct Search<'s, M: Model> {
     model: &'s M,
     ops: &'s [Operation<M::Call, M::Answer>],
-    /// Visited configurations. A B-tree, because a long search inserts many thousands in no
-    /// particular order.
+    /// Visited configurations, each as a bit set of the linearized operations and the model's
+    /// state. This is a B-tree rather than a `SortedSet`, because a long search inserts many
+    /// thousands in no particular order.
     seen: BTreeSet<(Vec<u64>, M::State)>,
     left: &'s mut u32,
 }
 
 impl<M: Model> Search<'_, M> {
-    /// Returns the final states of all linearizations of these operations that start in `state`.
+    /// Returns the final states of all linearizations of `ops` that start in `state`, or `None` if
+    /// the step budget runs out.
     fn run(&mut self, state: M::State) -> Option<SortedSet<M::State>> {
         if let [Operation { call, returned: Some((_, seen)), .. }] = self.ops {
             // Fast path: most calls overlap no other call, so there is only one order.
@@ -179,9 +183,10 @@ impl<M: Model> Search<'_, M> {
                 let mut taken = taken.clone();
                 taken[at / 64] |= 1 << (at % 64);
                 if op.returned.is_some() && self.model.only_looks(&op.call) {
-                    // A read-only call that is valid here can be linearized now without losing any
-                    // order. A write of the current value does not qualify: it may be needed later,
-                    // to undo another write.
+                    // If a read-only call gets the right answer here, linearize it now and skip the
+                    // alternatives: it changes no state, so this rules out no valid order. The same
+                    // is not true of a write of the current value, which may be needed later to
+                    // restore that value after another write.
                     branches = vec![(taken, after)];
                     break;
                 }
@@ -197,8 +202,9 @@ impl<M: Model> Search<'_, M> {
         Some(ends)
     }
 
-    /// Returns the operations that may be linearized next, and whether all completed operations are
-    /// already linearized.
+    /// Returns the indices of the operations that may be linearized next, and whether all
+    /// operations that returned are already linearized. `taken` is the bit set of those linearized
+    /// so far.
     fn candidates(&self, taken: &[u64]) -> (Vec<usize>, bool) {
         let mut first_return = u32::MAX;
         let mut next = Vec::new();
@@ -221,8 +227,9 @@ impl<M: Model> Search<'_, M> {
     }
 }
 
-/// Finds the smallest set of operations that is not linearizable. First removes operations one at a
-/// time to get a minimal set, then tries all smaller sets while there are few enough of them.
+/// Finds the smallest set of operations that is not linearizable, within `left` steps. First
+/// removes operations one at a time to get a minimal set. Then tries all smaller sets by increasing
+/// size, until a size has more than `AFFORDABLE` sets.
 fn minimize<M: Model>(model: &M, history: &History<M>, mut left: u32) -> Vec<usize> {
     let mut broken =
         |kept: &[bool]| is_linearizable(model, history, kept, &mut left) == Some(false);
@@ -321,7 +328,9 @@ mod tests {
     use super::*;
     use crate::sim::random::below;
 
-    /// `w1 0-3`: a write of 1 from 0 to 3. `r1 2-5`: a read that saw 1. `w1 0-`: never returned.
+    /// Asserts the verdict for a history written as comma-separated operations. `w1 0-3` is a write
+    /// of 1 that is invoked at time 0 and returns at time 3. `r1 2-5` is a read that saw 1. `w1 0-`
+    /// never returned.
     fn check(text: &str, expected: Verdict) {
         let op = |line: &str| {
             let (call, span) = line.split_once(' ').unwrap();
@@ -351,7 +360,8 @@ mod tests {
         check("w1 1-4, w2 2-3, r1 5-6, r2 7-8", Not(vec![1, 2, 3]));
         check("r7 1-2", Not(vec![0]));
         check("w1 1-4, w2 2-3, r1 5-6, r1 7-8", Linearizable);
-        // The second write of 1 is a no-op if linearized first, but is needed after the write of 2.
+        // The second write of 1 would change nothing if linearized before the write of 2. It must
+        // come after that write, or the read could not see 1.
         check("w1 0-1, w2 2-5, w1 3-6, r1 7-8", Linearizable);
         check("w0 1-4, w1 2-3, r0 5-6", Linearizable);
     }

@@ -3,8 +3,9 @@
 
 use std::fmt;
 
-/// A bit set of pseudocode lines, each numbered below 64. A single line is also a set, so a pattern
-/// that numbers its lines in an enum can refer to them by name.
+/// A bit set of pseudocode lines, each numbered below 64. A single line is represented as a
+/// one-element set. A pattern can convert its own enum of lines into this type, and so refer to
+/// lines by name.
 #[derive(Copy, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Lines(u64);
 

@@ -1,8 +1,9 @@
-//! The simulation kernel: a deterministic cluster simulator and its model checkers. It has no DOM
-//! access, does not depend on lessons, and has no fallible operations.
+//! The simulation kernel: a deterministic cluster simulator and two model checkers. It does not
+//! access the DOM, depends on no other module of this crate (except in tests), and has no fallible
+//! operations.
 //!
-//! A protocol defines one node's step, and a world applies one event to a cluster. The simulation
-//! and the two checkers differ in which event they apply next:
+//! A `Protocol` defines one node's step, and a `World` applies one event to a cluster. The
+//! simulation and the two checkers differ in which event they apply next:
 //!
 //! ```text
 //! Protocol ── step(node, input) ─▶ effects          a pure function, written once

@@ -77,8 +77,8 @@ fn span(us: f64) -> Span {
 /// Network conditions between nodes, and their disk latency.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Network {
-    /// The delay distribution of each leg (class of message) that
-    /// [`Protocol::leg`](super::Protocol::leg) returns. An index past the end uses the last entry.
+    /// The delay distribution for each leg, which is a class of messages. Indexed by the result of
+    /// [`Protocol::leg`](super::Protocol::leg). An index past the end uses the last distribution.
     pub legs: Vec<Delay>,
     /// Probability that a message is lost, in parts per million.
     pub loss_ppm: u32,

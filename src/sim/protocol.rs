@@ -12,17 +12,17 @@ use std::hash::Hash;
 
 /// A distributed protocol with its configuration. Handlers must depend only on their arguments.
 ///
-/// State must use only ordered collections ([`SortedMap`] and [`SortedSet`]) and derived `Hash`,
-/// and no floats or `usize`. This makes runs byte-identical on every platform and lets the checker
-/// distinguish states.
+/// Protocol state must derive `Hash`, use only ordered collections ([`SortedMap`] and
+/// [`SortedSet`]), and contain no floats or `usize`. This makes runs byte-identical on every
+/// platform and lets the checker distinguish states.
 ///
 /// [`SortedMap`]: super::SortedMap
 /// [`SortedSet`]: super::SortedSet
 pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// A node's state; may be an enum with a variant per role. Clients are nodes too.
     type Node: Clone + Eq + Hash + Debug;
-    /// A message between nodes. Its `Display` output appears on the canvas, in the log and in
-    /// golden files.
+    /// A message between nodes. Its `Display` output appears in the drawings, in the event log and
+    /// in golden files.
     type Message: Clone + Ord + Hash + Debug + Display;
     /// A timer's identity. Arming a timer that is already armed replaces it.
     type Timer: Copy + Ord + Hash + Debug + Display;
@@ -30,21 +30,24 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     type Command: Clone + Ord + Hash + Debug + Display;
     /// An observation that a node announces during a step.
     type Note: Clone + Debug + Display;
-    /// The history (ghost state) that properties need; `()` for most protocols.
+    /// A global record of what has happened, which properties can read but nodes cannot (ghost
+    /// state). `()` if no property needs one.
     type History: Clone + Default + Eq + Hash + Debug;
 
     /// Returns the nodes of the cluster, in id order.
     fn cast(&self) -> Vec<Role>;
 
-    /// Returns a node's state at first boot, or the part of `before` that survives a crash.
+    /// Returns the state in which node `me` boots. `before` is `None` at the first boot. After a
+    /// crash, it is the node's state at that crash, and the result must keep only the durable part
+    /// of it.
     fn boot(&self, me: NodeId, before: Option<&Self::Node>) -> Self::Node;
 
     /// Handles one input at one node. This is the protocol's transition function.
     fn step(&self, node: &mut Self::Node, input: Input<Self>, io: &mut Context<'_, Self>);
 
-    /// Called once before the notes of a step are added to the history. Use it to discard data that
-    /// was kept only for checking the previous step. A property can then see all notes of the
-    /// latest step together.
+    /// Called once in each step that emits notes, before `remember` adds them to the history. Use
+    /// it to discard data that was kept only for checking the previous such step. A property can
+    /// then see all notes of the latest step together.
     fn announces(_history: &mut Self::History) {}
 
     /// Records in the history that `who` announced `note` at true time `now`.
@@ -72,22 +75,23 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         Clock::default()
     }
 
-    /// Whether nodes compare the timestamps that their clocks gave to user commands. If so, the
-    /// [`Checker`](super::Checker) advances time from one command to the next. Otherwise no time
-    /// passes there.
+    /// Whether nodes timestamp user commands with their clocks and compare those timestamps. If so,
+    /// the untimed [`Checker`](super::Checker) gives each command a later time than the previous
+    /// one. Otherwise its time is always 0.
     fn goes_by_clocks(&self) -> bool {
         false
     }
 
-    /// Returns the reason why `property` is not guaranteed in a run that reached `world`, if a
-    /// fault exceeded the assumptions of the settings.
+    /// Returns the reason why `property` is no longer guaranteed in a run that reached `world`: a
+    /// fault went beyond what the settings assume. Returns `None` if no such fault occurred.
     fn excuse(&self, _world: &World<Self>, _property: &'static str) -> Option<String> {
         None
     }
 
-    /// Whether `message`, in flight to `to`, may still restore `property`, which does not hold in
-    /// `world`. A violation is reported only once no such message is left. For example, money in
-    /// transit is not missing. Applies to invariants over the whole world.
+    /// Whether delivering `message` to `to` could make `property` hold again, given that it does
+    /// not hold in `world`. A violation is reported only once no such message is in flight. For
+    /// example, money in an undelivered message is not missing yet. Applies to invariants over the
+    /// whole world.
     fn may_restore(
         &self,
         _world: &World<Self>,
@@ -101,15 +105,17 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// Returns the properties to check, each with the settings under which it is promised.
     fn properties(&self) -> Vec<Property<Self>>;
 
-    /// Returns the leg of the network that `message` takes: an index into [`Network::legs`].
+    /// Returns the class (leg) of `message`, which selects its delay distribution: an index into
+    /// [`Network::legs`].
     ///
     /// [`Network::legs`]: super::Network::legs
     fn leg(&self, _message: &Self::Message) -> usize {
         0
     }
 
-    /// Returns how long to keep running after the last intervention, once `world` has no work left
-    /// and only periodic events remain. `None` while further progress is possible.
+    /// If `world` has no work left, returns how long after the last intervention the run may end
+    /// once only background activity is pending. Returns `None` while further progress is possible.
+    /// `Limits::settle` then applies, and it also caps the returned duration.
     fn rests(&self, _world: &World<Self>) -> Option<Span> {
         None
     }
@@ -141,13 +147,14 @@ pub struct Role {
     pub kind: &'static str,
 }
 
-/// Identifies a user's operation: the `number`-th that node `at` received.
+/// Identifies a user's operation by the node that received it and a sequence number.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpId {
     /// The node that received the request.
     pub at: NodeId,
-    /// Starts at 1. Keep the counter durable, or a reply from before a crash is mistaken for a new
-    /// one.
+    /// The sequence number at that node, starting at 1. The node's counter must survive crashes.
+    /// Otherwise numbers are reused, and a late reply to an old operation is mistaken for the reply
+    /// to a new one.
     pub number: u32,
 }
 
@@ -160,7 +167,7 @@ pub enum Input<P: Protocol> {
     Message { from: NodeId, message: P::Message },
     /// One of the node's timers fired.
     Timer(P::Timer),
-    /// A forced write (fsync) that the node requested is durable.
+    /// The forced write (fsync) that the node requested with this token is now durable.
     Forced(u64),
     /// A user issued a command.
     Command(P::Command),
@@ -175,8 +182,8 @@ pub enum Effect<P: Protocol> {
     Arm { timer: P::Timer, least: Span, most: Span },
     /// Cancels a timer.
     Disarm(P::Timer),
-    /// Writes to stable storage (fsync). The node receives [`Input::Forced`] once the write is
-    /// durable.
+    /// Requests a forced write (fsync), identified by this token. The node receives
+    /// [`Input::Forced`] once the write is durable.
     Force(u64),
     /// Announces an observation, which is shown to the user and recorded in the history.
     Note(P::Note),
@@ -188,7 +195,8 @@ pub struct Context<'a, P: Protocol> {
     now: LocalTime,
     ran: LocalTime,
     random: &'a mut Random,
-    /// Each effect is paired with this node's id, the form that [`Applied`](super::Applied) uses.
+    /// The effects requested so far. Each is paired with this node's id, because
+    /// [`Applied`](super::Applied) stores them that way.
     effects: Vec<(NodeId, Effect<P>)>,
     rolls: Vec<u32>,
     off: Lines,
@@ -313,7 +321,7 @@ pub enum When {
 /// history changes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// Nodes, links and history.
+    /// The nodes, the network links and the history.
     World,
     /// Only the history.
     History,

@@ -1,4 +1,5 @@
-//! Randomness: seeded, exhaustive or replayed.
+//! Sources of randomness: seeded for the simulation, exhaustive for the model checkers, and
+//! recorded for replaying a step.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
@@ -8,13 +9,14 @@ use rand_pcg::Pcg32;
 pub enum Random {
     /// Pseudorandom values from a value-stable generator (PCG-XSH-RR 64/32).
     Seeded(Pcg32),
-    /// Every possible sequence of rolls in turn. The first roll is the most significant digit.
+    /// Every possible sequence of rolls in turn, in lexicographic order.
     Exhaustive(Odometer),
     /// A replay of the rolls of a recorded step, in order.
     Recorded(std::vec::IntoIter<u32>),
 }
 
-/// Enumerates every sequence of rolls a step can ask for.
+/// Enumerates every sequence of rolls that a step can ask for. It works like an odometer: each roll
+/// is a wheel, stored as (current value, number of sides), and the last wheel turns fastest.
 #[derive(Clone, Debug, Default)]
 pub struct Odometer {
     wheels: Vec<(u32, u32)>,
@@ -45,7 +47,8 @@ impl Odometer {
 }
 
 impl Random {
-    /// Returns the random stream that is dedicated to `(seed, tag, key)`.
+    /// Returns an independent random stream for the run's `seed`, a purpose `tag`, and a `key` that
+    /// identifies the user of the stream, such as one message.
     ///
     /// Streams do not depend on the order in which they are used, so an intervention changes only
     /// the random choices that it causally affects.
@@ -60,8 +63,8 @@ impl Random {
     /// Returns a uniformly random integer from `0` to `sides − 1`, or `0` if `sides < 2`.
     pub fn roll(&mut self, sides: u32) -> u32 {
         match self {
-            // Match this arm first: a recording includes rolls with `sides < 2`, so replay must
-            // consume them.
+            // This arm must precede the `sides < 2` arm. Such rolls are recorded too, so the replay
+            // must consume them to stay in step.
             Random::Recorded(rolls) => rolls.next().unwrap_or(0),
             _ if sides < 2 => 0,
             Random::Seeded(pcg) => below(pcg, u64::from(sides)) as u32,
@@ -73,7 +76,7 @@ impl Random {
 /// The purpose of a stream, which is mixed into its seed.
 #[derive(Copy, Clone, Debug)]
 pub enum Tag {
-    /// Loss, duplication and delay of the k-th message on a directed link.
+    /// The loss, duplication and delay of one message.
     Message = 1,
     /// A node's own rolls.
     Node = 2,

@@ -40,7 +40,8 @@ pub trait Space: Sized {
     type Protocol: Protocol;
     /// The messages in flight.
     type Mail: Clone + Eq + Hash;
-    /// The remaining state: used budgets, and anything else that distinguishes two states.
+    /// The remaining state: the number of commands and faults used so far, and anything else that
+    /// distinguishes two states.
     type Rest: Clone + Eq + Hash;
 
     /// Returns the protocol.
@@ -51,10 +52,11 @@ pub trait Space: Sized {
     /// Returns the enabled moves, without duplicates. The result and its order must be
     /// deterministic.
     fn moves(&self, state: &State<Self>) -> Vec<Move<Self::Protocol>>;
-    /// Returns every state that the move `mv` can lead to, one for each sequence of rolls.
+    /// Returns every state that the move `mv` can lead to, one for each sequence of random values
+    /// (rolls) that the node can draw.
     fn successors(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Vec<State<Self>>;
-    /// Adds all successors of the interned state `key` to `next`. Returns whether that state is
-    /// quiescent.
+    /// Adds all successors of a state to `next`. The state is given by its `key`, which lists the
+    /// ids of its parts in `parts`. Returns whether that state is quiescent.
     fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Following) -> bool {
         let state = parts.state(key);
         let moves = self.moves(&state);
@@ -65,13 +67,15 @@ pub trait Space: Sized {
         }
         moves.iter().all(|mv| self.is_idle(mv))
     }
-    /// Whether a move only amounts to waiting. A state is quiescent if all of its moves are idle.
+    /// Whether a move is mere waiting, such as a clock tick or a periodic timer. A state is
+    /// quiescent if all of its moves are idle.
     fn is_idle(&self, mv: &Move<Self::Protocol>) -> bool;
     /// Returns the maximum number of distinct states to explore.
     fn states_max(&self) -> u32;
 }
 
-/// The interned successors of a state, each with the index of the move that leads to it.
+/// The successors of a state: their concatenated keys, and for each the index of the move that
+/// leads to it.
 #[derive(Default)]
 pub struct Following {
     moves: Vec<u32>,
@@ -93,9 +97,9 @@ impl Following {
 pub enum Move<P: Protocol> {
     /// An event of the cluster.
     Event(Event<P>),
-    /// A message is lost.
+    /// A message is lost. The fields are its sender, its receiver and the message.
     Drop(NodeId, NodeId, P::Message),
-    /// A message is duplicated.
+    /// A message is duplicated. The fields are its sender, its receiver and the message.
     Duplicate(NodeId, NodeId, P::Message),
     /// Time advances to this value.
     Tick(Time),
@@ -139,7 +143,8 @@ pub struct Search<S: Space> {
     starts: SortedMap<u32, Vec<Move<S::Protocol>>>,
     /// The id of the next state to expand.
     next: u32,
-    /// Number of histories checked so far. Ids are sequential, so any lower id has been checked.
+    /// Number of distinct histories checked so far. History ids are assigned sequentially, so a
+    /// history has been checked if its id is below this number.
     judged: u32,
     /// Reused buffer for the successors of a state.
     following: Following,
@@ -243,7 +248,7 @@ impl<S: Space> Search<S> {
     }
 
     fn visit(&mut self, key: &[u32], from: Option<(u32, u32)>, depth: u32) {
-        // Many moves are self-loops, which need no hashing.
+        // Many moves leave the state unchanged. Detect those first, to avoid hashing the key.
         let is_same = from.is_some_and(|(from, _)| keys_equal(self.key(from), key));
         if is_same || self.explored.violation.is_some() {
             return;
@@ -265,8 +270,9 @@ impl<S: Space> Search<S> {
 
     /// Checks the properties of kind `when` in state `id`.
     ///
-    /// History-only properties are checked once per distinct history. To skip them, the caller
-    /// passes the `scope` `World` if this state's history has been checked before.
+    /// A property that reads only the history needs checking only once per distinct history. The
+    /// caller passes `Scope::History` as `scope` if this state's history is new, which checks all
+    /// properties. `Scope::World` skips the history-only ones, unless `when` is `Finally`.
     fn check_properties(&mut self, when: When, scope: Scope, id: u32) {
         let width = self.parts.width();
         let key = &self.keys[id as usize * width..][..width];

@@ -40,7 +40,7 @@ pub enum End {
     Quiet,
     /// Only background timers and messages are left, and the cluster had time to settle.
     Settled,
-    /// No event is pending, but some messages are held or queued at a paused node.
+    /// No event is scheduled, but some messages are held by the user or queued at a paused node.
     Waiting,
     /// The step limit was reached.
     Events,
@@ -66,7 +66,7 @@ pub struct Step<P: Protocol> {
     /// The step that caused this one, by sending the message, arming the timer or making the
     /// request.
     pub cause: Option<u32>,
-    /// For an intervention, the number that was passed to [`Simulation::post`].
+    /// For an intervention, the identifying `number` that was passed to [`Simulation::post`].
     pub act: Option<u32>,
     /// The step's effects and outcome.
     pub applied: Applied<P>,
@@ -142,7 +142,7 @@ pub struct Simulation<'p, P: Protocol> {
     backlogs: Vec<Vec<Item<P>>>,
     node_rngs: Vec<Random>,
     draws: Vec<u64>,
-    /// Whether to hold every sent message that has no message fault of its own.
+    /// Whether every new message is held, unless a message fault is already waiting for it.
     holds_rest: bool,
 }
 
@@ -189,7 +189,8 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.draws.fill(0);
     }
 
-    /// Sets whether, from now on, a sent message is held if it has no message fault of its own.
+    /// Sets whether every message sent from now on is held, unless a message fault is already
+    /// waiting for it.
     pub(crate) fn hold_rest(&mut self, holds: bool) {
         self.holds_rest = holds;
     }

@@ -188,7 +188,9 @@ pub fn parse_us(text: &str) -> Option<u64> {
     Some(us)
 }
 
-/// A clock with an offset and a rate: `local = anchor + (now − since) · rate`.
+/// A node's clock, with an offset and a rate. At true time `now` it reads `anchor + (now − since) ·
+/// rate`, where `since` is the true time at which it was last set, and `anchor` is its reading at
+/// that time.
 ///
 /// The clock stays continuous when its rate changes, and jumps when its offset changes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -247,8 +249,8 @@ impl Clock {
         self.reaches(LocalTime(ran.0.saturating_add(self.offset_us)), now)
     }
 
-    /// Returns the earliest true time, since the clock was last set, at which the monotonic clock
-    /// has reached `ran`.
+    /// Returns the true time at which the monotonic clock reaches `ran`, which may be in the past.
+    /// If that was before the clock was last set, returns the time at which it was set.
     pub fn when(&self, ran: LocalTime) -> Time {
         self.passes(ran, self.since)
     }

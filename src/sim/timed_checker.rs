@@ -9,13 +9,14 @@
 //! message     ├── arrives at any tick up to the maximum delay, or is lost ──┤
 //! ```
 //!
-//! Time advances only when nothing is overdue. A timer fires at the tick at which its node's clock
-//! reaches the deadline. Messages and forced writes complete within the maximum delay. The events
-//! of one tick are tried in every order. A paused node defers its timers and messages.
+//! Time advances to the next tick only when no deadline would be missed. A timer fires at the first
+//! tick at which its node's clock has reached the deadline. Messages and forced writes (fsyncs)
+//! complete within the maximum delay. The events of one tick are tried in every order. A paused
+//! node defers its timers and messages.
 //!
-//! Results therefore apply to protocols that depend on timing, within the bounds on delays and
-//! clock rates, up to the last tick. The checker uses the same [`World`], and so the same event
-//! semantics, as the simulation.
+//! Unlike the untimed checker, this one can therefore verify protocols that depend on timing. A
+//! result holds within the bounds on delays and clock rates, up to the last tick. The checker uses
+//! the same [`World`], and so the same event semantics, as the simulation.
 
 use super::fault::Fault;
 use super::protocol::{Effect, Protocol};
@@ -62,13 +63,13 @@ type InFlight<P> = SortedMap<(Letter<<P as Protocol>::Message>, u32), u8>;
 
 type State<P> = Place<P, InFlight<P>, Due<<P as Protocol>::Timer>>;
 
-/// The current tick, the pending deadlines and the used part of each budget.
+/// The current tick, the pending deadlines, and the number of commands and faults used so far.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Due<T> {
     tick: u32,
     /// Armed timers, with the first and last tick at which each may fire.
     timers: SortedMap<(NodeId, T), (u32, u32)>,
-    /// Pending forced writes, with the tick by which each must be durable.
+    /// Maps each pending forced write, as (node, token), to the tick by which it must be durable.
     forcing: SortedMap<(NodeId, u64), u32>,
     commands: u8,
     crashes: u8,
@@ -119,8 +120,9 @@ impl<P: Protocol> TimedChecker<P> {
         u32::try_from(time.0.div_ceil(self.tick.0.max(1))).unwrap_or(u32::MAX)
     }
 
-    /// Returns every combination of clock rates, each as a list of initial faults. A clock's
-    /// existing rate needs no fault.
+    /// Returns every combination of the clock rates in `rates`. A combination is a list of
+    /// `Fault::Clock` to apply before the start, which omits any clock that already has the wanted
+    /// rate.
     fn clocks(&self, world: &World<P>) -> Vec<Vec<Fault>> {
         let mut all = vec![Vec::new()];
         for (node, rates) in &self.rates {
@@ -139,7 +141,8 @@ impl<P: Protocol> TimedChecker<P> {
         all
     }
 
-    /// Whether time may advance: ticks remain and nothing is overdue.
+    /// Whether time may advance: the last tick has not been reached, and no message, timer or write
+    /// has reached its deadline. Deadlines at paused nodes are ignored.
     fn may_advance(&self, state: &State<P>) -> bool {
         let up = |node: &NodeId| state.world.is_up(*node);
         let awake = |node: &NodeId| state.world.slot(*node).status != Status::Paused;
@@ -175,7 +178,7 @@ impl<P: Protocol> TimedChecker<P> {
     }
 
     /// Removes the message, timer or write that the move consumes, and updates the tick and the
-    /// budgets.
+    /// counts of commands and faults.
     fn spend(state: &mut State<P>, mv: &Move<P>) {
         let event = match mv {
             Move::Tick(_) => {
@@ -252,7 +255,8 @@ impl<P: Protocol> Space for TimedChecker<P> {
         let mut before: Option<&Letter<P::Message>> = None;
         for (letter, _) in state.mail.keys() {
             let (from, to, message) = &**letter;
-            // Among identical messages, only the one with the earliest deadline needs a move.
+            // Identical messages are adjacent, sorted by deadline. Only the first needs a move,
+            // because a move always takes the copy with the earliest deadline.
             let again = before.replace(letter) == Some(letter);
             if again || state.world.slot(*to).status == Status::Paused {
                 continue;

@@ -148,7 +148,8 @@ pub struct Dot<K = NodeId> {
     pub count: u64,
 }
 
-/// Formats counters without their keys, for an order that the reader knows: `[2, 0, 1]`.
+/// Formats counters without their keys: `[2, 0, 1]`. Use it where the reader knows the order of the
+/// participants.
 pub fn row<T: Display>(entries: impl IntoIterator<Item = T>) -> String {
     format!("[{}]", joined(entries, ", "))
 }

@@ -36,7 +36,8 @@ pub struct NodeSlot<P: Protocol> {
     pub timers: SortedSet<P::Timer>,
     /// Forced writes not yet durable, oldest first.
     pub forcing: VecDeque<u64>,
-    /// Countdown to a mid-step crash: the number of messages that the node may still send.
+    /// Countdown to a mid-step crash (`Fault::CrashAfter`): the number of messages that the node
+    /// may still send.
     pub fuse: Option<u32>,
 }
 
@@ -84,9 +85,10 @@ impl<P: Protocol> Event<P> {
 pub enum Outcome {
     /// The event took effect.
     Done,
-    /// A message, timer or command reached a node that is down, or a link that is cut.
+    /// The event did not reach the node, for the given reason. For example, the node is down or the
+    /// network link is cut.
     Lost(&'static str),
-    /// The fault was redundant or not applicable.
+    /// The fault was redundant or not applicable, for the given reason.
     Void(&'static str),
 }
 
@@ -195,7 +197,7 @@ impl<P: Protocol> World<P> {
         (&self.slots, &self.history)
     }
 
-    /// Returns a cluster with the same cuts, but the given slots and history.
+    /// Returns a cluster with the same cut network links, but the given slots and history.
     pub(super) fn with_parts(
         &self,
         slots: Vec<Rc<NodeSlot<P>>>,
@@ -213,7 +215,7 @@ impl<P: Protocol> World<P> {
         &self.history
     }
 
-    /// Returns the directed links that are cut.
+    /// Returns the directed network links that are cut, each as (from, to).
     pub fn cuts(&self) -> &SortedSet<(NodeId, NodeId)> {
         &self.cuts
     }
@@ -228,8 +230,9 @@ impl<P: Protocol> World<P> {
         self.slot(id).status == Status::Up
     }
 
-    /// Returns the connected components of the `members` that are up. Only links that work in both
-    /// directions count. `near` returns a member's neighbors.
+    /// Partitions the `members` that are up into connected components. `near` returns a member's
+    /// neighbors. Two neighbors are connected only if the network link between them works in both
+    /// directions.
     pub fn groups(
         &self,
         members: impl Iterator<Item = NodeId>,
@@ -268,8 +271,8 @@ impl<P: Protocol> World<P> {
         applied
     }
 
-    /// Applies any event other than `Start`, without updating the history. The result depends only
-    /// on the one node that the event affects.
+    /// Applies any event other than `Start`, without updating the history. Of all the nodes, it
+    /// reads and changes only the one that the event affects.
     pub(super) fn apply_without_history(
         &mut self,
         protocol: &P,
@@ -391,8 +394,11 @@ impl<P: Protocol> World<P> {
         applied
     }
 
-    /// Crashes a node. A random prefix of its pending forced writes still reaches the disk. The
-    /// node's own handler runs to mark those writes durable, and its effects are discarded.
+    /// Crashes a node, and returns the random values that were drawn.
+    ///
+    /// A random number of its oldest pending forced writes still reach the disk. For each of them,
+    /// the node handles `Input::Forced` so that its state records the write as durable, but the
+    /// effects of that step are discarded.
     fn crash(&mut self, protocol: &P, id: NodeId, now: Time, random: &mut Random) -> Vec<u32> {
         let slot = self.slot_mut(id);
         let forcing = std::mem::take(&mut slot.forcing);
@@ -414,8 +420,8 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> NodeSlot<P> {
-    /// Counts the sends in `effects` against the fuse. Returns true if the node crashes, in which
-    /// case `effects` is truncated at the point of the crash.
+    /// Subtracts the sends in `effects` from `fuse`, the countdown to a mid-step crash. Returns
+    /// true if the node crashes, in which case `effects` is truncated at the point of the crash.
     fn count_down_fuse(&mut self, effects: &mut Vec<(NodeId, Effect<P>)>) -> bool {
         let Some(left) = self.fuse else { return false };
         let mut sent = 0;

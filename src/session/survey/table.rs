@@ -5,7 +5,8 @@ use crate::lesson::{Plot, Sweep, reading};
 use std::fmt::{self, Write};
 
 impl Survey {
-    /// Formats a declared survey with one table per chart and one column per line.
+    /// Formats the survey of `sweep` with one table per plot. A table has a column for each
+    /// `SurveyLine`, and a row for each value of the varied parameter.
     pub fn table(&self, sweep: &Sweep) -> String {
         let mut out = String::new();
         // Writing to a String cannot fail.
@@ -55,7 +56,8 @@ impl Survey {
     }
 }
 
-/// Formats a cell as "36 (35.1–36.9) = 36", or as a dash if no run had the metric.
+/// Formats a cell as "36 (35.1–36.9) = 36": the mean, its 95% confidence interval, and the
+/// theoretical value if there is one. Returns a dash if no run had the metric.
 fn cell(row: &SurveyRow, plot: &Plot) -> String {
     let Some(seen) = row.summary(plot) else { return "–".to_string() };
     let [mean, low, high] = [seen.mean, seen.band.0, seen.band.1].map(reading);

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::cell::RefCell;
 
-/// A name that a pattern declares. After deserialization, [`intern`] makes it `'static` again.
+/// A static string that a pattern declares, such as a metric's name. Deserialization yields an
+/// owned copy, which [`intern`] makes `'static` again.
 type Name = Cow<'static, str>;
 
 /// The results of a batch of runs.
@@ -17,10 +18,12 @@ pub struct Tally {
     /// The inclusive range of seeds that were run.
     pub seeds: (u32, u32),
     measures: Vec<Measure>,
-    /// Each broken property, with the number of runs that broke it and the first such seed.
+    /// For each broken property: its title, the number of runs that broke it, and the first seed
+    /// that did.
     broken: Vec<(Name, u32, u32)>,
-    /// The theoretical predictions, as metric, bits of the mean, and source. They are computed with
-    /// a row's first seed, because a model may take longer than a frame.
+    /// The theoretical predictions, each as (metric, predicted mean as `f64` bits, source).
+    /// Evaluating a theoretical model may take longer than an animation frame, so it is done as
+    /// part of a batch: the one that starts at seed 1.
     theory: Vec<(Name, u64, Name)>,
 }
 
@@ -34,7 +37,8 @@ struct Measure {
 }
 
 impl Tally {
-    /// Runs `link` with the first seed, and with the following ones while `has_time` returns true.
+    /// Runs `link` with the seeds from `first` to `last`. Always runs the first seed, and stops
+    /// early once `has_time` returns false.
     pub fn of(
         lesson: &dyn AnyLesson,
         link: &Link,
@@ -125,7 +129,8 @@ impl SurveyRow {
     }
 }
 
-/// Interns a name. The leak is bounded, because each name that patterns declare is stored once.
+/// Returns `name` as a `'static` string, and leaks it if necessary. The leak is bounded, because
+/// patterns declare a fixed set of names and each is leaked only once.
 fn intern(name: Name) -> &'static str {
     thread_local! {
         static NAMES: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };

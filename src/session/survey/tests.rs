@@ -26,7 +26,8 @@ fn measurements_match_the_theory() {
             assert!(!row.theory.is_empty(), "{query}");
             for theory in &row.theory {
                 let seen = row.summary(&Plot::of(theory.metric)).expect("measured");
-                // Both values are sampled, so allow four standard errors of the difference.
+                // The theoretical value is itself estimated by sampling, so both values have a
+                // sampling error. Allow four standard errors of their difference.
                 let room = 2.0 * seen.margin() * (1.0 + 2_000.0 / 5_000.0_f64).sqrt() + 0.002;
                 let off = (seen.mean - theory.mean).abs();
                 assert!(off < room, "{query} {}: {seen:?} ≠ {theory:?}", row.value);
@@ -79,7 +80,8 @@ const SWEEP: Sweep = Sweep {
     seeds: 9,
 };
 
-/// A declared survey has a line for every setting, and its runs are the runs of its links.
+/// A declared survey has a line for every `Setting`, and its results equal those of running each
+/// link separately.
 #[test]
 fn a_declared_survey_is_made_of_links() {
     let catalog = catalog();

@@ -33,7 +33,8 @@ fn an_exercise_allows_only_its_declared_interventions() {
     assert_eq!(again.address().to_string(), "/quorum?exercise=stale-read");
 }
 
-/// A form omits a value to mean the default, but an exercise may start with another value.
+/// The settings form selects a default value by removing the parameter from the link. An exercise
+/// may start with another value, so there the default must be written into the link.
 #[test]
 fn the_default_of_a_setting_can_solve_an_exercise() {
     let catalog = catalog();
@@ -52,7 +53,8 @@ fn the_default_of_a_setting_can_solve_an_exercise() {
     }
 }
 
-/// Free play keeps the same run. Going back returns to the exercise, and then to the story.
+/// Leaving an exercise for free play keeps the run. `BackToStory` first returns to the exercise,
+/// and a second time to the story.
 #[test]
 fn free_play_returns_to_the_exercise() {
     let catalog = catalog();

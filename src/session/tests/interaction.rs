@@ -143,7 +143,8 @@ fn the_order_of_the_story_gives_nothing_away() {
     let titles = |text: &str| -> Vec<&'static str> {
         open(text).beats_now().iter().map(|part| part.title).collect()
     };
-    // The write is refused for lack of acknowledgments, but the start must not reveal that.
+    // In the second run, the write is refused for lack of acknowledgments. At the start of the run,
+    // the order of the story's parts must not reveal that.
     let (usual, refused) = ("quorum?seed=1", "quorum?do=3ms.split.A,B.C,D,E");
     assert_eq!(titles(usual), titles(refused));
     let end = format!("{refused}&at=9999");
@@ -221,8 +222,8 @@ fn the_change_of_a_step_is_a_sentence() {
     assert!(changed > 3, "{changed} {quiet}");
 }
 
-/// A part that does not occur moves to the end of the list once the story has passed it, and no
-/// sooner.
+/// A story part that does not occur in the run moves to the end of the list of parts once the story
+/// has passed it, and no sooner.
 #[test]
 fn a_part_that_was_passed_over_is_no_longer_announced() {
     let link = "two-phase-commit?seed=1";

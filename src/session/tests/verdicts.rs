@@ -1,5 +1,5 @@
-//! Tests of plain-language verdicts: the banner, the list of guarantees, exercises and
-//! measurements.
+//! Tests that violations are reported in plain language: in the banner above the scene, the list of
+//! guarantees, exercises, comparisons and surveys.
 
 use super::*;
 use crate::lesson::text::{capital, split_vectors};
@@ -11,7 +11,9 @@ use crate::session::verdict::Violation;
 const STALE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &do=1ms.split.A.B,C~5ms.write.A.penicillin~40ms.read.B";
 
-/// Returns the banner at the end of a run, after trying it with each of the lines `off` on again.
+/// Returns the violation that the banner shows at the end of the run `text`. `off` holds the ids of
+/// the pseudocode lines that are switched off. The run is repeated with each switched on, to find
+/// the one to blame.
 fn banner(text: &str, off: &[&str]) -> Option<Violation> {
     let session = after(text, &[Action::End]);
     let lesson = catalog().get(session.trace.pattern).expect("a known pattern");

@@ -47,7 +47,7 @@ fn the_values_are_a_handful_around_the_present_one() {
     }
 }
 
-/// Each column, including the current experiment's, matches a separate run of its link.
+/// Each column, including that of the current value, matches a separate run of its link.
 #[test]
 fn every_column_is_the_run_of_its_link() {
     let catalog = catalog();
@@ -132,8 +132,8 @@ fn remarks_report_what_another_value_invalidates() {
     assert_eq!(remarks("quorum?do=12ms.crash.B", "n", "5"), [""; 0]);
 }
 
-/// Switching to another column keeps the columns and their runs, and updates the remarks that are
-/// relative to the current one.
+/// Making another column the current one keeps the columns and their runs. Only the remarks change,
+/// because they describe differences from the current column.
 #[test]
 fn switching_columns_reuses_the_runs() {
     let (catalog, first) = (catalog(), compared("quorum", "delay"));

@@ -1,14 +1,15 @@
-//! Chooses the values of a parameter to compare.
+//! Chooses the values of a parameter that become the columns of the "Compare settings" table.
 
 use crate::lesson::{Kind, Param, Value, Values};
 
-/// `MOST` is the largest range that is listed in full. `HANDFUL` values are picked from a larger
-/// one.
+/// A range with at most `MOST` values is listed in full. From a larger one, up to `HANDFUL` values
+/// are picked.
 const MOST: i64 = 9;
 const HANDFUL: usize = 5;
 
-/// Returns all applicable choices, all numbers of a small range, or else a few values around the
-/// current one in steps of a factor of two. `off` comes first if it is allowed.
+/// Returns the values of `param` to compare, given the current values `present`. These are all
+/// available choices, all numbers of a small range, or a few numbers of a large range, usually the
+/// current one halved and doubled. `off` comes first if it is allowed.
 pub fn of(param: &Param, present: &Values) -> Vec<Value> {
     if let Kind::Choice(words) = param.kind {
         let words = words.iter().map(|(word, _)| Value::Choice(word));
@@ -16,7 +17,7 @@ pub fn of(param: &Param, present: &Values) -> Vec<Value> {
         return words.filter(|word| *word == now || param.offers(present, *word)).collect();
     }
     if let Kind::Several(_) = param.kind {
-        // The empty selection and the current one.
+        // Compare a multi-select parameter's current selection with the empty one.
         let mut all = vec![Value::Several(0), present.get(param.name)];
         all.dedup();
         return all;
@@ -37,7 +38,8 @@ pub fn of(param: &Param, present: &Values) -> Vec<Value> {
     off.into_iter().chain(amounts.into_iter().map(|amount| param.of(amount))).collect()
 }
 
-/// Returns the stored amount of one display unit, such as 1,000 for a millisecond.
+/// Returns the internal integer that stands for one displayed unit. For a duration this is 1,000,
+/// because durations are stored in microseconds and the unit is a millisecond.
 fn unit(param: &Param) -> i64 {
     match param.kind {
         Kind::Number { decimals, .. } => 10_i64.pow(u32::from(decimals)),
@@ -51,8 +53,8 @@ fn ladder(unit: i64, most: i64) -> Vec<i64> {
     [0, 1, 2, 5, 10].map(|steps: i64| steps * unit).into_iter().filter(|at| *at <= most).collect()
 }
 
-/// Returns `now` with two halvings and two doublings. If the range ends on one side, the other side
-/// gets more.
+/// Returns `now` with two halvings below it and two doublings above it, in ascending order. If
+/// `least` or `most` cuts off one side, the other side gets more values.
 fn around(now: i64, least: i64, most: i64) -> Vec<i64> {
     let fits = |amount: &i64| (least..=most).contains(amount) && *amount != 0;
     let halves = |from: i64| Some(from / 2).filter(fits);
@@ -67,7 +69,7 @@ fn around(now: i64, least: i64, most: i64) -> Vec<i64> {
     all
 }
 
-/// Returns `least` times successive powers of ten.
+/// Returns up to `HANDFUL` values that start at `least` and grow tenfold, without exceeding `most`.
 fn powers(least: i64, most: i64) -> Vec<i64> {
     let next = |at: &i64| at.checked_mul(10).filter(|at| *at <= most);
     std::iter::successors(Some(least), next).take(HANDFUL).collect()

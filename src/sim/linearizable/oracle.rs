@@ -64,8 +64,9 @@ where
     (yes, no)
 }
 
-/// Returns `history` with only the operations in `set`, except `one`, left intact. The timing and
-/// outcome of all others are erased.
+/// Returns a copy of `history` in which only the operations in `set`, minus `one`, are unchanged.
+/// Every other operation loses its timing and its response, so it may take effect at any time or
+/// never.
 fn only<C: Clone, A: Clone>(
     history: &[Operation<C, A>],
     set: &[usize],
@@ -93,7 +94,7 @@ fn random_history<M: Model>(
         let call = call(rng);
         let (after, answer) = model.step(&states[at as usize], &call);
         states.push(after);
-        // Invocations are even and responses odd, so an invocation never ties with a response.
+        // Invocation times are even and response times are odd, so the two never tie.
         let moment = 20 + 4 * at;
         let invoked = moment - 2 * below(rng, reach) as u32;
         let returned = moment + 1 + 2 * below(rng, reach) as u32;

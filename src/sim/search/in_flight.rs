@@ -1,4 +1,5 @@
-//! In-flight messages of the model checkers, each shared by thousands of states.
+//! The model checkers' representation of messages in flight. A message is reference-counted,
+//! because thousands of search states contain the same one.
 
 use super::hash;
 use crate::sim::sorted::SortedMap;
@@ -7,9 +8,8 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// An in-flight message as `(from, to, message)`, reference-counted and with a cached hash. The
-/// whole set of messages is copied and hashed on every send and delivery, so each unchanged message
-/// should cost only one word.
+/// An in-flight message as `(from, to, message)`. The whole set of messages is copied and hashed on
+/// every send and delivery. To keep that cheap, a message is reference-counted and caches its hash.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Letter<M: Eq> {
     sent: Rc<(NodeId, NodeId, M)>,

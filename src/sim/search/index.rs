@@ -1,7 +1,8 @@
 //! Hash tables for interning: each distinct value is stored once and gets an integer id.
 //!
-//! For example, a search state with two nodes is stored as five ids: those of the nodes, the
-//! history, the messages in flight (mail) and the used budgets (spent).
+//! The model checkers intern each part of a search state. For example, a state with two nodes is
+//! stored as five ids: one for each node, the history, the messages in flight (mail) and the counts
+//! of commands and faults used so far (spent).
 //!
 //! ```text
 //! Node 1 is #17 · Node 2 is #4 · history #230 · mail #51 · spent #9   =   [17, 4, 230, 51, 9]
@@ -56,13 +57,15 @@ impl Hasher for Quick {
     }
 
     fn finish(&self) -> u64 {
-        // Multiplication mixes only the high bits well, but the tables also use the low bits.
+        // The multiplication in `mix` leaves only the high bits well mixed. The tables select
+        // buckets by the low bits, so fold the high bits into them.
         let mixed = (self.0 ^ (self.0 >> 32)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         mixed ^ (mixed >> 29)
     }
 }
 
-/// Returns the hash of `of`. Digests depend on this function, so its output must never change.
+/// Returns the hash of `of`. The digests in shared links depend on this function, so its output
+/// must never change.
 pub fn hash(of: &(impl Hash + ?Sized)) -> u64 {
     let mut hasher = Quick::default();
     of.hash(&mut hasher);
@@ -76,7 +79,8 @@ pub(super) fn hash_key(numbers: &[u32]) -> u64 {
     hasher.finish()
 }
 
-/// Compares two keys of equal length. In WebAssembly, `==` on slices would compare byte by byte.
+/// Compares two keys of equal length, one `u32` at a time. In WebAssembly, `==` on slices would
+/// compare byte by byte, which is slower.
 pub(super) fn keys_equal(one: &[u32], other: &[u32]) -> bool {
     one.iter().zip(other).all(|(one, other)| one == other)
 }
@@ -113,7 +117,8 @@ impl Key for (u32, u32) {
 /// An open-addressing hash table of ids, with linear probing. Entries are never removed, so a
 /// lookup usually reads one cache line.
 struct IdTable<K> {
-    /// The length is a power of two, and at least a third of the buckets are empty.
+    /// Pairs of a key and an id. The length is a power of two, and the table grows when it is
+    /// two-thirds full.
     buckets: Vec<(K, u32)>,
     len: u32,
 }
@@ -216,8 +221,9 @@ impl<T: Eq + Hash> Interner<T> {
         Interner { index: Index::default(), by_address: Index::default(), all: Vec::new() }
     }
 
-    /// Returns the id of `item`, and assigns one if the value is new. `was` is a hint: usually
-    /// `item` is still the very allocation that has this id.
+    /// Returns the id of `item`, and assigns one if the value is new. `was` is the id that this
+    /// part had in the previous state. Usually the part is unchanged, so a pointer comparison with
+    /// that entry is enough.
     pub(super) fn intern(&mut self, item: &Rc<T>, was: Option<u32>) -> u32 {
         let all = &self.all;
         let is_match = |number: u32| Rc::ptr_eq(&all[number as usize], item);
@@ -225,7 +231,8 @@ impl<T: Eq + Hash> Interner<T> {
             return was;
         }
         let address = address_hash(item);
-        // An `Rc` with a single owner cannot be in the table, so skip the lookup by address.
+        // The interner keeps a clone of each `Rc` that it stores. An `Rc` with a single owner is
+        // therefore not one of them, so skip the lookup by address.
         let known = Some(item).filter(|item| Rc::strong_count(item) > 1);
         if let Some(number) = known.and_then(|_| self.by_address.find(address, is_match)) {
             return number;

@@ -1,4 +1,4 @@
-//! Memoizes the transitions of a state space.
+//! Memoizes the transitions of a state space, to speed up model checking.
 //!
 //! The cache has one table for each part of a state: a node's state (slot), the history, the
 //! messages in flight (mail) and the remaining state (rest).
@@ -9,9 +9,9 @@
 //! mail, outcome       ─▶ mail         and likewise for the rest
 //! ```
 //!
-//! The state space is large because a few distinct steps interleave in many orders. Each step is
-//! computed once and then looked up by the ids of the parts that it affects. The successor's key is
-//! assembled from the resulting ids.
+//! The state space is large because a few distinct steps interleave in many orders. So each step is
+//! computed only once, and afterward looked up by the ids of the parts that it affects. A state's
+//! key is the list of its parts' ids, so the successor's key can be assembled from the results.
 
 use super::index::{Index, PairMap};
 use super::parts::Parts;
@@ -23,12 +23,13 @@ use crate::sim::world::{Applied, Outcome};
 use std::cell::RefCell;
 use std::ops::Range;
 
-/// A state space whose moves can be memoized. A move changes one node, the messages in flight
-/// (`mail`) and the remaining state (`rest`), each independently of the other two.
+/// A state space whose moves can be memoized. A move may change three parts of a state: one node,
+/// the messages in flight (`mail`) and the remaining state (`rest`). The new `mail` and the new
+/// `rest` must each depend only on their own old value and on the move's outcome at that node.
 pub trait Local: Space {
     /// Returns the true time that the protocol sees during this move.
     fn when(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Time;
-    /// Whether a move with this result may change the `rest` of the state.
+    /// Whether the move `mv`, with the result `applied`, may change the `rest` of the state.
     fn spends(&self, mv: &Move<Self::Protocol>, applied: &Applied<Self::Protocol>) -> bool;
     /// Applies a move to the mail and the rest of `state`. The move has already been applied to
     /// `state.world`.
@@ -83,10 +84,12 @@ struct Cache<P: Protocol> {
     seen_moves: Vec<(Move<P>, Time)>,
     index: Index,
     outcomes: Vec<CachedOutcome<P>>,
-    /// Maps (slot, move) to an index into `ranges`, which gives the move's range in `outcomes`.
+    /// Maps (slot id, move id) to an index into `ranges`. The range at that index is the part of
+    /// `outcomes` that holds the move's possible outcomes.
     steps: PairMap,
     ranges: Vec<Range<u32>>,
-    /// Maps (history, outcome) to the next history. `mails` and `rests` work the same way.
+    /// Maps (history id, outcome index) to the id of the next history. `mails` and `rests` work the
+    /// same way.
     histories: PairMap,
     mails: PairMap,
     rests: PairMap,

@@ -1,4 +1,5 @@
-//! Search states, and their interned form.
+//! The states of a model checker's search, in two forms: in full (`Place`), and as a compact key
+//! that lists the ids of the state's interned parts (`Parts`).
 
 use super::Space;
 use super::index::Interner;
@@ -13,7 +14,8 @@ pub struct Place<P: Protocol, M, R> {
     pub world: World<P>,
     /// The messages in flight.
     pub mail: Rc<M>,
-    /// The remaining state: used budgets, and anything else that distinguishes two states.
+    /// The remaining state: the number of commands and faults used so far, and anything else that
+    /// distinguishes two states.
     pub rest: Rc<R>,
 }
 
@@ -47,7 +49,8 @@ impl<P: Protocol, M: Clone + Default, R: Clone + Default> Place<P, M, R> {
 /// The interned parts of all states. A state's key lists the ids of its parts: each node's slot,
 /// the history, the mail and the rest.
 pub struct Parts<S: Space> {
-    /// The initial world. A search never cuts links, so every world takes its cuts from here.
+    /// The initial world. Keys do not store which network links are cut, because a search never
+    /// cuts any. A rebuilt world copies its cuts from here.
     first: World<S::Protocol>,
     pub(super) slots: Interner<NodeSlot<S::Protocol>>,
     pub(super) histories: Interner<<S::Protocol as Protocol>::History>,
@@ -62,7 +65,8 @@ impl<S: Space> Parts<S> {
         Parts { first, slots, histories, mails: Interner::new(), rests: Interner::new() }
     }
 
-    /// Returns the length of a key.
+    /// Returns the length of a key: one id per node, and one each for the history, the mail and the
+    /// rest.
     pub(super) fn width(&self) -> usize {
         self.first.slots().len() + 3
     }

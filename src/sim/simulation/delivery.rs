@@ -29,9 +29,9 @@ pub enum Journey {
     Held,
     /// Queued at a paused node.
     Waiting,
-    /// Delivered in this step.
+    /// Delivered in the step with this index.
     Arrived(u32),
-    /// Lost in this step, for this reason.
+    /// Lost in the step with this index, for this reason.
     Lost(u32, Loss),
 }
 
@@ -142,7 +142,8 @@ impl<P: Protocol> Simulation<'_, P> {
         u32::try_from(at).ok()
     }
 
-    /// Applies a message fault, or stores it if the message has not been sent yet.
+    /// Applies a message fault, or stores it if the message has not been sent yet. Returns the
+    /// outcome, and the indices of any duplicates that the fault created.
     pub(super) fn apply_message_fault(
         &mut self,
         name: MessageName,
@@ -161,15 +162,16 @@ impl<P: Protocol> Simulation<'_, P> {
         if ids.is_empty() {
             return (Outcome::Void("it is no longer on its way"), Vec::new());
         }
-        // Duplicate only one copy. Duplicating every copy would turn twenty faults into a million
-        // messages.
+        // A fault normally applies to every copy of the message, but `Duplicate` applies to only
+        // one. Otherwise each such fault would double the copies, and twenty of them would create a
+        // million messages.
         let most = if fate == MessageFault::Duplicate { 1 } else { ids.len() };
         let copies = ids.into_iter().take(most).filter_map(|id| self.redirect(id, fate)).collect();
         (Outcome::Done, copies)
     }
 
-    /// Applies `fault` to an in-flight message. Returns the index of the duplicate, if it makes
-    /// one.
+    /// Applies the fault `fate` to the in-flight message with index `id`. Returns the index of the
+    /// duplicate, if it makes one.
     pub(super) fn redirect(&mut self, id: u32, fate: MessageFault) -> Option<u32> {
         let now = self.now;
         let old = self.flights[id as usize].clone();
@@ -204,7 +206,8 @@ impl<P: Protocol> Simulation<'_, P> {
         None
     }
 
-    /// Reschedules a message at the user's request. This overrides random loss.
+    /// Reschedules a message at the user's request. If random loss was going to drop the message,
+    /// it now arrives.
     pub(super) fn redeliver(&mut self, id: u32, due: Time) {
         let doom = &mut self.flights[id as usize].doom;
         *doom = doom.filter(|loss| *loss != Loss::Weather);

@@ -17,7 +17,8 @@ use std::collections::BinaryHeap;
 /// Due time, priority and insertion index.
 pub(super) type Key = (Time, Priority, u64);
 
-/// Initial capacity, enough for a short run. Surveys execute thousands of those.
+/// Initial capacity. It is enough for a short run, which matters because a survey executes
+/// thousands of short runs.
 pub(super) const INITIAL_CAPACITY: usize = 32;
 
 pub(super) struct EventQueue<T> {

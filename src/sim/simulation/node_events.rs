@@ -1,4 +1,5 @@
-//! Per-node events: timers, forced writes, and the backlog of a paused node.
+//! Scheduling of a node's timers and forced writes (fsyncs), and of its backlog: the events that
+//! are deferred while it is paused.
 
 use super::{Armed, Item, Journey, Priority, Simulation, Write};
 use crate::sim::protocol::Protocol;
@@ -52,7 +53,8 @@ impl<P: Protocol> Simulation<'_, P> {
         self.requeue_backlog(node);
     }
 
-    /// Requeues the backlog of a paused node at the current time, in its original order.
+    /// Moves the events that were deferred while `node` was paused back into the event queue, at
+    /// the current time and in their original order.
     pub(super) fn requeue_backlog(&mut self, node: NodeId) {
         for item in std::mem::take(&mut self.backlogs[node.index()]) {
             let alive = self.world.is_up(node);
@@ -77,7 +79,8 @@ impl<P: Protocol> Simulation<'_, P> {
     }
 
     pub(super) fn force(&mut self, node: NodeId, token: u64) {
-        // Always draw, so that a disk override does not shift the random stream.
+        // Draw a latency even if a disk fault overrides it, so that the fault does not change the
+        // node's later random draws.
         let mut rng = self.draw(Tag::Force, node);
         let usual = self.network.force.draw(&mut rng);
         let write = Write { node, token, cause: self.steps, asked: self.now, usual };

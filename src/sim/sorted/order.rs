@@ -1,7 +1,8 @@
 //! A stable sort whose code is shared by all element types, to keep the binary small.
 //!
-//! The standard library's stable sort adds 7 kB of WebAssembly for every element type and key. Here
-//! only the comparison is generic: the indices are sorted, and then each item is moved once.
+//! The standard library's stable sort adds 7 kB of WebAssembly for every combination of element
+//! type and key. This one instantiates it only once, to sort indices with a `dyn` comparison. It
+//! then moves the items into that order.
 
 use std::cmp::Ordering;
 

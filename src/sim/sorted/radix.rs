@@ -1,4 +1,4 @@
-//! Radix sort for integers. Surveys and models sort hundreds of thousands of them.
+//! Radix sort for integers. Surveys and theoretical models sort hundreds of thousands of samples.
 
 /// Number of bits per digit.
 const DIGIT: u32 = 11;

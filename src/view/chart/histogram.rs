@@ -1,5 +1,5 @@
-//! A histogram of observed samples, with a fitted density curve whose tail is shaded from the
-//! current value on.
+//! A histogram of observed samples, with a fitted probability density curve. The area under the
+//! curve is shaded to the right of the current value (`Distribution::tail`).
 
 use crate::lesson::chart::Distribution;
 use crate::lesson::figure;
@@ -47,7 +47,8 @@ pub fn histogram(it: &Distribution, width: f64, height: f64) -> Scene {
         let at = x(tail);
         let (head, low) = (Point::new(at, 0.0), Point::new(at, floor));
         shapes.push(Shape::line(head, low, "tail-line"));
-        // Round to the precision that can be read off the axis.
+        // Round the label to about 1/500 of the axis range, which is as precisely as a position can
+        // be read off the axis.
         let digit = crate::view::diagram::x_axis::nice((to - from) * 1e6 / 500.0) / 1e6;
         let text = format!("{}{}", figure(Some((tail / digit).round() * digit)), it.unit);
         let half = text_width(&text, SMALL, Face::Sans) / 2.0;
@@ -139,8 +140,9 @@ mod tests {
     #[test]
     fn the_tail_is_cut_where_it_begins() {
         let drawn = |tail: f64| histogram(&gaps(&[5.0], tail), 70.0, 115.0);
-        // The axis starts at x = 3 and is 64 wide. At 24 the curve has half its peak, and the scale
-        // is set by the bar, which is 94 high and ten times the peak.
+        // The x-axis runs from x = 3 to 67, so the value 24 is at x = 51. The only bar has density
+        // 1 and is 94 high, above the baseline at y = 100. The curve's peak of 0.1 is therefore 9.4
+        // high, and at 24 the curve is half as high.
         assert_eq!(path(&drawn(24.0), "tail"), "M51 100L51 95.3L67 100L67 100Z");
         assert_eq!(path(&drawn(0.0), "tail"), "M3 100L3 100L35 90.6L67 100L67 100Z");
         assert_eq!(path(&drawn(99.0), "tail"), "M67 100L67 100L67 100L67 100Z");

@@ -1,11 +1,11 @@
-//! A time-series chart that shares its x-axis with the space-time diagram above it: axes, curves,
-//! threshold levels, event marks and shaded intervals.
+//! A time-series chart that shares its x-axis with the space-time diagram above it. It has a curve
+//! for each data series (`Line`), horizontal lines for thresholds (`Level`), and shaded intervals.
 //!
 //! `Frame::axes` in this file draws the tick marks of both axes, as grid lines with labels.
 //! `y_axis.rs` only converts between values and y-coordinates.
 //!
-//! Below the plot area, each line of the chart has a row of event marks, or all share one row. A
-//! veil covers the time after the playhead.
+//! Below the plot area are rows of small marks that show events: one row per curve, or a single
+//! shared row if there are many curves. An overlay, the veil, covers the time after the playhead.
 
 pub mod histogram;
 pub mod sweep;
@@ -31,7 +31,8 @@ const COLUMN: f64 = 2.0;
 /// Minimum distance between labels on the y-axis.
 const VALUE_GAP: f64 = 26.0;
 const SIZE: f64 = SMALL;
-/// Number of colors and of dash patterns. Together they distinguish twelve lines.
+/// Number of colors and of dash patterns. The two cycle independently, which gives twelve distinct
+/// line styles.
 const COLORS: usize = 4;
 const DASHES: usize = 3;
 
@@ -42,9 +43,9 @@ pub struct ChartOptions {
     pub chart: usize,
     /// The height, in drawing units.
     pub height: f64,
-    /// The highlighted line.
+    /// The index of the highlighted line.
     pub chosen: Option<usize>,
-    /// A fixed maximum for the y-axis, used while a level is dragged.
+    /// A fixed maximum for the y-axis, used while the user drags a threshold (`Level`).
     pub top: Option<f64>,
 }
 
@@ -185,7 +186,8 @@ impl Frame<'_> {
         })
     }
 
-    /// Returns the top of a line's row of event marks, or `None` if its marks are hidden.
+    /// Returns the y-coordinate of the top of the row of event marks for line `at`. Returns `None`
+    /// if the lines share one row and another line is highlighted.
     fn row(&self, at: usize) -> Option<f64> {
         let row = match self.chart.lines.len() > ROWS_MAX {
             false => at,
@@ -208,7 +210,8 @@ impl Frame<'_> {
         Shape::path(path, "curve-ticks")
     }
 
-    /// Shades a line's intervals, both under its curve and in its row of event marks.
+    /// Shades the intervals that `line.shades` selects from the trace's bars, both under the line's
+    /// curve and in its row of event marks.
     fn shades(&self, at: usize, line: &Line, curve: &Curve) -> Vec<Shape> {
         let shaded = |bar: &&Bar| {
             let same = |shade: &&crate::lesson::chart::Shade| {
@@ -258,8 +261,8 @@ impl Frame<'_> {
         path.to(last.x, self.rise.floor).closed()
     }
 
-    /// Draws the veil over the future. It is opaque while a question is open, and beyond the
-    /// revealed part of the run.
+    /// Draws the veil, an overlay on the time after the playhead. Over the part of the run that is
+    /// not revealed yet, it is opaque. While a question is open, all of it is opaque.
     fn veil(&self) -> Vec<Shape> {
         let left = self.now.max(self.scale.left) + 0.7;
         let known = match self.options.until.filter(|until| *until < self.trace.last()) {

@@ -13,14 +13,14 @@ use crate::view::shapes::{Anchor, Group, Point, Scene, Shape};
 use crate::view::svg::path::Stroke;
 
 const ROOF: f64 = 22.0;
-/// Height of the bottom margin, which holds the values and the parameter's name.
+/// Height of the bottom margin, which holds the x-axis labels and the parameter's name.
 const FOOT: f64 = 34.0;
 /// Padding between the ends of the x-axis and the outermost values.
 const PAD: f64 = 12.0;
 /// Minimum distance between labels on the y-axis.
 const VALUE_GAP: f64 = 24.0;
 const SIZE: f64 = SMALL;
-/// Half the size of a mark.
+/// Half the size of a marker.
 const MARK: f64 = 3.4;
 
 /// The data of a sweep's graph.
@@ -45,7 +45,7 @@ pub struct Graph {
 pub struct GraphLine {
     /// The line's name.
     pub name: String,
-    /// The measurement and the theoretical prediction for each value.
+    /// For each of the parameter's values: the measurement, and the mean that theory predicts.
     pub dots: Vec<(Option<Summary>, Option<f64>)>,
 }
 

@@ -4,8 +4,8 @@
 //! line and a label for each value), spaced with this file's `step`.
 //!
 //! From top to bottom, a chart has its title, the plot area, the rows of event marks and the time
-//! labels. The plot area runs from `roof` (the value `top`) down to `floor` (the value 0). Larger
-//! values are clamped to `top`.
+//! labels. The plot area runs from the y-coordinate `roof`, where the value is `top`, down to the
+//! y-coordinate `floor`, where the value is 0. Values above `top` are clamped to it.
 
 use super::ChartOptions;
 use crate::lesson::chart::Chart;
@@ -18,8 +18,8 @@ const ROOF: f64 = 18.0;
 pub const ROW: f64 = 6.0;
 /// Height of the time labels at the bottom.
 pub const TIMES: f64 = 17.0;
-/// Maximum number of rows of event marks. A chart with more lines has a single row, which shows
-/// the highlighted line.
+/// Maximum number of rows of event marks. A chart with more lines has a single row, which shows the
+/// marks of the highlighted line, or of all lines if none is highlighted.
 pub const ROWS_MAX: usize = 4;
 
 /// The y-axis of a chart.
@@ -41,7 +41,8 @@ impl Rise {
         let top = match options.top.or(chart.top) {
             Some(top) if options.top.is_some() => top,
             Some(top) => top.max(levels),
-            // Leave headroom, because a level at the very top could not be dragged up.
+            // Leave 8% of headroom, because a threshold at the very top of the axis could not be
+            // dragged up.
             None => trace.reach(options.chart).max(levels) * 1.08,
         };
         let floor = options.height - TIMES - ROW * rows(chart) as f64;
@@ -60,7 +61,7 @@ impl Rise {
         (value / step).round() * step
     }
 
-    /// Returns the amount by which one key press moves a level.
+    /// Returns the amount by which one key press moves a threshold (`Level`).
     pub fn step(&self) -> f64 {
         step(self.top / 200.0)
     }

@@ -1,4 +1,5 @@
-//! Labels on the arrows of the story's current part in the space-time diagram.
+//! Labels the message arrows in the space-time diagram that belong to the story part that is
+//! playing.
 
 use super::layout::Plot;
 use super::routes::{between, route};
@@ -10,13 +11,15 @@ use std::ops::RangeInclusive;
 const SIZE: f64 = 12.0;
 /// Candidate label positions, as fractions of the arrow's length, best first.
 const SHARES: [f64; 5] = [0.5, 0.7, 0.3, 0.85, 0.15];
-/// Minimum number of lanes at which a diagram without room for chips counts as crowded.
+/// A diagram is crowded if it has at least this many lanes, and they are too close together for a
+/// row of chips (the tags above events).
 const CROWDED_LANES: usize = 5;
 /// Maximum number of labels in a crowded diagram.
 const CROWDED_LABELS_MAX: usize = 3;
 
-/// Labels the messages that these events sent, where there is room. Copies of one broadcast share
-/// a label. A crowded diagram labels only the latest few kinds of messages, and keeps them apart.
+/// Labels the messages that `events` sent, where there is room. The messages of one broadcast share
+/// a label. A crowded diagram labels only the most recent few kinds of message, once each, with
+/// more space around each label.
 pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer) -> Vec<Shape> {
     let mut labeled: Vec<(u32, &str)> = Vec::new();
     let mut shapes = Vec::new();

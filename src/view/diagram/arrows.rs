@@ -19,13 +19,15 @@ const HIT_RADIUS: f64 = 9.0;
 /// An arrow's level of detail.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Care {
-    /// A line with a label, a wide invisible hit area and a separate arrowhead.
+    /// A line with an accessible label, a wide invisible hit area and a separate, draggable
+    /// arrowhead.
     Full,
     /// A single path for the line and its arrowhead.
     Plain,
 }
 
-/// Whether the end of a message lies in the revealed part of the run.
+/// Whether the arrival or loss of a message lies in the revealed part of the run. For a message
+/// that does neither, whether the whole run is revealed.
 pub fn ends(plot: &Plot<'_>, letter: &Message) -> bool {
     match letter.ending {
         Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.known,
@@ -64,7 +66,8 @@ pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
         pen.head(last, letter.look, ended, Some(id));
     }
     if let (Ending::Lost(event, _), Some(last), true) = (letter.ending, route.ways.last(), ends) {
-        // A loss that has its own event already gets a cross from that event.
+        // If the loss is an event of its own, that event draws the cross. Draw one here only for a
+        // message that the user dropped.
         let by_hand = plot.trace.record(event).message != Some(id);
         if by_hand {
             pen.cross(last, ended);
@@ -153,7 +156,8 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let mut shapes = pen.shapes;
     let text = labels::rounded(time).to_string();
     let width = labels::text_width(&text, labels::SMALL, labels::Face::Mono);
-    // Put the time on the far side of the lane, so that the arrow does not cross it.
+    // Put the time label on the side of the receiver's lane that faces away from the sender, so
+    // that the arrow does not cross it.
     let up = if start.y > goal.y { -8.0 } else { 16.0 };
     let middle = goal.x.min(scale.right - width / 2.0).max(scale.left + width / 2.0);
     let at = Point::new(middle, goal.y + up);
@@ -185,11 +189,12 @@ pub fn remark(plot: &Plot<'_>, letter: &Message) -> Option<(Point, Shape, f64)> 
     fits.then(|| (at, Shape::text(at, Anchor::Middle, text, class), width))
 }
 
-/// Draws the parts of an arrow, clipped to the window and faint after `now`.
+/// Draws the parts of an arrow. They are clipped to the visible window, and faint to the right of
+/// the x-coordinate `now`.
 struct Pen<'p> {
     plot: &'p Plot<'p>,
     now: f64,
-    /// The right clipping edge.
+    /// The x-coordinate at which the arrow is clipped on the right.
     until: f64,
     care: Care,
     shapes: Vec<Shape>,
@@ -210,7 +215,8 @@ impl<'p> Pen<'p> {
             "arrow wait" => "arrow wait future",
             _ => "arrow future",
         };
-        // A vertical line at the playhead is in both halves, so draw it only as past.
+        // A vertical line exactly at the playhead ends up in both `before` and `after`. Draw it
+        // only once, as part of the past.
         let after = if before == after { Vec::new() } else { after };
         for (points, class) in [(after, later), (before, class)] {
             if points.len() > 1 {
@@ -223,8 +229,8 @@ impl<'p> Pen<'p> {
         }
     }
 
-    /// Returns the chronologically last line: the future part if there is one, or else the last
-    /// shape.
+    /// Returns the line to which the arrowhead is appended: the arrow's faint future part if there
+    /// is one, or else the last shape drawn.
     fn last_line(&mut self) -> Option<&mut Shape> {
         let future = self.shapes.iter().position(
             |shape| matches!(shape, Shape::Path { class, .. } if class == "arrow future"),

@@ -1,5 +1,8 @@
-//! Intervals of a node's state, such as being in doubt or holding a lock or lease, drawn as bars
-//! under its lane. Concurrent versions are drawn as a fork of the lane.
+//! Bars under a node's lane in the space-time diagram. A bar shows an interval in which the node is
+//! in some state, such as being in doubt or holding a lock or lease.
+//!
+//! An interval in which the node holds concurrent versions is drawn as a fork instead: the lane
+//! branches into one line (strand) per version.
 //!
 //! Below, N1 has a bar, and N2 has a fork with one strand for each of two versions:
 //!
@@ -25,12 +28,13 @@ const ROWS: usize = 2;
 pub const BAR_TOP: f64 = 6.0;
 const TEXT_SIZE: f64 = SMALL;
 const FACE: Face = Face::Sans;
-/// `STEP` is the distance by which a label moves right to avoid other text, at most `STEPS` times.
+/// To avoid other text, a label moves right by `STEP` at a time, at most `STEPS` times.
 const STEP: f64 = 12.0;
 const STEPS: u32 = 16;
 /// Minimum lane spacing at which the strands of a fork have labels.
 const FORK_LABELED_GAP: f64 = 60.0;
-/// Maximum number of strands drawn. The last one's label counts any others.
+/// Maximum number of strands drawn in a fork. If there are more, the last label ends with ", and N
+/// more".
 const STRANDS: usize = 3;
 /// Horizontal distance over which a strand branches off its lane.
 const BRANCH_WIDTH: f64 = 7.0;
@@ -61,7 +65,8 @@ pub fn drawn<'t>(plot: &Plot<'t>) -> Vec<Drawn<'t>> {
 fn place<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<Drawn<'t>> {
     let (scale, discreet) = (&plot.scale, plot.options.discreet);
     plot.lanes.row(bar.node)?;
-    // While a question is open, do not reveal when the bar ends.
+    // While a question is open (`discreet`), reveal nothing after the cursor, not even when the bar
+    // ends.
     let known = if discreet { plot.cursor } else { plot.known };
     let whole = !discreet && plot.knows_all();
     if !whole && bar.from > known {
@@ -71,7 +76,8 @@ fn place<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<Drawn<'t>> {
     let end = bar.end(plot.trace).filter(|end| whole || *end <= now);
     let left = scale.x_event(plot.trace, bar.from).max(scale.left);
     let right = match end {
-        // If several events share that time, end at the bar's own event.
+        // Several events can have the same time but different x-coordinates. If an event ends the
+        // bar, use that event's position.
         Some(end) => match bar.to.filter(|to| plot.trace.record(*to).time == end) {
             Some(to) => scale.x_event(plot.trace, to),
             None => scale.x_time(plot.trace, end),
@@ -103,7 +109,8 @@ pub fn bars(plot: &Plot<'_>, bars: &[Drawn<'_>], placer: &mut Placer) -> Vec<Sha
     bars.iter().map(|bar| Shape::Group(bar_group(plot, bar, placer))).collect()
 }
 
-/// Returns the number of shapes needed for `bar` if it is not at the playhead.
+/// Returns the number of shapes needed to draw `bar`, assuming that the playhead does not split it
+/// into a past and a future part.
 pub fn cost(bar: &Bar) -> usize {
     match bar.what.strands.len().min(STRANDS) {
         0 => 4,
@@ -111,9 +118,10 @@ pub fn cost(bar: &Bar) -> usize {
     }
 }
 
-/// Assigns each bar the first row that is free when it begins.
+/// Returns the row of each bar: the first row under its node that is free when the bar begins.
 fn rows(bars: &[Bar], nodes: usize) -> Vec<usize> {
-    // The event at which each row of each node is free again. An open bar never frees its row.
+    // For each node and row, the event at which the row becomes free again. A bar that never ends
+    // never frees its row.
     let mut free = vec![[0_u32; ROWS]; nodes];
     let row = |bar: &Bar| {
         let free = &mut free[bar.node.index()];
@@ -201,7 +209,7 @@ struct Label<'w> {
     more: &'w str,
     /// The start position.
     at: Point,
-    /// The right limit.
+    /// The x-coordinate by which the text must end.
     end: f64,
 }
 
@@ -229,7 +237,8 @@ impl Label<'_> {
     }
 }
 
-/// Returns the time at which the node, as of the playhead, expects the bar to end.
+/// Returns the time at which a bar that is open at the playhead is due to end, according to the
+/// node's state at the playhead. An example is the expiry of a lease.
 fn expected_end(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
     let at = plot.cursor;
     let open = bar.from <= at && bar.to.is_none_or(|to| to > at);
@@ -253,7 +262,7 @@ fn bracket(plot: &Plot<'_>, drawn: &Drawn<'_>, until: Time) -> Option<Shape> {
     (to > from).then(|| Shape::path(stroke, "bar-until"))
 }
 
-/// Returns the top and the height of a bar.
+/// Returns the y-coordinate of the top of `bar` in the given row, and its height.
 fn row_of(plot: &Plot<'_>, bar: &Bar, row: usize) -> (f64, f64) {
     let high = match plot.gap {
         FULL_HEIGHT_GAP.. => 14.0,

@@ -1,4 +1,6 @@
-//! Draws a cut: a line that crosses each lane right after that node's last event inside the cut.
+//! Draws a cut in the space-time diagram. A cut divides each node's events into a past (inside the
+//! cut) and a future. It is drawn as a line that crosses each lane right after that node's last
+//! event inside the cut.
 
 use super::lanes::DIFFERS_WIDE;
 use super::layout::{Plot, RAIL};
@@ -17,7 +19,8 @@ const HANDLE: f64 = 5.0;
 const UPRIGHT: f64 = 0.22;
 const TEXT_SIZE: f64 = SMALL;
 
-/// Draws the cut with its handles and its verdict, or returns `None` if there is no cut.
+/// Draws the cut with a drag handle on each lane, and a label that says whether it is consistent.
+/// Returns `None` if there is no cut.
 pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let cut = plot.options.cut.as_ref()?;
     let judged = plot.focus.judged.as_ref()?;
@@ -40,7 +43,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let foot = places.last().map_or(plot.scale.left, |(_, x)| *x);
     let foot = foot.clamp(plot.scale.left, plot.scale.right);
     let width = text_width(text, TEXT_SIZE, Face::Sans) + 6.0;
-    // Prefer the left of the line, unless the "run changes here" flag is in the way.
+    // Prefer to put the label left of the line, unless the "run changes here" flag is in the way.
     let differs = plot.options.differs.map(|at| plot.scale.x_event(plot.trace, at));
     let taken = |x: f64| foot > x && foot - width < x + DIFFERS_WIDE;
     let left = foot - width > plot.scale.left && !differs.is_some_and(taken);
@@ -106,8 +109,8 @@ fn places(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     shown.map(place).collect()
 }
 
-/// Returns the cut's path from the rail to the bottom, vertical at each lane and clamped to the
-/// window.
+/// Returns the cut's path from the axis line at the top (the rail) to the bottom of the diagram.
+/// The path is vertical where it crosses a lane, and is clamped to the visible window.
 fn line(plot: &Plot<'_>, places: &[(NodeId, f64)]) -> Stroke {
     let inside = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
     let up = (plot.gap * UPRIGHT).min(9.0);

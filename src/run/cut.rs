@@ -182,7 +182,7 @@ impl Judged {
         if let Some(at) = self.prompted.first() {
             let came_of = match trace.record(*at).cause {
                 Some(cause) => format!("event {cause}"),
-                None => "what".to_string(),
+                None => "an event".to_string(),
             };
             return format!(
                 "Not consistent: event {at} lies before the cut, but it was asked for because of \

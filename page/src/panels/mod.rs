@@ -27,7 +27,8 @@ use yew::prelude::*;
 /// A panel in the tool menu.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Which {
-    /// The default content (`Base`), for layouts in which it has no column of its own.
+    /// The algorithm listing or node state (see `Base`), opened from the menu when the layout has
+    /// no separate column for it.
     Algorithm,
     /// Parameters, network settings, the seed and interventions.
     Settings,

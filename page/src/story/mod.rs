@@ -42,8 +42,8 @@ pub fn Column(panel: &Panel) -> Html {
 fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
     let page = session.page();
-    // The number of graded answers on this page. In a chapter, use 0 so that the column does not
-    // scroll to them: the story text above them answers the question and must stay in view.
+    // The effect below scrolls to the graded answers if this is nonzero. Use 0 in a chapter, where
+    // the explanation above them must stay in view.
     let verdicts = if session.part().is_some() { 0 } else { page.judged.len() };
     let shown = (page.number, verdicts, page.question.is_some());
     use_effect_with(shown, move |&(part, verdicts, asks)| {

@@ -25,11 +25,11 @@ const BITS_MARGIN: f64 = 5.0;
 /// The probability of a choice is estimated from its frequency in the class, and from a prior that
 /// depends on its origin. The prior weighs as much as this many students.
 const PRIOR_STUDENTS: f64 = 4.0;
-/// For each of its features, a group is compared with the earlier groups that have that feature,
-/// but only with this many of the first and this many of the most recent ones.
+/// Limits the comparisons. Of the earlier groups that share a feature with a [`Group`], only this
+/// many of the first and this many of the last are compared with it.
 const NEIGHBORS: usize = 3;
-/// A solution counts as the obvious one, so that sharing it is no evidence, if at least this many
-/// students and at least 1/`NATURAL` of the class hand it in, and it has no arbitrary number.
+/// Sharing an obvious solution is no evidence. A solution is obvious if it has no arbitrary number
+/// and is handed in by at least `NATURAL` students, who make up at least 1/`NATURAL` of the class.
 const NATURAL: usize = 5;
 
 /// The reason that a hand-in is flagged.

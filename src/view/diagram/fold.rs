@@ -234,4 +234,15 @@ mod tests {
         assert!(focused.contains(&operator.expect("a node")));
         assert_eq!(in_play_within(&trace, part, None, 600.0), in_play(&trace, part, None));
     }
+
+    #[test]
+    fn a_lost_message_ends_between_its_lanes_when_others_are_folded() {
+        let trace = catalog().run(&Link::parse("quorum?n=9&do=0.drop.A-I.1")).expect("a pattern");
+        let (from, to) = (NodeId(0), NodeId(8));
+        let lost = trace.letters.iter().find(|it| (it.name.from, it.name.to) == (from, to));
+        let options = SpacetimeOptions { lanes: Some([from, to].into()), ..Default::default() };
+        let plot = Plot::new(&trace, trace.last(), &options);
+        let end = plot.letter_end(lost.expect("A writes to I"));
+        assert!(plot.lane(from) < end && end < plot.lane(to), "{end}");
+    }
 }

@@ -97,8 +97,8 @@ fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
     Ok(places)
 }
 
-/// Returns the names of the modules that get a copy of a piece that the split points `users` share.
-/// `is_constant` is true if the piece has no mutable data.
+/// Returns the modules that a shared piece is copied into. `users` are the split points that need
+/// the piece.
 ///
 /// A piece that exactly one pattern shares with unrelated split points goes into both that
 /// pattern's module and `SEARCH`, so that no other pattern has to load it. A piece with mutable

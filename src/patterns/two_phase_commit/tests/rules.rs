@@ -337,7 +337,8 @@ fn a_card_shows_the_balance_and_its_change() {
     }
 }
 
-/// A restart does not undo a change that a disabled rule applied twice.
+/// With `only-once` off, a duplicate COMMIT debits the account twice. Both debits survive a
+/// restart.
 #[test]
 fn a_commit_applied_twice_survives_a_restart() {
     let query = "off=only-once&latency=constant&do=0.dup.C-N1.2";

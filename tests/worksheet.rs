@@ -39,8 +39,17 @@ points 2
 ";
 
 /// `FILE` and a hand-in, as version 1 writes them. Students keep such links, so never change these.
-const LINK: &str = "@LINK@";
-const HAND_IN: &str = "@HAND@";
+const LINK: &str = "\
+    /worksheet?v=1&title=Week+3&text=Two+lines%2C%0A%0Awith+a+gap.\
+    &chapter=quorum%3Fr%3D1%26w%3D1&title=The+problem\
+    &run=quorum%3Fnote%3D3.Why%2Bwait%253F&title=A+run\
+    &exercise=quorum%3Fexercise%3Dstale-read.assigned&title=Stale+read&points=3\
+    &choice=How+many+of+5%3F&option=2&option=3\
+    &question=Why%3F&text=One+sentence.&points=2&end=9c60c3a0";
+const HAND_IN: &str = "\
+    /worksheet?hand-in=1&sheet=cef84b0e&id=s1&name=Zo%C3%AB&seen=1&blank=1\
+    &solution=quorum%3Fexercise%3Dstale-read.id.s1%26do%3D40ms.read.B&chose=2\
+    &wrote=R+%2B+W+%3E+N%2C%0Aso+%E2%80%9Cthey%E2%80%9D+overlap.&end=05";
 
 fn sheet() -> Worksheet {
     Worksheet::from_file(FILE).expect("a valid file")
@@ -68,6 +77,14 @@ fn version_1_reads_and_writes_unchanged() {
     assert!(submission().is_for(&sheet()));
     let windows = format!("\u{feff}# Mine\r\n{}", FILE.replace('\n', "\r\n"));
     assert_eq!(Worksheet::from_file(&windows), Ok(sheet()));
+}
+
+#[test]
+fn the_manuals_example_is_valid() {
+    let manual = include_str!("../docs/worksheets.md");
+    let block = manual.split("```").nth(1).and_then(|block| block.split_once('\n'));
+    let sheet = Worksheet::from_file(block.expect("an example").1).expect("a valid file");
+    assert_eq!((sheet.items.len(), sheet.points()), (5, 6));
 }
 
 #[test]
@@ -265,14 +282,16 @@ proptest! {
     #[test]
     fn any_text_stays_text(
         pieces in prop::collection::vec(prop::sample::select(&[
-            "&end=1", "&amp;", "%26", "%", "+", " x", "\nright y", "\n| z", "\n# z", "\n\n  z", "=3D",
-            "<b>", "\"", ",", "\\", "~", "é", "😀", "\u{200b}", "https://a.example/#/worksheet?v=1",
+            "&end=1", "&amp;", "%26", "%", "+", " x", "\nright y", "\n| z", "\n# z", "\n\n  z",
+            "=3D", "<b>", "\"", ",", "\\", "~", "é", "😀", "\u{200b}",
+            "https://a.example/#/worksheet?v=1",
         ][..]), 0..8),
     ) {
         let text = format!("{}.", pieces.concat().trim_start());
         let mut sheet = sheet();
         sheet.intro.clone_from(&text);
-        sheet.items[3].kind = Kind::Choice { options: vec![text.clone(), "b".into()], key: Some(0) };
+        let options = vec![text.clone(), "b".into()];
+        sheet.items[3].kind = Kind::Choice { options, key: Some(0) };
         sheet.items[4].title.clone_from(&text);
         prop_assert_eq!(Worksheet::from_file(&sheet.to_file()), Ok(sheet.clone()));
         prop_assert_eq!(Worksheet::from_link(&sheet.to_link()), Ok(sheet.without_keys()));

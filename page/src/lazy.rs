@@ -12,6 +12,7 @@ use crate::chunks::{is_loaded, when_loaded};
 use crate::context::AppContext;
 use crate::logs::save::Logged;
 use crate::panel::Panel;
+use crate::worksheet::View;
 use patternscope::link::Link;
 use patternscope::run::imported;
 use patternscope::session::Session;
@@ -20,8 +21,10 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
+type Renderer = fn(&Part) -> Html;
+
 thread_local! {
-    static RENDERER: Cell<Option<fn(&Part) -> Html>> = const { Cell::new(None) };
+    static RENDERER: Cell<Option<Renderer>> = const { Cell::new(None) };
 }
 
 /// Sets the function that renders loaded views. It is injected at startup, because this module
@@ -69,7 +72,7 @@ pub enum Part {
     Without(Panel),
     /// The keyboard shortcuts.
     Keys,
-    /// An invisible component that saves the reader's progress.
+    /// Saves the reader's progress, and shows the bar of a worksheet that is in progress.
     Progress(Rc<Session>),
     /// Content that is only printed.
     Print(Panel),
@@ -83,12 +86,18 @@ pub enum Part {
     Log(AppContext),
     /// The log viewer's export buttons.
     SaveLog(Logged),
+    /// A worksheet view, which is in a separate chunk (page/src/worksheet).
+    Worksheet(AppContext, View),
 }
 
 impl Part {
     /// Returns the name of the chunk that this view needs.
     fn name(&self) -> &'static str {
-        if let Part::Log(_) = self { imported::NAME } else { NAME }
+        match self {
+            Part::Log(_) => imported::NAME,
+            Part::Worksheet(..) => patternscope::worksheet::NAME,
+            _ => NAME,
+        }
     }
 }
 
@@ -127,6 +136,7 @@ pub fn Lazy(Props { part }: &Props) -> Html {
         (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
         // These views are invisible on screen, so they need no placeholder.
         (_, Part::Print(_) | Part::Progress(_)) => html! {},
+        (LoadState::Loading, Part::Worksheet(_, View::Bar(_))) => html! {},
         (_, Part::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },

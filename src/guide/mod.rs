@@ -89,15 +89,19 @@ pub enum Page {
     Log,
     /// The glossary.
     Glossary,
-    /// The comparison with this id.
+    /// The page with this id: a comparison, or [`Page::WORKSHEET`].
     Comparison(&'static str),
 }
 
 impl Page {
+    /// The worksheet builder, which also opens worksheets and their hand-ins. It is not a variant,
+    /// because a new variant would break programs that match on this released enum.
+    pub const WORKSHEET: Page = Page::Comparison(crate::worksheet::NAME);
+
     /// Returns every page, in display order.
     pub fn all() -> Vec<Page> {
         let others = [Page::Which, Page::Interview, Page::Exercises, Page::Mark];
-        let others = others.into_iter().chain([Page::Log, Page::Glossary]);
+        let others = others.into_iter().chain([Page::WORKSHEET, Page::Log, Page::Glossary]);
         others.chain(COMPARISON_IDS.iter().map(|id| Page::Comparison(id))).collect()
     }
 
@@ -123,9 +127,10 @@ impl Page {
     pub fn title(self) -> &'static str {
         match self {
             Page::Which => "Which pattern when?",
-            Page::Interview => "Practise for an interview",
+            Page::Interview => "Practice for an interview",
             Page::Exercises => "Exercises",
             Page::Mark => "Mark hand-ins",
+            Page::WORKSHEET => "Build a worksheet",
             Page::Log => "Open your own log",
             Page::Glossary => "Glossary",
             Page::Comparison(id) => {
@@ -151,8 +156,12 @@ impl Page {
                  possible. The engine checks your solution, and a link hands it in."
             }
             Page::Mark => {
-                "Paste the links that your students sent you. Each run is replayed, and you get one \
-                 row per student for your gradebook. The list never leaves your browser."
+                "Paste the links that your students sent you. Each run is replayed, and you get \
+                 one row per student for your gradebook. The list never leaves your browser."
+            }
+            Page::WORKSHEET => {
+                "Put chapters, runs, exercises and your own questions into one link. Students work \
+                 through it in their browser and hand in once."
             }
             Page::Log => {
                 "See a log of your own system in the same diagram: what influenced an event, and \

@@ -24,6 +24,7 @@ use crate::stage::toolbar::toolbar;
 use crate::story::closing::Closing;
 use crate::story::end;
 use crate::story::experiments::experiments;
+use crate::worksheet::{self, BarIfActive};
 use patternscope::split_point;
 use yew::prelude::*;
 
@@ -31,6 +32,7 @@ use yew::prelude::*;
 pub fn render(part: &Part) -> Html {
     match part {
         Part::Log(context) => logs::draw(context),
+        Part::Worksheet(context, view) => worksheet::draw(context, view),
         part => draw(part),
     }
 }
@@ -59,7 +61,9 @@ fn inside(part: &Part) -> Html {
         },
         Part::Without(panel) => html! { <Without ..panel.clone() /> },
         Part::Keys => help::map(),
-        Part::Progress(session) => html! { <SaveProgress session={session.clone()} /> },
+        Part::Progress(session) => html! {
+            <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>
+        },
         Part::Print(panel) => html! { <Print ..panel.clone() /> },
         Part::Share(panel, prepare) => html! { <Share panel={panel.clone()} {prepare} /> },
         Part::Editor(panel, close) => html! {
@@ -67,7 +71,7 @@ fn inside(part: &Part) -> Html {
         },
         Part::Goals(panel) => goals(panel),
         Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
-        Part::Log(_) => Html::default(),
+        Part::Log(_) | Part::Worksheet(..) => Html::default(),
     }
 }
 

@@ -7,7 +7,7 @@ mod navigation;
 mod panic;
 mod pointer;
 
-use crate::browser::set_title;
+use crate::browser::{hash, set_title};
 use crate::context::AppContext;
 use crate::lazy::{self, Lazy, Part};
 use crate::widgets::player::Player;
@@ -130,11 +130,11 @@ impl Component for App {
                 <ContextProvider<AppContext> context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
                     { self.progress_bar() }
-                    <page::Page session={session.clone()} send={self.send.clone()}
-                        player={self.player.clone()} />
                     if !session.embedded() {
                         <Lazy part={Part::Progress(session.clone())} />
                     }
+                    <page::Page session={session.clone()} send={self.send.clone()}
+                        player={self.player.clone()} />
                 </ContextProvider<History>>
                 </ContextProvider<AppContext>>
             },
@@ -176,10 +176,11 @@ impl App {
         // If the trace is the same object, the run has not changed. This cheap test avoids
         // comparing long links below.
         let rerun = !Rc::ptr_eq(&next.trace, &session.trace);
-        if matches!(action, Action::Open(_)) {
-            // `Open` usually comes from the address bar, which is then already up to date. The
-            // editor also sends it to change only the notes, and those still have to be written.
-            if !rerun && next.link.notes != session.link.notes {
+        if let Action::Open(opened) = &action {
+            // A link from the address bar stays as the user typed it. The editor and the list of
+            // parts also open links, with other notes or another moment than the address has.
+            let has_moved = || opened.at != Link::parse(&hash()).at;
+            if !rerun && (next.link.notes != session.link.notes || has_moved()) {
                 self.address.replace_soon(&next.address());
             }
         } else if next.is_closed() != session.is_closed() {

@@ -14,7 +14,8 @@ use yew::prelude::*;
 thread_local! {
     /// The drafts of each pattern. This in-memory copy keeps them after the editor is closed, even
     /// if the browser blocks session storage.
-    static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> = RefCell::new(SortedMap::new());
+    static DRAFTS: RefCell<SortedMap<&'static str, Drafts>> =
+        const { RefCell::new(SortedMap::new()) };
 }
 
 /// Returns the storage of this tab, which survives a reload. Other tabs have their own drafts.

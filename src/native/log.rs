@@ -1,4 +1,5 @@
-//! `--log`: reads the user's own log as the page does, and prints it in one of the export formats.
+//! The `--log` option: parses the user's own log in the same way as the web page, and prints it as
+//! a list of events or in an export format.
 
 use super::cli::Cli;
 use super::print::DRAWING_CSS;
@@ -12,11 +13,12 @@ use std::fs::File;
 use std::io::{self, Read, Write};
 use std::path::Path;
 
-/// The width of one event in the SVG, and the limits of the whole width.
+/// In the SVG, each event takes `EVENT_WIDTH` pixels. `WIDTHS` holds the minimum and maximum width
+/// of the whole picture.
 const EVENT_WIDTH: f64 = 28.0;
 const WIDTHS: (f64, f64) = (960.0, 8_000.0);
 
-/// Prints the log to `out`, and its notes to standard error.
+/// Prints one execution of the log to `out`, and the importer's notes to standard error.
 pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     let sources = cli.log.iter().map(|path| source(path)).collect::<Result<_, _>>()?;
     let typed = Expressions {
@@ -68,7 +70,8 @@ fn source(path: &Path) -> Result<Source, String> {
     Ok(Source::new(name, bytes))
 }
 
-/// Replaces control characters, so that a log's text stays on its line and cannot drive a terminal.
+/// Replaces control characters with spaces, so that text from a log cannot break a line or send
+/// escape sequences to the terminal.
 fn printable(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
@@ -77,7 +80,7 @@ fn warn(text: &str) {
     eprintln!("patternscope: {}", printable(text));
 }
 
-/// Prints the columns that were used, and the notes.
+/// Prints the column mapping and the importer's notes to standard error.
 fn report(log: &Log, execution: &Execution) {
     if let Some(columns) = &log.columns {
         let used = columns.all().filter(|(_, meaning)| *meaning != Meaning::Other);

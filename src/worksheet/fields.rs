@@ -1,10 +1,11 @@
-//! A worksheet as a list of named fields, which files and links share.
+//! Converts a worksheet to and from a flat list of named fields. The file format and the link
+//! format both encode this list.
 //!
 //! | Field | Meaning |
 //! |---|---|
 //! | `chapter`, `run`, `exercise` | Starts an item with this link |
 //! | `choice`, `question` | Starts a multiple-choice or free-text item with this question |
-//! | `title`, `text` | The heading and instructions of the item, or before any, of the worksheet |
+//! | `title`, `text` | The heading and instructions of the current item, or else of the worksheet |
 //! | `option`, `right` | An answer to choose; `right` also marks it as the key |
 //! | `answer` | The model answer to a free-text question |
 //! | `points` | The item's points, 1 if omitted |
@@ -24,7 +25,7 @@ pub(super) fn clean(text: &str) -> String {
     text.trim().lines().map(str::trim_end).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns the start of `text`, for quoting in an error.
+/// Returns the first 30 characters of `text` in quotation marks, for use in an error message.
 pub(super) fn excerpt(text: &str) -> String {
     let start: String = text.chars().take(30).collect();
     if start.len() < text.len() { format!("“{start}…”") } else { format!("“{start}”") }
@@ -41,12 +42,13 @@ pub(super) fn check_version(text: &str) -> Result<(), String> {
     }
 }
 
-/// Formats a link that is the value of a field.
+/// Formats a link to the lab, without its leading slash, for use as a field's value.
 pub(super) fn link_text(link: &Link) -> String {
     link.address().trim_start_matches('/').to_string()
 }
 
-/// Returns the fields of `sheet` in groups: its heading, and then one group for each item.
+/// Returns the fields of `sheet` in groups: first its title and introduction, then one group for
+/// each item.
 pub(super) fn groups(sheet: &Worksheet) -> Vec<Vec<Field>> {
     let heading = optional("title", &sheet.title).chain(optional("text", &sheet.intro)).collect();
     std::iter::once(heading).chain(sheet.items.iter().map(item_fields)).collect()
@@ -82,7 +84,8 @@ fn item_fields(item: &Item) -> Vec<Field> {
     fields
 }
 
-/// Applies the next field to the worksheet that is being read.
+/// Adds one parsed field to `sheet`. The field starts a new item, or else belongs to the last item,
+/// or to the worksheet itself if it has no items yet.
 pub(super) fn apply(sheet: &mut Worksheet, name: &str, value: &str) -> Result<(), String> {
     let value = clean(value);
     if let Some(item) = started(name, &value) {

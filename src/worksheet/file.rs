@@ -1,4 +1,5 @@
-//! The lecturer's file: one field per line, with the keys.
+//! The file format of a worksheet, with one field per line. The lecturer keeps this file, because
+//! it includes the answer keys.
 //!
 //! ```text
 //! worksheet 1
@@ -13,7 +14,7 @@
 use super::fields::{apply, check_version, groups};
 use super::{NAME, VERSION, Worksheet};
 
-/// Returns the lines that are neither blank nor comments, with their numbers.
+/// Returns the lines that are neither blank nor comments, each with its 1-based line number.
 fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim);
     (1..).zip(lines).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))

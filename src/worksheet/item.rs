@@ -35,12 +35,12 @@ pub enum Kind {
     Choice {
         /// The answers to choose from.
         options: Vec<String>,
-        /// The index of the right option. The students' link does not have it.
+        /// The index of the right option. It is omitted from the students' link.
         key: Option<usize>,
     },
     /// A free-text question, which the lecturer grades.
     Text {
-        /// A model answer, or `""`. The students' link does not have it.
+        /// A model answer, or `""`. It is omitted from the students' link.
         key: String,
     },
 }
@@ -79,8 +79,8 @@ impl Item {
         Item { title: title.to_string(), text: String::new(), points, kind }
     }
 
-    /// Creates the chapter, run or exercise for a pasted link, or returns why the link has errors.
-    /// Chapters and built-in exercises get their titles. This needs the pattern's engine.
+    /// Creates the chapter, run or exercise item for a pasted link, or returns the link's first
+    /// error. A chapter or exercise supplies the item's title. The pattern's engine must be loaded.
     pub fn from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {
         let link = catalog.called_by_name(link);
         let lesson = catalog.get(&link.pattern).ok_or_else(|| match link.pattern.as_str() {
@@ -100,7 +100,7 @@ impl Item {
             (kind, _) => Item::new("", kind),
         };
         let why = item.link().and_then(|link| {
-            // One event is enough to get the link's errors.
+            // Errors in a link are reported when its run starts, so simulating one event is enough.
             let start = || lesson.run_within(&catalog.meant(link.clone()), 1);
             let complaint = || start().complaints.first().map(ToString::to_string);
             item.link_problem(link)
@@ -127,8 +127,9 @@ impl Item {
         Some(link)
     }
 
-    /// Whether `solution` is an attempt at this exercise as `student` gets it, with the same goal,
-    /// budget and given interventions. Only a run can tell whether the attempt succeeds.
+    /// Whether `solution` is an attempt at this exercise in the variant that `student` gets, with
+    /// the same goal, budget and setup interventions (`given=`). This does not check whether the
+    /// attempt succeeds, which would require running it.
     pub fn is_attempted_by(&self, solution: &Link, student: &str) -> bool {
         let Some(own) = self.link_for(student).filter(|_| self.kind.is_graded()) else {
             return false;
@@ -172,7 +173,8 @@ impl Item {
         Item { kind, ..self.clone() }
     }
 
-    /// Returns the texts that give an answer to this item its meaning.
+    /// Returns this item's contribution to the worksheet's fingerprint: the texts that define what
+    /// is asked. If one of them changes, existing answers no longer apply.
     pub(super) fn identity(&self) -> Vec<String> {
         match &self.kind {
             Kind::Chapter(link) | Kind::Run(link) => vec!["read".into(), link.pattern.clone()],
@@ -189,8 +191,8 @@ impl Item {
     }
 }
 
-/// Returns the exercise of `link` without any attempt at it. A lecturer usually copies the link
-/// after trying the exercise, and that solution must not reach the students.
+/// Returns the exercise in `link` with any attempt at solving it removed. A lecturer usually copies
+/// the link after trying the exercise, and that solution must not reach the students.
 pub(super) fn unsolved(link: Link) -> Link {
     let Some(id) = &link.exercise else {
         let start = Exercise::said(&link).start;

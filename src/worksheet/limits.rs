@@ -13,7 +13,7 @@ pub const ITEMS_MAX: usize = 40;
 pub const OPTIONS_MAX: usize = 8;
 /// Maximum points of an item.
 pub const POINTS_MAX: u32 = 100;
-/// Maximum number of characters in a title, a heading or a student's name.
+/// Maximum number of characters in the title of a worksheet or item, or in a student's name.
 pub const TITLE_MAX: usize = 120;
 /// Maximum number of characters in an option.
 pub const OPTION_MAX: usize = 300;
@@ -25,7 +25,8 @@ pub const LINK_MAX: usize = 64 * 1_024;
 pub const HAND_IN_MAX: usize = 100 * 1_024;
 /// Maximum size of a file in bytes. It leaves room for model answers and comments.
 pub const FILE_MAX: usize = 512 * 1_024;
-/// Maximum size of a text that is searched for a link. Percent-encoding can triple a link's size.
+/// Maximum size in bytes of a pasted text that is searched for a link. It is larger than the limits
+/// on links, because percent-encoding can triple a link's size.
 pub(super) const PASTED_MAX: usize = 4 * HAND_IN_MAX;
 
 const MISSING: &str = "is missing";
@@ -33,14 +34,14 @@ const MISSING: &str = "is missing";
 /// A reason why a worksheet cannot be handed out, or why a hand-in cannot be made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The index of the item, or `None` if the problem concerns the whole.
+    /// The index of the item, or `None` if the problem concerns the whole worksheet or hand-in.
     pub item: Option<usize>,
     /// A sentence without a final period.
     pub why: String,
 }
 
 impl Problem {
-    /// Whether a text has yet to be written, as opposed to being wrong.
+    /// Whether the problem is that a required text is still empty.
     pub fn is_omission(&self) -> bool {
         self.why.ends_with(MISSING)
     }
@@ -55,7 +56,8 @@ impl fmt::Display for Problem {
     }
 }
 
-/// Refuses a file of this many bytes if it is too large, so that it need not be read.
+/// Returns an error if `bytes` is over the size limit for worksheet files. Callers can check this
+/// before they read the file.
 pub fn check_file_size(bytes: usize) -> Result<(), String> {
     if bytes > FILE_MAX {
         return Err(format!("a worksheet file can have {} KB", FILE_MAX / 1_024));
@@ -138,8 +140,9 @@ impl Item {
         })
     }
 
-    /// Returns an error if the item's pattern or built-in exercise does not exist. This loads no
-    /// engine, so `catalog` must [list its exercises](crate::patterns::catalog_with_exercises).
+    /// Returns an error if the item's pattern or built-in exercise does not exist. This does not
+    /// load the pattern's engine, so `catalog` must [list the exercises of all
+    /// patterns](crate::patterns::catalog_with_exercises).
     pub fn unknown_target(&self, catalog: &Catalog) -> Option<String> {
         let link = catalog.called_by_name(self.link()?.clone());
         let Some(listed) = catalog.listed().iter().find(|it| it.about.name == link.pattern) else {

@@ -1,4 +1,6 @@
-//! Worksheets: a titled sequence of chapters, runs, exercises and questions, handed in as one link.
+//! Worksheets: titled sequences of chapters, runs, exercises and questions. A lecturer keeps a
+//! worksheet as a file with the answer keys, and gives students a link without them. Each student
+//! hands in all answers as one link.
 //!
 //! ```text
 //! file, with keys ─from_file─▶ Worksheet ─to_link─▶ students' link, without keys
@@ -17,8 +19,9 @@
 //! # Ok::<(), String>(())
 //! ```
 //!
-//! Files and links are two spellings of one list of fields (`fields.rs`). Reading and writing them
-//! needs no pattern's engine. Errors are sentences for the user, without a final period.
+//! The file and the link are two encodings of the same list of fields (`fields.rs`). Reading and
+//! writing them does not load any pattern's engine. Errors are sentences for the user, without a
+//! final period.
 
 mod fields;
 mod file;
@@ -56,7 +59,7 @@ impl Worksheet {
         query::read_worksheet(text)?.checked()
     }
 
-    /// Returns the students' link, `/worksheet?v=1&…`, which never contains a key.
+    /// Returns the students' link, `/worksheet?v=1&…`, which never contains an answer key.
     pub fn to_link(&self) -> String {
         query::write_worksheet(&self.without_keys())
     }
@@ -77,7 +80,7 @@ impl Worksheet {
         file::read(text)
     }
 
-    /// Returns the lecturer's file, which contains the keys.
+    /// Returns the text of the lecturer's file, which contains the answer keys.
     pub fn to_file(&self) -> String {
         file::write(self)
     }
@@ -87,7 +90,7 @@ impl Worksheet {
         file::has_header(text)
     }
 
-    /// Returns the worksheet as students get it.
+    /// Returns the worksheet as students get it: without answer keys or attempts at its exercises.
     pub fn without_keys(&self) -> Worksheet {
         Worksheet { items: self.items.iter().map(Item::without_key).collect(), ..self.clone() }
     }
@@ -97,8 +100,9 @@ impl Worksheet {
         self.items.iter().fold(0, |sum, item| sum.saturating_add(item.points))
     }
 
-    /// Returns the id by which a hand-in names its worksheet. It covers the title and what each
-    /// item asks. Keys, points and instructions can be corrected without invalidating hand-ins.
+    /// Returns the hash by which a hand-in identifies its worksheet. It covers only the title and
+    /// what each item asks, so answer keys, points and instructions can be corrected without
+    /// invalidating hand-ins.
     pub fn fingerprint(&self) -> String {
         let asked = self.items.iter().flat_map(Item::identity);
         short_hash(std::iter::once(fields::clean(&self.title)).chain(asked))

@@ -1,12 +1,14 @@
-//! Fields as a link that survives mail, chat and CSV.
+//! The link format of worksheets and hand-ins: a list of fields as a URL query, encoded so that it
+//! survives being pasted into mail, chat or a CSV file.
 //!
 //! ```text
 //! /worksheet?v=1&title=Quorums&choice=How+many%3F&option=2&option=3&end=5c1d09aa
 //! /worksheet?hand-in=1&sheet=77e0b2c4&id=s123&name=Ada&chose=2&end=1
 //! ```
 //!
-//! The first field is the version. The last one is `end`, so a link that was cut off is refused
-//! instead of being read as a shorter one. In a worksheet, its value is a checksum.
+//! The first field gives the format version, and its name tells a worksheet from a hand-in. The
+//! last field is always `end`, so a truncated link is rejected instead of being read as a shorter
+//! one. The value of `end` is a checksum in a worksheet, and the number of answers in a hand-in.
 
 use super::fields::{Field, apply, check_version, groups};
 use super::limits::PASTED_MAX;
@@ -14,9 +16,9 @@ use super::{NAME, VERSION, Worksheet, short_hash};
 use crate::link::pasted::extract_link;
 use crate::link::{decode, encode};
 
-/// The first field of a worksheet's link.
+/// The name of the first field of a worksheet's link.
 pub(super) const WORKSHEET: &str = "v";
-/// The first field of a hand-in.
+/// The name of the first field of a hand-in link.
 pub(super) const HAND_IN: &str = "hand-in";
 const END: &str = "&end=";
 
@@ -34,12 +36,13 @@ pub(super) fn write(first: &str, fields: &[Field], end: &str) -> String {
     format!("{out}{END}{end}")
 }
 
-/// Returns the query of the link in `text`, from its version number on.
+/// Finds a link in `text` whose first field is named `first`, and returns its query, starting at
+/// the version number.
 fn find(text: &str, first: &str) -> Option<String> {
     let start = format!("{NAME}?{first}=");
     let after_start = |text: &str| Some(extract_link(text).split_once(&start)?.1.to_string());
-    // These links contain neither spaces nor `>`, so lines that mail has wrapped and quoted can
-    // always be joined.
+    // A mail client may have wrapped the link and quoted its lines with `>`. These links contain
+    // neither whitespace nor `>`, so removing both restores the link.
     let joined = || {
         let text: String = text.chars().filter(|c| !c.is_whitespace() && *c != '>').collect();
         after_start(&text[text.find(&start).unwrap_or(0)..])

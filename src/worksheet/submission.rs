@@ -1,7 +1,7 @@
 //! A student's answers to a worksheet, and the link that hands them in.
 //!
-//! A hand-in holds no verdicts. The grader replays each solution against the lecturer's worksheet,
-//! so a student gains nothing by editing the link.
+//! A hand-in does not say whether its answers are correct. The grader replays each solution against
+//! the lecturer's copy of the worksheet, so a student gains nothing by editing the link.
 
 use super::fields::{Field, clean, excerpt, link_text};
 use super::limits::{
@@ -18,9 +18,10 @@ pub enum Answer {
     /// No answer.
     #[default]
     Blank,
-    /// The student has read the chapter or run to its end, or says so.
+    /// The student has reached the end of the chapter or run, or has ticked "I have seen it".
     Seen,
-    /// The student's solution to an exercise, as a hand-in of that exercise.
+    /// The student's solution to an exercise: the same link that they would hand in for that
+    /// exercise alone.
     Solution(Box<Link>),
     /// The index of the chosen option.
     Choice(usize),
@@ -29,7 +30,7 @@ pub enum Answer {
 }
 
 impl Answer {
-    /// Whether there is no answer. A text of only spaces is none.
+    /// Whether there is no answer. A text that contains only whitespace counts as no answer.
     pub fn is_blank(&self) -> bool {
         match self {
             Answer::Blank => true,
@@ -69,7 +70,7 @@ impl Answer {
 pub struct Submission {
     /// The [fingerprint](Worksheet::fingerprint) of the worksheet.
     pub worksheet: String,
-    /// The student ID, as typed. Use [`normalize_id`] before comparing it.
+    /// The student ID, as the student entered it. Use [`normalize_id`] before comparing it.
     pub student: String,
     /// The student's name. May be empty.
     pub name: String,
@@ -99,7 +100,8 @@ impl Submission {
         }
     }
 
-    /// Parses a hand-in that may lack its ID or have answers that are too long.
+    /// Parses a hand-in without checking it against the limits, so the student ID may be missing
+    /// and answers may be too long.
     pub fn from_draft(text: &str) -> Result<Submission, String> {
         let Query { fields, end } = query::read(text, HAND_IN, "hand-in")?;
         let mut submission = Submission::default();
@@ -128,7 +130,7 @@ impl Submission {
         query::write(HAND_IN, &fields, &self.end())
     }
 
-    /// Returns the value of the last field: the number of answers, always with two digits.
+    /// Returns the value of the link's `end` field: the number of answers, padded to two digits.
     fn end(&self) -> String {
         format!("{:02}", self.answers.len())
     }
@@ -138,8 +140,8 @@ impl Submission {
         self.worksheet == sheet.fingerprint() && self.answers.len() == sheet.items.len()
     }
 
-    /// Whether the item at this index of `sheet` has an answer. A solution to another student's
-    /// variant is none.
+    /// Whether the item at index `at` of `sheet` has an answer. A solution to a different exercise,
+    /// such as another student's variant, does not count.
     pub fn has_answered(&self, sheet: &Worksheet, at: usize) -> bool {
         match (self.answers.get(at), sheet.items.get(at)) {
             (Some(Answer::Solution(link)), Some(item)) => item.is_attempted_by(link, &self.student),
@@ -148,7 +150,7 @@ impl Submission {
         }
     }
 
-    /// Returns everything that keeps this from being handed in. Blank answers do not.
+    /// Returns the problems that prevent handing this in. Unanswered items are not a problem.
     pub fn problems(&self) -> Vec<Problem> {
         let about =
             [normalize_id(&self.student).err(), too_long("the name", &self.name, TITLE_MAX)];

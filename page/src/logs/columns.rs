@@ -1,4 +1,5 @@
-//! The column mapping of the current log, with controls to change it.
+//! Shows which column of the open log holds the host, the event text, the time and so on, and lets
+//! the user change that mapping.
 
 use super::{LogViewer, Msg};
 use patternscope::logs::{Columns, Meaning};
@@ -6,7 +7,8 @@ use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// Each column role with its label and its test id.
+/// Each role that a column can have, as (role, label of its selector, word used in the summary and
+/// in the test id).
 const MEANINGS: [(Meaning, &str, &str); 7] = [
     (Meaning::Host, "Host", "host"),
     (Meaning::Event, "Event", "event"),

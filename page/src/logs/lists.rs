@@ -10,15 +10,16 @@ use yew::prelude::*;
 /// Maximum number of events in a list.
 const LISTED: usize = 100;
 
-/// Two executions that are compared.
+/// The result of comparing two executions, prepared for display.
 pub struct Compared<'c> {
     /// Number of events that both have.
     pub shared: usize,
-    /// Each execution with its name and the events that only it has.
+    /// For each execution: its name, the execution itself, and the events that the other one lacks.
     pub only: [(String, &'c Execution, &'c Vec<u32>); 2],
 }
 
-/// The two lists, if two executions are compared.
+/// Renders, for each of two compared executions, the events that the other one lacks. Renders
+/// nothing if `found` is `None`.
 pub fn compared(link: &Scope<LogViewer>, found: &Option<Compared<'_>>) -> Html {
     let Some(Compared { shared, only }) = found else { return html! {} };
     let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {
@@ -64,7 +65,7 @@ fn events(count: usize) -> String {
     many(count as u64, "event")
 }
 
-/// A list of events, each linking to its place in the diagram on `side`.
+/// A list of events. Clicking one selects it in the diagram of the side with index `side`.
 fn list(link: &Scope<LogViewer>, side: usize, execution: &Execution, events: &[u32]) -> Html {
     let trace = &execution.trace;
     let one = |event: &u32| {

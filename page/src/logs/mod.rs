@@ -1,6 +1,9 @@
 //! The log viewer, which shows the user's own logs in the space-time diagram. In a release build it
 //! is a separate wasm chunk, loaded when its page is opened.
 //!
+//! A log contains one or more executions (recorded runs of the user's system). The viewer shows one
+//! execution, or two next to each other for comparison. Each of these panes is called a side.
+//!
 //! ```text
 //! files, paste ─▶ Loader: slice, slice, … ─▶ Log ─▶ Side: diagram, event list, search
 //!                   └─ Search ─▶ worker ─ Found ─┘
@@ -47,37 +50,39 @@ struct Opened {
     name: String,
     executions: Vec<Rc<Execution>>,
     columns: Option<Columns>,
-    /// The files, for reading them again with other columns.
+    /// The log's files, kept so that they can be parsed again with a different column mapping.
     sources: Vec<Source>,
 }
 
-/// Messages of the log viewer. A leading `usize` is the index of a side.
+/// Messages of the log viewer. If a variant's first field is a `usize`, it is the index of the side
+/// that the message concerns.
 pub enum Msg {
     /// Files were chosen or dropped.
     Files(Vec<File>),
-    /// A file has been loaded: the number of its selection, its index, and its contents.
+    /// The browser has loaded a file. Holds the `Selection::number` of the files chosen with it,
+    /// its index among them, and its contents.
     Read(u32, usize, Source),
-    /// Read the next slice of the log.
+    /// Parse the log for one more time slice.
     Slice,
-    /// The text in the paste field has changed. Holds its start.
+    /// The text in the paste field has changed. Holds the beginning of that text, for the preview.
     Sample(String),
-    /// Fill in an expression that fits the log's first lines.
+    /// Fill the event expression field with a regular expression that fits the log's first lines.
     Suggest,
-    /// A text was pasted and is to be shown.
+    /// Open this pasted text as a log.
     Pasted(String),
-    /// An expression was edited.
+    /// The user edited one of the two regular expression fields. Holds the field and its new text.
     Typed(Typed, String),
-    /// Parse the last text again with the current expressions.
+    /// Parse the most recently opened files or pasted text again, with the current expressions.
     Again,
-    /// Assign this role to another column of the current log, or to none.
+    /// Assign this role to the column with this index in the current log, or to no column.
     Column(Meaning, Option<usize>),
     /// The result of the regular expression search.
     Found(Result<Found, String>),
-    /// Show another execution on this side, or close the side.
+    /// Show the execution at (log index, execution index) on this side. `None` closes the side.
     Show(usize, Option<(usize, usize)>),
-    /// An action in a diagram.
+    /// The user performed an action in this side's diagram or event list.
     Do(usize, Action),
-    /// An event was chosen from a list, so its diagram may need scrolling into view.
+    /// Go to this event, select it, and scroll the side's diagram into view.
     Look(usize, u32),
     Search(usize, String),
     Next(usize, bool),
@@ -91,17 +96,18 @@ pub enum Msg {
 pub struct LogViewer {
     catalog: Rc<Catalog>,
     typed: Expressions,
-    /// The files that were opened last.
+    /// The files or pasted text that were opened most recently, even if parsing them failed.
     last: Vec<Source>,
-    /// The start of the last text, for the preview.
+    /// The beginning of the log that was most recently opened or pasted, for the preview.
     sample: AttrValue,
-    /// Whether the last text was refused, so that an expression is offered.
+    /// Whether the most recent log is text that could not be parsed. If so, the form expands to
+    /// show the regular expression fields.
     is_refused: bool,
     selection: Selection,
     logs: Vec<Opened>,
     sides: Vec<Side>,
     difference: Option<Difference>,
-    /// The side that was used last.
+    /// The index of the side that the user interacted with last. It receives keyboard actions.
     used: usize,
     job: Option<Job>,
     status: String,
@@ -242,7 +248,8 @@ impl LogViewer {
         }
     }
 
-    /// Shows an execution on a side or closes the side, then updates the comparison.
+    /// Shows the execution at `place` (log index, execution index) on a side, or closes the side if
+    /// `place` is `None`. Then updates the comparison.
     fn place(&mut self, side: usize, place: Option<(usize, usize)>) {
         let shown = place.and_then(|place| Some(Side::new(place, self.execution(place)?)));
         match (shown, side < self.sides.len()) {
@@ -311,7 +318,8 @@ impl LogViewer {
             let chosen = self.sides.get(side).map(|side| side.place);
             let beside = self.sides.first().map(|side| side.place).filter(|_| side > 0);
             let all: Vec<(usize, usize)> = places().collect();
-            // Browsers keep a user's selection, so a new list needs a new element.
+            // A browser keeps the option that the user picked, even if `selected` changes. The key
+            // forces a new element whenever the chosen execution or the number of logs changes.
             let key = format!("{chosen:?} {}", self.logs.len());
             // An execution cannot be compared with itself.
             let options = all.clone().into_iter().enumerate();

@@ -1,4 +1,5 @@
-//! The form for opening a log: a file or pasted text, and optional expressions to parse it.
+//! The form for opening a log from files or pasted text, with optional regular expressions that say
+//! how to parse it.
 
 use super::preview::Preview;
 use super::{LogViewer, Msg};
@@ -9,17 +10,19 @@ use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// Number of bytes of a pasted text that the preview searches.
+/// Maximum number of bytes, from the beginning of a pasted text, that the preview searches.
 const SAMPLE_MAX: usize = 64 * 1024;
 
-/// The expression field being edited.
+/// One of the two regular expression fields: the one that matches an event, or the one that matches
+/// the separator between executions.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Typed {
     Event,
     Between,
 }
 
-/// An example log: two orders for one bicycle, with the bank's clock running behind.
+/// An example log: a shop receives two purchase orders for its last bicycle. The bank's clock runs
+/// behind the other hosts' clocks.
 const EXAMPLE: &str = "time,host,event,message
 09:00:00.000,shop,sends order 7 to the stock,order-7
 09:00:00.012,stock,receives order 7,order-7
@@ -36,7 +39,8 @@ const EXAMPLE: &str = "time,host,event,message
 09:00:00.058,shop,receives “paid”,paid-7
 ";
 
-/// Accepts files dropped anywhere on the page, until this value is dropped.
+/// Window listeners that accept files by drag and drop anywhere on the page. They are removed when
+/// this value goes out of scope.
 pub struct Drops([(&'static str, Handler); 2]);
 
 type Handler = Closure<dyn FnMut(DragEvent)>;
@@ -84,7 +88,8 @@ pub fn intake(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
         field.set_value("");
         Msg::Files(files)
     });
-    // The field is uncontrolled, because a log is too long to re-render on every keystroke.
+    // Read the text from the DOM on click. The `<textarea>` is not bound to component state,
+    // because a log is too long to re-render on every keystroke.
     let pasted = link.batch_callback(|event: MouseEvent| {
         let button: web_sys::Element = event.target_unchecked_into();
         let form = button.closest(".taking").ok()??;

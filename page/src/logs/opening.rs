@@ -1,4 +1,4 @@
-//! Opens logs in the viewer: loads the chosen files, reads them, and shows the result.
+//! Opens logs in the viewer: loads the chosen files, parses them, and shows the result.
 
 use super::loader::Loader;
 use super::{LogViewer, Msg, Opened};
@@ -8,22 +8,24 @@ use std::rc::Rc;
 use web_sys::File;
 use yew::Context;
 
-/// Number of opened logs that are kept.
+/// Maximum number of opened logs that are kept. Opening one more discards the oldest.
 const LOGS_MAX: usize = 8;
 
 /// The files that were chosen together, while the browser loads them.
 #[derive(Default)]
 pub struct Selection {
-    /// Counts the selections, so that a late file of an earlier one is ignored.
+    /// Increases each time the user chooses files, so that a file from an earlier selection is
+    /// ignored if it finishes loading late.
     number: u32,
     sources: Vec<Option<Source>>,
 }
 
-/// A log that is being read.
+/// A log that is being parsed.
 pub struct Job {
     pub loader: Loader,
     name: String,
-    /// The log and execution to replace, if the log is read again with other columns.
+    /// The (log index, execution index) that was shown, if an open log is being parsed again with a
+    /// different column mapping. The result then replaces that log.
     replaces: Option<(usize, usize)>,
 }
 
@@ -33,7 +35,7 @@ fn name_of<'n>(mut names: impl ExactSizeIterator<Item = &'n str>) -> String {
 }
 
 impl LogViewer {
-    /// Loads the files, unless they are too large together.
+    /// Starts loading the files, unless their total size is over the limit.
     pub(super) fn files(&mut self, ctx: &Context<Self>, files: Vec<File>) {
         let names: Vec<String> = files.iter().map(File::name).collect();
         let name = if names.len() == 1 { &names[0] } else { "The selection" };
@@ -51,7 +53,7 @@ impl LogViewer {
         }
     }
 
-    /// Stores a loaded file, and opens the selection once it is complete.
+    /// Stores a loaded file. Once all files of the selection have loaded, opens them as one log.
     pub(super) fn loaded(&mut self, ctx: &Context<Self>, number: u32, index: usize, file: Source) {
         if number != self.selection.number {
             return;
@@ -73,7 +75,8 @@ impl LogViewer {
         self.start(ctx, name, Reading::new(sources, self.typed.clone(), None), None);
     }
 
-    /// Reads the current log again with `meaning` assigned to another column.
+    /// Parses the current log again, with `meaning` assigned to the column at index `column`, or to
+    /// no column.
     pub(super) fn read_by(&mut self, ctx: &Context<Self>, meaning: Meaning, column: Option<usize>) {
         let Some(place) = self.sides.first().map(|side| side.place) else { return };
         let Opened { name, sources, columns: Some(columns), .. } = &mut self.logs[place.0] else {
@@ -97,7 +100,7 @@ impl LogViewer {
         self.job = Some(Job { loader: Loader::start(reading, ctx.link()), name, replaces });
     }
 
-    /// Reads one slice, and returns whether the view has changed.
+    /// Parses for one time slice, and returns whether the view needs to be rendered again.
     pub(super) fn slice(&mut self, ctx: &Context<Self>) -> bool {
         let result = self.job.as_mut().and_then(|job| job.loader.slice(ctx.link()));
         let Some(result) = result else { return false };
@@ -114,7 +117,8 @@ impl LogViewer {
         true
     }
 
-    /// Shows a log in place of the current ones. It does not start a comparison.
+    /// Stores a parsed log and shows it as the only side, which ends any comparison. Other opened
+    /// logs remain available in the selectors.
     fn show(&mut self, name: String, log: Log, replaces: Option<(usize, usize)>) {
         let executions: Vec<_> = log.executions.into_iter().map(Rc::new).collect();
         self.sides.clear();
@@ -131,7 +135,8 @@ impl LogViewer {
         self.place(0, Some((self.logs.len() - 1, 0)));
     }
 
-    /// Returns `name`, numbered if it is taken. A file that is opened twice has probably changed.
+    /// Returns `name`, with a number appended if an opened log already has that name. Both logs are
+    /// kept, because a file that is opened twice has probably changed in between.
     fn unused(&self, name: String) -> String {
         let is_free = |name: &String| self.logs.iter().all(|log| log.name != *name);
         let numbered = (2..).map(|number| format!("{name} ({number})"));

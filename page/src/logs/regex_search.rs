@@ -8,7 +8,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Event, MessageEvent, Worker};
 use yew::Callback;
 
-/// Timeout of a search.
+/// Time after which a search is terminated, in milliseconds.
 const TIMEOUT_MS: u32 = 10_000;
 
 /// A running search. Dropping it terminates the worker.
@@ -26,7 +26,8 @@ impl Drop for RegexSearch {
 }
 
 impl RegexSearch {
-    /// Starts a search. `notify` receives the matches or an error message.
+    /// Starts a search. `notify` receives the matches or an error message. Returns `None` if the
+    /// worker cannot be started.
     pub fn begin(search: &Search, notify: &Callback<Result<Found, String>>) -> Option<RegexSearch> {
         let worker = Worker::new("./expressions.js").ok()?;
         let handler = {

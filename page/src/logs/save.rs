@@ -1,4 +1,5 @@
-//! Exports a log. This code is in the lazy chunk with the other exports, not in the viewer's chunk.
+//! Saves an execution of a log as a picture or a text file. This code is in the lazily loaded wasm
+//! chunk that holds the other exports, not in the log viewer's chunk.
 
 use crate::save::{save_drawing, save_text, whole};
 use patternscope::logs::{Execution, write};
@@ -11,7 +12,7 @@ use yew::prelude::*;
 #[derive(Clone, Properties)]
 pub struct Logged {
     pub execution: Rc<Execution>,
-    /// The cursor and the selection.
+    /// The viewer's state, which supplies the cursor and the selection for pictures.
     pub session: Rc<Session>,
     /// The visible hosts, or `None` for all.
     pub lanes: Option<Rc<[NodeId]>>,
@@ -35,9 +36,10 @@ enum Format {
     Table,
 }
 
-/// Lane height in an exported picture.
+/// Lane height in an exported picture, in pixels.
 const LANE: f64 = 48.0;
-/// The caption's line height, and an upper bound on its average character width.
+/// Caption metrics in pixels: `LINE` is the line height, and `LETTER` is an upper bound on the
+/// average character width.
 const LINE: f64 = 22.0;
 const LETTER: f64 = 8.0;
 
@@ -73,7 +75,7 @@ fn save(log: &Logged, format: Format, status: &UseStateSetter<String>) {
         Format::Svg => return drawing(log, format!("{name}.svg"), status),
         Format::Png => return drawing(log, format!("{name}.png"), status),
         Format::Shiviz => ("text/plain", "shiviz.log", write::shiviz(execution)),
-        // Avoid the name of the CSV file that the user opened.
+        // Plain `.csv` could give the export the same name as the CSV file that the user opened.
         Format::Table => ("text/csv", "events.csv", write::table(execution)),
         Format::Json => ("application/json", "json", write::json(execution)),
     };
@@ -116,7 +118,8 @@ fn drawing(log: &Logged, name: String, status: &UseStateSetter<String>) {
     save_drawing(name, &scene, Sheet::Diagram, told(status));
 }
 
-/// Describes the current event and the faded ones, since the picture is seen without the page.
+/// Returns the caption's lines: the current event and, if an event is selected, why some events are
+/// faded. A saved picture needs this, because it is viewed without the page.
 fn caption(session: &Session) -> Vec<String> {
     let (at, record) = (session.cursor, session.trace.record(session.cursor));
     let host = record.node.map_or_else(String::new, |it| format!(" at {}", session.trace.name(it)));

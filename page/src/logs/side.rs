@@ -1,4 +1,5 @@
-//! One side of the log viewer: an execution's diagram, with search and host filters.
+//! One pane ("side") of the log viewer: an execution's diagram and event list, with a search field
+//! and a host filter. The viewer has two sides while it compares executions.
 
 use super::Msg;
 use super::event_list::EventList;
@@ -20,16 +21,18 @@ use web_sys::HtmlInputElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// Maximum number of hosts that get a button each. Larger logs are filtered by name.
+/// Maximum number of hosts that get a toggle button each. A log with more hosts gets a text field
+/// that filters them by name, and that filter shows at most this many.
 const BUTTONS_MAX: usize = 24;
-/// Number of contradictions shown before the rest are folded. Other notes are never folded.
+/// Number of contradictions that are always visible. Further ones are in a collapsed section. Notes
+/// that are not contradictions are always visible.
 const NOTES: usize = 4;
 
 const NO_ARROWS: &str = "No arrows are drawn, so an event seems to depend only on its own host. \
     Arrows need a message ID, a request ID or a vector clock. Where your log has one, choose it \
     under “Columns” or give it a group in the expression.";
 
-/// An execution that is shown.
+/// The state of one pane: the execution that it shows, with its cursor, search and host filter.
 pub struct Side {
     /// Indices of the log and of the execution within it.
     pub place: (usize, usize),
@@ -39,7 +42,7 @@ pub struct Side {
     /// The search text, and the events that match it.
     pub words: String,
     found: Rc<[u32]>,
-    /// The visible hosts, or `None` for as many as fit.
+    /// The hosts that the user chose to show, or `None` to let the diagram show as many as fit.
     lanes: Option<Rc<[NodeId]>>,
     /// Number of hosts that match the name filter, if one is set.
     named: Option<usize>,
@@ -85,7 +88,8 @@ impl Side {
         }
     }
 
-    /// Shows the hosts whose names contain any of the comma-separated `parts`.
+    /// Shows only the hosts whose names contain any of the comma-separated `parts`, up to
+    /// `BUTTONS_MAX`. If no host matches, the filter has no effect.
     pub fn choose(&mut self, parts: &str) {
         let parts: Vec<String> = parts.split(',').map(|part| part.trim().to_lowercase()).collect();
         let fits = |node: &NodeId| {
@@ -144,7 +148,8 @@ impl Side {
         }
     }
 
-    /// Lists the log's contradictions and the lines that could not be used.
+    /// Lists the importer's notes: contradictions in the log, and remarks such as lines that could
+    /// not be used.
     fn notes(&self, link: &Scope<super::LogViewer>, at: usize) -> Html {
         let notes = &self.execution.notes;
         let one = |note: &Note| {

@@ -1,5 +1,5 @@
-//! The bar above the lab while a student works on a worksheet. It records solutions, and leads back
-//! to the worksheet and on to the next item.
+//! The bar above the lab while a student works on a worksheet. It saves the student's progress on
+//! the current item, and links back to the worksheet and to the next item.
 
 use super::storage::{self, Slot};
 use super::student::lab_link;
@@ -17,22 +17,25 @@ pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// The bar. It computes only when the run changes, because a playing session renders every event.
+/// The bar. During playback it gets new properties at every event, so it looks up the current item
+/// only when the run changes.
 pub struct Bar {
     sheet: Option<Worksheet>,
     /// The worksheet's `href`.
     home: String,
     work: Submission,
-    /// The item that the student opened last.
+    /// The index of the item that the student opened last.
     opened: Option<usize>,
-    /// The item that the session shows.
+    /// The index of the item that the current run belongs to, if any.
     shown: Option<usize>,
-    /// Whether this tab came from the worksheet. Any other tab shows the bar only on an item.
+    /// Whether this browser tab has opened the worksheet or one of its items. The bar is hidden
+    /// until then.
     is_own_tab: bool,
 }
 
 pub enum Msg {
-    /// The student is leaving for this item.
+    /// The student clicked a link in the bar. Holds the index of the item to go to. An index past
+    /// the last item means the hand-in section.
     Go(Option<usize>),
     Close,
 }
@@ -62,7 +65,8 @@ impl Component for Bar {
         if is_new_run {
             self.locate(ctx);
         }
-        // Moving through a run can finish a chapter, but cannot solve an exercise.
+        // If only the cursor has moved, the student may have reached the end of a chapter or run,
+        // but cannot have solved an exercise. So only an unseen chapter or run needs another check.
         let is_unread = |(sheet, at): (&Worksheet, usize)| {
             !sheet.items[at].kind.is_graded() && self.work.answers[at].is_blank()
         };
@@ -76,7 +80,8 @@ impl Component for Bar {
             (Msg::Go(item), Some(sheet)) => {
                 storage::activate(sheet, item);
                 self.opened = item;
-                // Rendering now would change the link's target before the browser follows it.
+                // Do not render: that could change the clicked link's `href` before the browser
+                // follows it.
                 false
             }
             _ => {
@@ -115,12 +120,14 @@ impl Component for Bar {
 }
 
 impl Bar {
-    /// Finds the item that the session shows.
+    /// Finds the item that the current run belongs to, and makes it this tab's current item.
     fn locate(&mut self, ctx: &Context<Self>) {
         let Some(sheet) = &self.sheet else { return };
         self.work = storage::work(sheet);
         let found = ctx.props().session.worksheet_item(sheet, &self.work.student, self.opened);
-        // An item may be opened in a new tab. A chapter there is more likely an ordinary visit.
+        // A student may open an item in a new tab, so items count there too. Chapters are the
+        // exception: in a tab that did not come from the worksheet, a chapter is more likely an
+        // ordinary visit to the lab.
         let is_meant =
             |at: &usize| self.is_own_tab || !matches!(sheet.items[*at].kind, Kind::Chapter(_));
         self.shown = found.filter(is_meant);
@@ -130,7 +137,8 @@ impl Bar {
         }
     }
 
-    /// Saves the session's answer to its item. Returns whether there is one.
+    /// Saves the answer to the current item if the student has solved it or reached its end.
+    /// Returns whether an answer was saved.
     fn record(&mut self, ctx: &Context<Self>) -> bool {
         let (Some(sheet), Some(at)) = (&self.sheet, self.shown) else { return false };
         let Props { context, session } = ctx.props();
@@ -142,8 +150,8 @@ impl Bar {
         true
     }
 
-    /// Returns the `href` for the item at this index. An item with instructions opens in the
-    /// worksheet, where they can be read.
+    /// Returns the `href` for the item at index `at`. It leads to the worksheet if the item has no
+    /// link into the lab, or if it has instructions, which only the worksheet displays.
     fn target(&self, sheet: &Worksheet, at: usize) -> String {
         let link = lab_link(sheet, &self.work, at).filter(|_| sheet.items[at].text.is_empty());
         link.map_or_else(|| self.home.clone(), |link| href(&link))

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Turns an error of the library into a sentence.
+/// Turns an error message from the library into a sentence, with a capital letter and a period.
 pub fn sentence(why: &str) -> String {
     format!("{}.", capital(why))
 }
@@ -24,7 +24,7 @@ pub fn url(link: &str) -> String {
     format!("{}#{link}", href.split('#').next().unwrap_or_default())
 }
 
-/// Returns the name of a text file, made of the letters and digits in `words`.
+/// Returns a `.txt` file name made of the letters and digits in `words`, joined by hyphens.
 pub fn file_name(words: &str) -> String {
     let words = words.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     let name: String =
@@ -40,17 +40,18 @@ pub fn focus(css: &str) {
     }
 }
 
-/// Adapts a callback for the text of an `<input>`.
+/// Turns a callback that takes text into an `oninput` handler for an `<input>`.
 pub fn on_line(set: &Callback<String>) -> Callback<InputEvent> {
     set.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value())
 }
 
-/// Adapts a callback for the text of a `<textarea>`.
+/// Turns a callback that takes text into an `oninput` handler for a `<textarea>`.
 pub fn on_lines(set: &Callback<String>) -> Callback<InputEvent> {
     set.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value())
 }
 
-/// A labeled field for one line. Fields have no `maxlength`, which would cut pasted text silently.
+/// A labeled single-line text field. It has no `maxlength`, because that would silently truncate
+/// pasted text.
 pub fn line(label: &'static str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
     html! {
         <label class="labeled">{ label }
@@ -75,7 +76,7 @@ pub fn written(text: &str) -> Html {
     html! { if !text.is_empty() { <p class="written" dir="auto">{ text }</p> } }
 }
 
-/// A warning with `advice`, if the browser does not store what is typed.
+/// A warning that ends with `advice`, shown only if saving to the browser's storage has failed.
 pub fn storage_warning(advice: &'static str) -> Html {
     html! {
         if storage::is_failing() {
@@ -92,7 +93,7 @@ pub struct CopyProps {
     pub label: &'static str,
     /// The URL to copy, or `None` while there is none.
     pub url: Option<String>,
-    /// The text after a successful copy.
+    /// The status message to show after a successful copy.
     pub copied: &'static str,
     /// Called on each click, whether or not there is a URL.
     #[prop_or_default]
@@ -101,7 +102,8 @@ pub struct CopyProps {
     pub children: Html,
 }
 
-/// A button that copies a URL. It then shows the URL, because a browser may have no clipboard.
+/// A button that copies a URL to the clipboard. After a click it also displays the URL, so that the
+/// user can copy it by hand if the clipboard is unavailable.
 #[component]
 pub fn CopyLink(props: &CopyProps) -> Html {
     let result = use_state(|| None::<(String, bool)>);
@@ -114,7 +116,8 @@ pub fn CopyLink(props: &CopyProps) -> Html {
         }
     };
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
-    // After an edit, the copied link is out of date.
+    // Ignore the result if the URL has changed since it was copied, because the copy is out of
+    // date.
     let current = result.as_ref().filter(|(url, _)| Some(url) == props.url.as_ref());
     html! {
         <>

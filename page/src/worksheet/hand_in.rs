@@ -1,4 +1,5 @@
-//! The end of the student's view: what is still open, and the hand-in as a link or a file.
+//! The last section of the student's view. It lists the unanswered items, and lets the student copy
+//! the hand-in (a link that holds all answers) or save it as a file.
 
 use super::controls::{CopyLink, file_name, focus, sentence, url};
 use super::student::card;

@@ -1,5 +1,6 @@
-//! Worksheets: the lecturer's builder, the student's view, and the bar that accompanies an item in
-//! the lab. A release build has them in a chunk of their own.
+//! The worksheet views: the lecturer's builder, the student's view, the review of a hand-in, and
+//! the bar above the lab while a student works on an item. In a release build they form a separate
+//! wasm chunk.
 //!
 //! ```text
 //! #/worksheet                   builder
@@ -31,9 +32,9 @@ use yew::prelude::*;
 /// A view in this chunk.
 #[derive(Clone, PartialEq)]
 pub enum View {
-    /// The page at this link.
+    /// The full page for this link: the builder, a worksheet or a hand-in.
     Page(Link),
-    /// The bar above this session.
+    /// The worksheet bar, shown above the lab with this session.
     Bar(Rc<Session>),
 }
 
@@ -50,8 +51,8 @@ fn inside(context: &AppContext, view: &View) -> Html {
     }
 }
 
-/// Adds this chunk's styles to the document. A linked file would be part of every first visit, and
-/// the content security policy forbids a `<style>` element.
+/// Adds this chunk's styles to the document as a constructed style sheet. A linked CSS file would
+/// be downloaded on every first visit, and the content security policy forbids a `<style>` element.
 fn adopt_styles() {
     let (Ok(sheet), Some(document)) = (CssStyleSheet::new(), crate::browser::window().document())
     else {
@@ -71,7 +72,8 @@ struct RouteProps {
 /// The builder, a worksheet or a hand-in, depending on the address.
 #[component]
 fn Route(RouteProps { context, link }: &RouteProps) -> Html {
-    // The parsed link has lost the order of its fields, so read the address itself.
+    // The order of a worksheet's fields matters, but `Link` does not preserve it. So read the URL's
+    // fragment directly.
     let address = use_memo(link.clone(), |_| hash());
     let key = address.as_str();
     let shown = if Submission::is_link(key) {
@@ -102,7 +104,8 @@ pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// Loads the bar only if the reader is working on a worksheet, so that others never download it.
+/// Loads the bar only if the user is working on a worksheet, so that other visitors never download
+/// its chunk.
 #[component]
 pub fn BarIfActive(Props { session }: &Props) -> Html {
     let is_active = *use_state(storage::has_active);

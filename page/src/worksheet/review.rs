@@ -1,4 +1,5 @@
-//! An opened hand-in: one student's answers, next to the questions if this browser knows them.
+//! The read-only view of a hand-in, which shows one student's answers. It also shows the questions
+//! if the worksheet is stored in this browser.
 
 use super::controls::written;
 use super::storage;

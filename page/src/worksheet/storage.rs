@@ -1,7 +1,7 @@
-//! Saves drafts and answers in the browser as they are typed.
+//! Saves the lecturer's draft and the student's answers in the browser's storage after every edit.
 //!
-//! If the browser blocks storage or it is full, values stay in memory until the page is reloaded,
-//! and [`is_failing`] tells the views to say so.
+//! If storage is blocked or full, the values are kept in memory, where a reload loses them.
+//! [`is_failing`] then returns `true`, and the views show a warning.
 
 use crate::browser::window;
 use patternscope::worksheet::{Submission, Worksheet};
@@ -16,22 +16,23 @@ thread_local! {
     static UNSAVED: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// A stored text.
+/// A key in the browser's storage, under which one string is stored.
 #[derive(Copy, Clone)]
 pub enum Slot<'s> {
-    /// The builder's worksheet, as a file.
+    /// The builder's worksheet, in the worksheet file format.
     Draft,
-    /// The draft before it was last replaced or lost an item.
+    /// A backup of the draft for undo, made before the draft is replaced or an item is removed.
     PreviousDraft,
-    /// The fingerprint with which the draft was last handed out.
+    /// The fingerprint that the draft had when it was last handed out.
     HandedOut,
     /// The link of the opened worksheet with this fingerprint.
     Sheet(&'s str),
-    /// The answers to the worksheet with this fingerprint, as a hand-in.
+    /// The student's answers to the worksheet with this fingerprint, encoded as a hand-in link.
     Answers(&'s str),
     /// The fingerprint of the worksheet that was opened last in any tab.
     Latest,
-    /// The fingerprint of this tab's worksheet, and the item that was opened last.
+    /// The fingerprint of this tab's worksheet, and the index of the item that was opened last.
+    /// This is the only slot in `sessionStorage`, which each tab has for itself.
     Tab,
 }
 
@@ -57,7 +58,7 @@ impl Slot<'_> {
         storage.ok().flatten()
     }
 
-    /// Returns the text, unless it is empty.
+    /// Returns the stored text, or `None` if it is missing or empty.
     pub fn get(self) -> Option<String> {
         let key = self.key();
         let unsaved = UNSAVED.with_borrow(|all| all.iter().find(|(it, _)| *it == key).cloned());
@@ -82,7 +83,8 @@ impl Slot<'_> {
     }
 }
 
-/// Whether a reload would lose something.
+/// Whether some value could not be written to the browser's storage, so that a reload would lose
+/// it.
 pub fn is_failing() -> bool {
     UNSAVED.with_borrow(|all| !all.is_empty())
 }
@@ -104,14 +106,16 @@ pub fn work(sheet: &Worksheet) -> Submission {
     saved.filter(|work| work.is_for(sheet)).unwrap_or_else(|| Submission::new(sheet))
 }
 
-/// Edits the saved work. It is read again first, because another tab may have added to it.
+/// Applies `change` to the saved work. The work is reloaded from storage first, because another tab
+/// may have added answers.
 pub fn change_work(sheet: &Worksheet, change: impl FnOnce(&mut Submission)) {
     let mut work = work(sheet);
     change(&mut work);
     Slot::Answers(&work.worksheet).set(&work.to_link());
 }
 
-/// Makes `sheet` the worksheet that the bar follows, at this item.
+/// Makes `sheet` the active worksheet, which the bar above the lab shows. `item` is the index of
+/// the current item.
 pub fn activate(sheet: &Worksheet, item: Option<usize>) {
     let fingerprint = sheet.fingerprint();
     Slot::Sheet(&fingerprint).set(&sheet.to_link());
@@ -120,18 +124,18 @@ pub fn activate(sheet: &Worksheet, item: Option<usize>) {
     Slot::Tab.set(&format!("{fingerprint} {item}"));
 }
 
-/// Stops following a worksheet. The answers stay.
+/// Clears the active worksheet, so that the bar no longer appears. Saved answers are kept.
 pub fn deactivate() {
     Slot::Latest.set("");
     Slot::Tab.set("");
 }
 
-/// Whether any tab is following a worksheet.
+/// Whether this tab or any other has an active worksheet.
 pub fn has_active() -> bool {
     Slot::Tab.get().is_some() || Slot::Latest.get().is_some()
 }
 
-/// Returns the fingerprint of this tab's worksheet, and the item that was opened last.
+/// Returns the fingerprint of this tab's worksheet, and the index of the item that was opened last.
 pub fn tab() -> Option<(String, Option<usize>)> {
     let text = Slot::Tab.get()?;
     let (fingerprint, item) = text.split_once(' ')?;

@@ -25,9 +25,9 @@ pub enum Msg {
     Id(String),
     Name(String),
     Answer(usize, Answer),
-    /// The student is leaving for this item in the lab.
+    /// The student clicked the link that opens the item at this index in the lab.
     Open(usize),
-    /// The student has tried something that needs the ID.
+    /// The student tried to open a per-student exercise or to hand in, without a valid student ID.
     NeedId,
     /// Delete the ID, the name and all answers.
     Clear,
@@ -37,9 +37,10 @@ pub enum Msg {
 
 /// The student's view.
 pub struct Student {
-    /// The work as typed. The saved copy has its texts trimmed.
+    /// The work exactly as the student entered it. The copy in storage differs, because its texts
+    /// are trimmed.
     work: Submission,
-    /// For each item, why it cannot be opened in this version of the lab.
+    /// For each item, the reason why this version of the lab cannot open it, or `None` if it can.
     unknown: Vec<Option<String>>,
     /// Whether to report an empty ID.
     needs_id: bool,
@@ -48,8 +49,8 @@ pub struct Student {
     _watcher: Watcher,
 }
 
-/// Returns the link that opens `item`: the student's solution if there is one. Returns `None` for a
-/// question, and for a per-student exercise until the ID is valid.
+/// Returns the link that opens the item at index `at`, or the student's solution if there is one.
+/// Returns `None` for a question, and for a per-student exercise until the student ID is valid.
 pub fn lab_link(sheet: &Worksheet, work: &Submission, at: usize) -> Option<Link> {
     let item = sheet.items.get(at)?;
     match &work.answers[at] {
@@ -64,7 +65,7 @@ pub fn done(sheet: &Worksheet, work: &Submission) -> usize {
     (0..sheet.items.len()).filter(|at| work.has_answered(sheet, *at)).count()
 }
 
-/// Returns the selector of an item's card.
+/// Returns the CSS selector of the card of the item at index `at`.
 pub fn card(at: usize) -> String {
     format!("[data-item='{}']", at + 1)
 }
@@ -207,7 +208,8 @@ impl Student {
         }
     }
 
-    /// The button that opens a chapter, run or exercise, and the state of that item.
+    /// The button that opens a chapter, run or exercise in the lab. Next to it is the "seen"
+    /// checkbox of a chapter or run, or a warning if a saved solution does not count.
     fn opener(
         &self,
         ctx: &Context<Self>,
@@ -259,7 +261,7 @@ impl Student {
     }
 }
 
-/// Returns the kind of `item` and its points.
+/// Returns a label with the kind of `item` and its points, such as "Exercise · 2 points".
 pub fn describe(item: &Item) -> String {
     match item.points {
         0 => item.kind.label().to_string(),

@@ -1,4 +1,5 @@
-//! Adds an item to the builder: a chapter or exercise from a list, a pasted link, or a question.
+//! The builder's panel for adding an item: a pattern's chapter or built-in exercise, a pasted link,
+//! or a new question.
 
 use crate::chunks::when_loaded;
 use crate::context::AppContext;
@@ -20,19 +21,19 @@ use yew::prelude::*;
 pub struct Props {
     pub context: AppContext,
     pub add: Callback<Item>,
-    /// Whether the worksheet has as many items as it can have.
+    /// Whether the worksheet has reached the maximum number of items.
     pub is_full: bool,
 }
 
 pub enum Msg {
-    /// Show the lists of this pattern.
+    /// List the chapters and exercises of the pattern with this name.
     Choose(String),
-    /// The engine of the chosen pattern has loaded, or failed to.
+    /// Loading the named pattern's engine has finished. The flag is `true` on success.
     Listed(String, bool),
     Type(String),
-    /// Add the typed link.
+    /// Add an item for the link in the text field.
     Submit,
-    /// The engine for this typed link has loaded, or failed to.
+    /// Loading the engine for this submitted link has finished. The flag is `true` on success.
     Check(Box<Link>, bool),
 }
 

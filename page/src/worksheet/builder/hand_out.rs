@@ -1,4 +1,5 @@
-//! Hands the builder's worksheet out: the students' link, a preview, and the lecturer's file.
+//! The builder's panel for distributing a worksheet: it offers the students' link, a preview, and
+//! the lecturer's file with the answer keys.
 
 use crate::save::save_text;
 use crate::worksheet::controls::{CopyLink, file_name, sentence, url};
@@ -8,18 +9,20 @@ use yew::prelude::*;
 
 /// Maximum number of problems that are listed. Each item also shows its own.
 const PROBLEMS_SHOWN: usize = 4;
-/// The length above which mail and chat software tends to cut a link off.
+/// The length in characters above which mail and chat software tends to truncate a link.
 const LONG_LINK: usize = 8_000;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub sheet: Worksheet,
     pub problems: Vec<Problem>,
-    /// Whether to list the problems.
+    /// Whether to list the problems. `false` for a new worksheet, until the lecturer asks for its
+    /// link.
     pub is_checked: bool,
-    /// The fingerprint with which the worksheet was last handed out.
+    /// The fingerprint that the worksheet had when it was last handed out. If it has changed since,
+    /// the panel shows a warning.
     pub handed_out: Option<String>,
-    /// Called when the lecturer asks for the link, whether or not there is one.
+    /// Called when the lecturer asks for the link, even if problems prevent making one.
     pub notify: Callback<()>,
 }
 

@@ -12,12 +12,12 @@ use patternscope::worksheet::{Item, Kind, Problem};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Returns the selector of the control called `name` in the item at this index.
+/// Returns the CSS selector of the control whose `data-test` is `name`, in the item at index `at`.
 pub fn selector(at: usize, name: &str) -> String {
     format!("{} [data-test={name}]", card(at))
 }
 
-/// An item, and the way to change it.
+/// The item being edited, with its index and the callback that sends edits to the builder.
 struct Editor<'e> {
     at: usize,
     item: &'e Item,
@@ -35,7 +35,8 @@ impl Editor<'_> {
         })
     }
 
-    /// Returns a callback that applies `change` to the options and the key of a question.
+    /// Returns a callback that applies `change` to a multiple-choice question's options and to the
+    /// index of its right option.
     fn on_options<T: 'static>(
         &self,
         change: impl Fn(&mut Vec<String>, &mut Option<usize>, T) + 'static,
@@ -67,7 +68,8 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
     };
     let up: fn(usize) -> Msg = |at| Msg::Move(at, at - 1);
     let down: fn(usize) -> Msg = |at| Msg::Move(at, at + 1);
-    // A question that is still being written is only reported if it is over a limit.
+    // While the item's form is open, the lecturer is probably still writing. So missing texts are
+    // not reported until `is_checked` is set, but other problems are.
     let is_due = |problem: &&Problem| {
         problem.item == Some(at) && (builder.is_checked || !is_open || !problem.is_omission())
     };
@@ -133,7 +135,8 @@ fn form(editor: &Editor<'_>, listed: Option<&Listed>) -> Html {
 }
 
 fn points(editor: &Editor<'_>) -> Html {
-    // Read on `change`, so that the field may be empty while a number is typed.
+    // Use the `change` event instead of `input`, so that the field may be empty while the lecturer
+    // enters a number.
     let onchange = editor.on(|item, event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         item.points = typed.parse().unwrap_or(item.points);
@@ -198,7 +201,7 @@ fn choices(editor: &Editor<'_>, options: &[String], key: Option<usize>) -> Html 
     let add = editor.on_options(move |options, _, _: MouseEvent| {
         options.push(String::new());
         let css = format!("{} .option-row:last-of-type .text", card(item));
-        // The field exists after the next render.
+        // The new option's field exists only after the next render, so focus it later.
         gloo_timers::callback::Timeout::new(0, move || focus(&css)).forget();
     });
     html! {

@@ -1,4 +1,5 @@
-//! The lecturer's builder. Its worksheet is saved as a draft after every edit.
+//! The worksheet builder, in which a lecturer composes a worksheet. The worksheet is saved in the
+//! browser as a draft after every edit.
 
 mod add;
 mod hand_out;
@@ -26,13 +27,13 @@ pub enum Msg {
     /// Swap the item at the first index with the one at the second.
     Move(usize, usize),
     Remove(usize),
-    /// Replace the draft, and report this text.
+    /// Replace the draft with this worksheet, and show this status message.
     Replace(Worksheet, String),
     /// Swap the draft with the previous one.
     Undo,
     /// The lecturer is handing the worksheet out, or trying to.
     HandOut,
-    /// Another tab has changed the storage.
+    /// Another tab has changed the browser's storage, so the draft may have changed.
     Reload,
 }
 
@@ -43,9 +44,11 @@ pub struct Builder {
     listing: Catalog,
     /// The item whose form is open.
     expanded: Option<usize>,
-    /// The result of the last change to the list.
+    /// A status message about the last change to the items, such as "Added item 3."
     status: String,
-    /// Whether to show what is missing. A new worksheet does not greet its author with errors.
+    /// Whether to report everything that is missing. It starts as `false`, so that a new worksheet
+    /// shows no errors, and is set when the lecturer tries to hand it out or opens a worksheet that
+    /// has items.
     is_checked: bool,
     /// The selector of the element to focus after the next render.
     focus: Option<String>,
@@ -58,7 +61,8 @@ impl Component for Builder {
 
     fn create(ctx: &Context<Self>) -> Builder {
         set_title(&format!("{} · patternscope", Page::WORKSHEET.title()));
-        // Runs that the lecturer prepares from here are not part of a preview.
+        // End any preview of the worksheet. Otherwise the student's bar would appear above the runs
+        // that the lecturer opens next to prepare items.
         storage::deactivate();
         Builder {
             sheet: storage::draft(),
@@ -176,7 +180,8 @@ impl Builder {
             return;
         }
         self.status = format!("Added item {}.", at + 1);
-        // An item from a list is complete, so the focus stays in the list for the next one.
+        // Only an item without a title needs its form opened. A chapter or built-in exercise is
+        // already complete, so the focus stays on its button, ready for adding the next one.
         self.expanded = item.title.is_empty().then_some(at);
         self.focus = self.expanded.map(|at| item::selector(at, "item-title"));
         self.sheet.items.push(item);
@@ -186,7 +191,8 @@ impl Builder {
         self.sheet.items.swap(from, to);
         self.expanded = self.expanded.filter(|at| *at == from).map(|_| to);
         self.status = format!("Item {} is now item {}.", from + 1, to + 1);
-        // At either end of the list, the button that was pressed is disabled.
+        // Keep the focus on the arrow button that was pressed. At either end of the list that
+        // button becomes disabled, so focus the opposite one.
         let is_last = to + 1 == self.sheet.items.len();
         let button = if is_last || to < from && to > 0 { "move-up" } else { "move-down" };
         self.focus = Some(item::selector(to, button));
@@ -203,7 +209,8 @@ impl Builder {
     fn replace(&mut self, sheet: Worksheet, status: String) {
         self.focus = Some("#items".to_string());
         if sheet.to_link() == self.sheet.to_link() && sheet == sheet.without_keys() {
-            // Opening the students' link would only drop the draft's keys.
+            // `sheet` is the current draft without answer keys, as when the lecturer opens the
+            // students' link. Replacing the draft could only lose its keys.
             self.status = "This worksheet is already open.".to_string();
             return;
         }
@@ -223,7 +230,7 @@ impl Builder {
         self.focus = Some("#items".to_string());
     }
 
-    /// Saves the draft before a change that discards text.
+    /// Backs up the draft for undo, before a change that discards text. Also closes the open form.
     fn keep_previous(&mut self) {
         if self.sheet != Worksheet::default() {
             Slot::PreviousDraft.set(&self.sheet.to_file());

@@ -1,4 +1,5 @@
-//! Opens another worksheet in the builder: a ready one, a file, a link or an empty one.
+//! The builder's panel for replacing the draft with another worksheet: a built-in ("ready") one,
+//! one from a file or link, or an empty one.
 
 use crate::browser::read_file;
 use crate::worksheet::controls::{line, sentence};
@@ -11,12 +12,12 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Replaces the draft with a worksheet, and reports a text.
+    /// Replaces the draft with the given worksheet, and shows the given status message.
     pub open: Callback<(Worksheet, String)>,
 }
 
 pub enum Msg {
-    /// Select the ready worksheet at this index.
+    /// Select the built-in worksheet at this index.
     Select(usize),
     OpenReady,
     Type(String),
@@ -122,7 +123,8 @@ impl Component for Open {
 fn read_chosen(event: &Event, notify: &Callback<Result<String, String>>) {
     let field: HtmlInputElement = event.target_unchecked_into();
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
-    // Otherwise the same file could not be chosen again after it was edited.
+    // Clear the input. Otherwise choosing the same file again, after editing it, would fire no
+    // event.
     field.set_value("");
     let notify = notify.clone();
     match check_file_size(file.size() as usize) {

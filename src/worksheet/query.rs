@@ -3,7 +3,7 @@
 //!
 //! ```text
 //! /worksheet?v=1&title=Quorums&choice=How+many%3F&option=2&option=3&end=5c1d09aa
-//! /worksheet?hand-in=1&sheet=77e0b2c4&id=s123&name=Ada&chose=2&end=1
+//! /worksheet?hand-in=1&sheet=77e0b2c4&id=s123&name=Ada&chose=2&end=01
 //! ```
 //!
 //! The first field gives the format version, and its name tells a worksheet from a hand-in. The

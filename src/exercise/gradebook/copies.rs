@@ -3,10 +3,10 @@
 //! Equal solutions alone prove little: most exercises have one obvious solution, and the page
 //! offers everyone the same times for their interventions. Two kinds of evidence count:
 //!
-//! - **Shared choices.** A choice is a setting, an intervention, or its time or duration. Each one
-//!   that two solutions share is worth some bits of evidence (n bits stand for a chance of 1 in
-//!   2^n). The number depends on the choice's [`Origin`], and is lower if other students make the
-//!   same choice. A larger class has more coincidences, so a match needs more bits.
+//! - **Shared choices.** A choice is a setting, an intervention, or an intervention's time or
+//!   duration. A shared choice is scored in bits: n bits mean a 1 in 2^n chance of coincidence. The
+//!   score depends on the choice's [`Origin`], and is lower if other students make the same choice.
+//!   A larger class has more coincidences, so a match needs more bits.
 //! - **A nudge.** The solutions are equal, except that one has a tiny change to a time or duration,
 //!   such as 40.001 ms for 40 ms.
 //!
@@ -81,8 +81,8 @@ struct Group {
     students: SortedSet<usize>,
 }
 
-/// All hand-ins for one exercise. They are compared by their features. A feature is a numbered set
-/// of choices that have the same subject and nearly the same value.
+/// All hand-ins for one exercise, compared by their features. Nearly equal choices, such as
+/// crashing A at 40 ms and at 40.001 ms, count as one feature. Each feature has a number.
 struct Class<'c> {
     hand_ins: &'c [(usize, &'c Solution)],
     /// For each hand-in, its choices with their feature numbers, sorted by feature number.
@@ -120,10 +120,9 @@ impl<'c> Class<'c> {
         self.choices[at].iter().any(|(_, choice)| choice.origin == Origin::Arbitrary)
     }
 
-    /// Whether the groups share at least three quarters of their features. If the group with fewer
-    /// features solves the exercise, the share is taken of its features, so that adding
-    /// interventions to a copy does not hide it. Otherwise it is taken of the larger group's
-    /// features.
+    /// Whether the groups share at least three quarters of their features. The denominator is the
+    /// smaller feature count if that group solves the exercise, so padding a copy with
+    /// interventions does not hide it. Otherwise it is the larger count.
     fn is_alike(&self, one: &Group, other: &Group) -> bool {
         let shared = one.features.iter().filter(|it| other.features.binary_search(it).is_ok());
         let is_smaller = one.features.len() < other.features.len();

@@ -235,9 +235,9 @@ const BETWEEN: &[&str] = &["like.S1.B", "sync.S1", "like.S2.C", "like.S1.D", "sy
 const UNLIKE: &[&str] = &["like.S1.B", "sync.S1", "unlike.S2.B", "sync.S2", "like.S1.B", "sync.S1"];
 const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "sync.S2"];
 
-/// The model checks. `holds` proves a guarantee by exhaustive search, and ends with the expected
-/// number of states. `breaks` finds a shortest counterexample, and ends with its expected number of
-/// steps.
+/// The model checks. `holds` proves a guarantee by exhaustive search, and `breaks` finds a shortest
+/// counterexample. The last argument is the expected number of states (`holds`) or steps
+/// (`breaks`).
 ///
 /// Gossip is off so that runs terminate. Commands keep their order, but each may happen at any
 /// time. The messages of a sync may arrive in any order, before or after later commands.

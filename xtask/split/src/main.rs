@@ -9,10 +9,10 @@
 //! ```
 //!
 //! A split point is a function that is imported and exported under names that
-//! `wasm_split_cli_support` recognizes (src/split.rs declares them). The splitter finds the
-//! functions and data that each split point needs from the relocations, which the linker keeps with
-//! `--emit-relocs`. All modules share the memory and the function table, and call each other
-//! through that table.
+//! `wasm_split_cli_support` recognizes (src/split.rs declares them). The linker keeps relocations
+//! (`--emit-relocs`), and the splitter follows them to find the functions and data that each split
+//! point needs. All modules share the memory and the function table, and call each other through
+//! that table.
 
 mod merge;
 
@@ -98,7 +98,7 @@ fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
 }
 
 /// Returns the modules that a shared piece is copied into. `users` are the split points that need
-/// the piece.
+/// the piece. `is_constant` is true if the piece has no mutable data.
 ///
 /// A piece that exactly one pattern shares with unrelated split points goes into both that
 /// pattern's module and `SEARCH`, so that no other pattern has to load it. A piece with mutable

@@ -35,12 +35,12 @@ const NAMES: &[(&str, Meaning)] = &[
     ("event text description log what action activity eventname", Meaning::Event),
     ("host node process service server hostname nodeid nid nodename hostid", Meaning::Host),
     ("pod podname instance instanceid replica replicaid serverid processid", Meaning::Host),
-    ("thread source container containername machine actor", Meaning::Host),
+    ("thread source container containername machine machinename actor", Meaning::Host),
     ("servicename app appname application component logger", Meaning::Host),
     ("from sender src producer name", Meaning::Host),
     ("clock vectorclock vclock vc vectortime", Meaning::Clock),
     ("time timestamp datetime ts when date t asctime eventtime logtime", Meaning::Time),
-    ("timegenerated realtimetimestamp timeunixnano sentat createdat", Meaning::Time),
+    ("timegenerated realtimetimestamp timeunixnano sentat createdat instant", Meaning::Time),
     ("messageid msgid correlationid mid", Meaning::Message),
     ("requestid reqid traceid xrequestid", Meaning::Request),
     ("to receiver recipient dst dest destination target consumer", Meaning::Receiver),
@@ -49,7 +49,8 @@ const NAMES: &[(&str, Meaning)] = &[
 /// Names of the event's text or, if another column has the text, possibly of a message ID.
 pub(super) const MESSAGE: [&str; 2] = ["message", "msg"];
 /// Names of the event's text that count only if no other name does.
-const WEAK_EVENTS: &str = "body content line payload type eventtype operation op method command";
+const WEAK_EVENTS: &str = "renderedmessage mt messagetemplate body content line payload type \
+    eventtype request operation op method command";
 pub(super) const SENDERS: [&str; 5] = ["from", "sender", "src", "source", "producer"];
 pub(super) const RECEIVERS: [&str; 6] =
     ["to", "receiver", "recipient", "dst", "dest", "destination"];
@@ -105,6 +106,7 @@ impl Columns {
         if columns.is_called(Meaning::Message, &MESSAGE) && !columns.has_ids(&sample) {
             columns.choose(Meaning::Message, None);
         }
+        columns.check_journal(notes);
         // Of all sources of arrows, only the most exact one is used.
         if columns.has_any(&[Meaning::Clock]) || !columns.is_called(Meaning::Host, &SENDERS) {
             columns.choose(Meaning::Receiver, None);
@@ -142,6 +144,17 @@ impl Columns {
         }
     }
 
+    /// Ignores the `MESSAGE_ID` of systemd's journal.
+    fn check_journal(&mut self, notes: &mut Notes) {
+        let has = |name: &str| self.names.iter().any(|it| it == name);
+        if self.place(Meaning::Message).is_some_and(|at| self.names[at] == "MESSAGE_ID")
+            && ["__REALTIME_TIMESTAMP", "__CURSOR", "_HOSTNAME"].into_iter().any(has)
+        {
+            self.choose(Meaning::Message, None);
+            notes.general("In a journal, “MESSAGE_ID” is a type of event, so it gives no arrows.");
+        }
+    }
+
     /// Finds the time by its contents, if the names give none or only one half of it.
     async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let named = self.with(Meaning::Time);
@@ -171,15 +184,25 @@ impl Columns {
             }
         }
         let find = |shape: &Shape| candidates.iter().find(|it| it.0 == *shape).copied();
+        let mut is_found = false;
         while let Some((shape, at)) = wanted.iter().find_map(find) {
             if matches!(shape, Shape::DateAndTime | Shape::Epoch) {
                 self.choose(Meaning::Time, None);
             }
             self.meanings[at] = Meaning::Time;
-            let name = short(&self.names[at]);
-            notes.general(format!("The column “{name}” holds times, so events are ordered by it."));
+            is_found = true;
             let lacks_date = shape == Shape::TimeOfDay && shapes.is_empty();
             wanted = if lacks_date { vec![Shape::Date] } else { Vec::new() };
+        }
+        let name = |at: &usize| short(&self.names[*at]);
+        match &self.with(Meaning::Time).iter().map(name).collect::<Vec<String>>()[..] {
+            _ if !is_found => {}
+            [name] => notes
+                .general(format!("The column “{name}” holds times, so events are ordered by it.")),
+            names => notes.general(format!(
+                "The columns “{}” together give the time, so events are ordered by them.",
+                names.join("” and “")
+            )),
         }
     }
 
@@ -218,7 +241,11 @@ impl Columns {
             is_full && !is_level(at) && (2..sample.0.len()).contains(&sample.distinct(*at))
         };
         let mut free = self.with(Meaning::Other);
-        let event = free.iter().copied().max_by_key(letters);
+        let varying: Vec<usize> =
+            free.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
+        // A constant column says nothing, so it is the event only if there would otherwise be none.
+        let has_choice = varying.len() > usize::from(self.place(Meaning::Host).is_none());
+        let event = if has_choice { &varying } else { &free }.iter().copied().max_by_key(letters);
         let event = event.filter(|_| self.place(Meaning::Event).is_none());
         free.retain(|at| Some(*at) != event);
         let host = free

@@ -5,10 +5,11 @@ use super::draft::Draft;
 use super::drawing::Drawing;
 use super::entry::{Entry, is_blank, short};
 use super::hosts::Hosts;
-use super::messages::{self, Key};
+use super::mentions::Key;
+use super::messages;
 use super::notes::{Note, Notes};
 use super::slices::yield_now;
-use super::{order, positions, times};
+use super::{order, positions, receivers, times};
 use crate::lesson::many;
 use crate::run::Trace;
 use crate::run::imported::Recorded;
@@ -106,12 +107,20 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
     if let Some(times) = times.as_ref().filter(|_| !has_clocks) {
         sort_lanes(&mut partial.lanes, times, &entries, &mut notes);
     }
+    if !has_clocks && entries.len() > 1 && entries.iter().all(|it| is_blank(&it.when)) {
+        notes.general("No times were found, so the order comes from the log's lines and arrows.");
+    }
     let by_file: Vec<i64> = (0..entries.len() as i64).collect();
     let chronology = times.as_ref().unwrap_or(&by_file);
     let has_ids = entries.iter().any(|it| !it.message.is_empty() || !it.request.is_empty());
     let is_connected = has_clocks || has_ids || has_all_edges || !edges.is_empty();
     let key = if is_connected { Key::Id } else { Key::Content };
-    let pairs = messages::pair(&entries, &hosts, chronology, key, &mut notes).await;
+    let mut pairs = messages::pair(&entries, &hosts, chronology, key, &mut notes).await;
+    if !has_clocks && pairs.edges.is_empty() {
+        pairs.unreceived.extend(receivers::lost_sends(&entries).await);
+    }
+    sort_by_key(&mut pairs.unreceived, |at| *at);
+    pairs.unreceived.dedup();
     partial.edges.extend(edges.into_iter().chain(pairs.edges));
     yield_now().await;
     if !has_clocks {
@@ -247,8 +256,8 @@ fn report_skew(entries: &[Entry], hosts: &Hosts, edges: &[Edge], times: &[i64], 
         let (from, to) = (&entries[edge.from as usize], &entries[edge.to as usize]);
         notes.remark("skew", to.line, || {
             format!(
-                "{} received this {} before {} sent it ({}), so their clocks differ by at least \
-                 that much.",
+                "{} received this {} before {} sent it ({}), according to the times. Their clocks \
+                 may differ.",
                 short(&to.host),
                 Span(early(edge).unsigned_abs().div_ceil(1_000)),
                 short(&from.host),

@@ -2,6 +2,7 @@
 
 use super::expression::{Expressions, Search};
 use super::formats::{self, Guess, Parsed};
+use super::lanes::Origin;
 use super::notes::Notes;
 use super::reading::Merger;
 use super::slices::block_on;
@@ -56,7 +57,7 @@ fn read(
             parsed => {
                 let mut merger = Merger::default();
                 merger.notes = notes;
-                merger.add(parsed, None, 0).await;
+                merger.add(parsed, Origin::Text, 0).await;
                 merger.finish(columns).await.map(Input::Log)
             }
         }

@@ -4,37 +4,18 @@
 //! order of the events leaves a single choice.
 
 use super::clocks::{Edge, EdgeKind};
-use super::columns::{RECEIVERS, SENDERS, leaf};
 use super::entry::{Entry, short};
 use super::hosts::Hosts;
+use super::mentions::{Key, Mention, mention, refine};
 use super::notes::Notes;
+use super::receivers::TO_ITSELF;
 use super::slices::{checkpoint, yield_now};
-use super::words::{Role, is_in, prefix, role, role_of_word, words};
+use super::words::Role;
 use crate::lesson::many;
 use crate::sim::sorted::{sort_by, sort_by_key};
-use std::borrow::Cow;
 
 /// Most sends with one ID that are compared with each receipt.
 const SENDS_MAX: usize = 64;
-
-/// An event that mentions a message.
-struct Mention<'e> {
-    entry: u32,
-    host: u32,
-    /// The message's ID, or its content.
-    key: Cow<'e, str>,
-    role: Role,
-    /// The receiver of a send or the sender of a receipt, if the event names it.
-    peer: Option<u32>,
-}
-
-impl Mention<'_> {
-    fn can_reach(&self, receipt: &Mention<'_>) -> bool {
-        self.host != receipt.host
-            && self.peer.is_none_or(|to| to == receipt.host)
-            && receipt.peer.is_none_or(|from| from == self.host)
-    }
-}
 
 /// The result of pairing.
 #[derive(Default)]
@@ -46,18 +27,18 @@ pub(super) struct Pairs {
     unsent: Vec<u32>,
     /// Events without an arrow, because several pairings are possible.
     ambiguous: Vec<u32>,
+    /// Receipts that name another kind of message than the only send that fits.
+    mismatched: Vec<u32>,
+    /// Events that share an ID and their text with another host's event, and state no direction.
+    alike: Vec<u32>,
+    /// Receipts of messages from a host to itself.
+    local: Vec<u32>,
+    /// Whether the key that is being paired has several sends.
+    is_reused: bool,
     /// Number of arrows whose direction no word states.
     undirected: usize,
     /// Number of arrows that depend on the order of messages with the same key.
     by_order: usize,
-}
-
-/// The basis for pairing.
-#[derive(Copy, Clone, PartialEq, Eq)]
-pub(super) enum Key {
-    Id,
-    /// The sender, the receiver and the message's other fields or words.
-    Content,
 }
 
 /// Pairs the sends and receipts in `entries`, whose chronological order is given by `times`.
@@ -68,15 +49,24 @@ pub(super) async fn pair(
     key: Key,
     notes: &mut Notes,
 ) -> Pairs {
-    let mut mentions = Vec::new();
+    let (mut mentions, mut pairs) = (Vec::new(), Pairs::default());
     for at in 0..entries.len() {
         checkpoint(at).await;
-        mentions.extend(mention(entries, hosts, at, key));
+        match mention(entries, hosts, at, key) {
+            Some(it) if it.peer == Some(it.host) => {
+                pairs.local.extend((it.role == Role::Receive).then_some(it.entry));
+            }
+            other => mentions.extend(other),
+        }
     }
     sort_by_key(&mut mentions, |it| times[it.entry as usize]);
     yield_now().await;
     sort_by(&mut mentions, |a, b| a.key.cmp(&b.key));
-    let mut pairs = Pairs::default();
+    for (at, group) in mentions.chunk_by_mut(|a, b| a.key == b.key).enumerate() {
+        checkpoint(at).await;
+        refine(group);
+    }
+    mentions.retain(|it| it.role != Role::Neither);
     for (at, group) in mentions.chunk_by(|a, b| a.key == b.key).enumerate() {
         checkpoint(at).await;
         pairs.add_group(group);
@@ -95,70 +85,28 @@ pub(super) async fn pair(
     pairs
 }
 
-fn mention<'e>(entries: &'e [Entry], hosts: &Hosts, at: usize, key: Key) -> Option<Mention<'e>> {
-    let (entry, host) = (&entries[at], hosts.of[at]);
-    if key == Key::Id && entry.message.is_empty() {
-        return None;
-    }
-    let role = role(entry);
-    let address = match role {
-        Role::Send => address(entry, &RECEIVERS, "to"),
-        Role::Receive => address(entry, &SENDERS, "from"),
-        Role::Neither => return None,
-        Role::Unknown => None,
-    };
-    let peer = address.and_then(|(_, name)| hosts.find(entries, name));
-    let key = match key {
-        Key::Id => Cow::Borrowed(entry.message.as_str()),
-        Key::Content => Cow::Owned(content(entry, peer.and(address)?)),
-    };
-    // A message from a host to itself has no arrow.
-    (peer != Some(host)).then_some(Mention { entry: at as u32, host, key, role, peer })
-}
-
-/// Returns the field that names the other end of a message, and its value. Falls back to the word
-/// after `preposition` in the text.
-fn address<'e>(entry: &'e Entry, names: &[&str], preposition: &str) -> Option<(&'e str, &'e str)> {
-    let field = entry.fields.iter().find(|(name, _)| names.contains(&leaf(name).as_str()));
-    field.map(|(name, value)| (name.as_str(), value.as_str())).or_else(|| {
-        let mut rest = prefix(&entry.text).split(' ').skip_while(|word| *word != preposition);
-        Some(("", rest.nth(1)?.trim_matches(|c: char| !c.is_alphanumeric())))
-    })
-}
-
-/// Returns the part of an event that both ends of a message log alike.
-fn content(entry: &Entry, (field, peer): (&str, &str)) -> String {
-    let parent = field.rfind('.').map(|at| &field[..=at]);
-    let is_content = |name: &str| match parent {
-        Some(parent) => name.starts_with(parent),
-        None => is_in(&leaf(name), "type msgtype messagetype message msg payload body seq term"),
-    };
-    let is_address = |name: &str| SENDERS.contains(&name) || RECEIVERS.contains(&name);
-    let mut parts: Vec<String> = (entry.fields.iter())
-        .filter(|(name, _)| is_content(name) && !is_address(&leaf(name)))
-        .filter(|(_, value)| parent.is_some() || role_of_word(value) == Role::Unknown)
-        .map(|(name, value)| format!("{name}={value}"))
-        .collect();
-    sort_by(&mut parts, Ord::cmp);
-    if parent.is_none() || parts.is_empty() {
-        let text = prefix(&entry.text).replace(&format!("to {peer}"), "");
-        let text = text.replace(&format!("from {peer}"), "");
-        let rest = words(&text).filter(|word| role_of_word(word) == Role::Unknown);
-        parts.extend(rest.map(str::to_lowercase));
-    }
-    parts.join("\n")
-}
-
 impl Pairs {
-    fn arrow(&mut self, send: &Mention<'_>, receipt: &Mention<'_>) {
+    /// Adds an arrow unless the texts speak against it, and returns whether it did.
+    fn arrow(&mut self, send: &Mention<'_>, receipt: &Mention<'_>) -> bool {
+        let is_undirected = send.role == Role::Unknown || receipt.role == Role::Unknown;
+        if is_undirected && send.role == receipt.role && send.text == receipt.text {
+            self.alike.push(receipt.entry);
+            return false;
+        }
+        if !is_undirected && (self.is_reused || receipt.is_ack()) && send.differs_from(receipt) {
+            self.mismatched.push(receipt.entry);
+            return false;
+        }
         self.edges.push(Edge { from: send.entry, to: receipt.entry, kind: EdgeKind::Message });
-        self.undirected += usize::from(send.role == Role::Unknown || receipt.role == Role::Unknown);
+        self.undirected += usize::from(is_undirected);
+        true
     }
 
     /// Pairs the events with one key, which are in chronological order.
     fn add_group(&mut self, group: &[Mention<'_>]) {
         let with = |role: Role| group.iter().filter(move |it| it.role == role);
         let (sends, receipts) = (with(Role::Send).count(), with(Role::Receive).count());
+        self.is_reused = sends > 1;
         if sends == 0 || receipts == 0 && with(Role::Unknown).any(|it| it.host != group[0].host) {
             return self.add_undirected(group);
         }
@@ -200,7 +148,7 @@ impl Pairs {
         };
         sort_by_key(&mut receipts, |it| it.host);
         receipts.dedup_by_key(|it| it.host);
-        receipts.into_iter().for_each(|receipt| self.arrow(send, receipt));
+        receipts.into_iter().for_each(|receipt| _ = self.arrow(send, receipt));
     }
 
     /// Pairs explicit sends and receipts that have the same key and may share a channel.
@@ -224,6 +172,8 @@ impl Pairs {
                 is_received[at] = true;
             } else if let Some(at) = sends.iter().position(|it| it.host == receipt.host) {
                 is_received[at] = true;
+                let is_other = receipt.is_ack() || sends[at].differs_from(receipt);
+                if is_other { &mut self.unsent } else { &mut self.local }.push(receipt.entry);
             } else {
                 self.unsent.push(receipt.entry);
             }
@@ -248,8 +198,7 @@ impl Pairs {
                         if send.can_reach(event) && !hosts.contains(&event.host) =>
                     {
                         hosts.push(event.host);
-                        self.arrow(send, event);
-                        self.by_order += 1;
+                        self.by_order += usize::from(self.arrow(send, event));
                         continue;
                     }
                     // A duplicate or clock skew would shift every later pair by one.
@@ -268,8 +217,7 @@ impl Pairs {
             last = (sends.len() == 1).then(|| (sends[0], vec![event.host]));
             for (send, receipt) in sends.drain(..).zip(receipts.drain(..)) {
                 if is_one_channel && send.can_reach(receipt) {
-                    self.arrow(send, receipt);
-                    self.by_order += 1;
+                    self.by_order += usize::from(self.arrow(send, receipt));
                 } else {
                     self.ambiguous.push(receipt.entry);
                 }
@@ -298,6 +246,12 @@ impl Pairs {
         }
         for (events, problem) in [
             (&mut self.ambiguous, "could come from more than one event, so it has no arrow"),
+            (&mut self.mismatched, "is named differently where it is sent, so it has no arrow"),
+            (
+                &mut self.alike,
+                "has the same text at another host and no direction, so it has no arrow",
+            ),
+            (&mut self.local, TO_ITSELF),
             (&mut self.unsent, "is received, but the log does not show who sent it"),
             (&mut self.unreceived, "is sent, but never received"),
         ] {

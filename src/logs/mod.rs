@@ -21,12 +21,15 @@ mod expression;
 mod formats;
 mod hosts;
 mod input;
+mod lanes;
 mod marks;
+mod mentions;
 mod messages;
 mod notes;
 mod order;
 mod positions;
 mod reading;
+mod receivers;
 #[cfg(not(target_arch = "wasm32"))]
 mod regex;
 pub mod search;

@@ -5,6 +5,7 @@ use super::draft::Draft;
 use super::execution;
 use super::expression::{Expressions, Found, Search};
 use super::formats::{self, Guess, Parsed, spans};
+use super::lanes::{self, HOST_IS_FILE, Origin};
 use super::notes::{FILE, Files, Notes};
 use super::slices::{block_on, yield_now};
 use super::table::Table;
@@ -118,7 +119,7 @@ async fn read(
     }
     let guess = if is_alone { Guess::Columns } else { Guess::ColumnsOrFile };
     let (mut merger, mut files, mut offset) = (Merger::default(), Files::default(), 0);
-    let mut refused = Vec::new();
+    let mut refused: Vec<(Vec<&str>, String)> = Vec::new();
     for source in &sources {
         let (mut notes, mut lines) = (Notes::default(), 0);
         let parsed = async {
@@ -139,17 +140,30 @@ async fn read(
                 let file = (!is_alone).then(|| source.name());
                 files.starts.extend(file.map(|name| (offset, name.to_string())));
                 merger.notes.append(notes, offset);
-                merger.add(parsed, file, offset).await;
+                let origin = file.map_or(Origin::OnlyFile(source.name()), Origin::OneOfSeveral);
+                merger.add(parsed, origin, offset).await;
                 offset += lines;
             }
             Err(why) if is_alone => return Err(why),
-            Err(why) => refused.push(format!("“{}” is left out. {why}", source.name())),
+            Err(why) => match refused.iter_mut().find(|(_, other)| *other == why) {
+                Some((names, _)) => names.push(source.name()),
+                None => refused.push((vec![source.name()], why)),
+            },
         }
     }
+    let refusals = refused.into_iter().map(|(names, why)| {
+        let verb = if names.len() == 1 { "is" } else { "are" };
+        format!("“{}” {verb} left out. {why}", names.join("”, “"))
+    });
+    let refusals: Vec<String> = refusals.collect();
     if offset == 0 {
-        return Err(refused.into_iter().next().unwrap_or_else(|| "No file is given.".to_string()));
+        return Err(if sources.is_empty() {
+            "No file is given.".into()
+        } else {
+            refusals.join(" ")
+        });
     }
-    refused.into_iter().for_each(|text| merger.notes.general(text));
+    refusals.into_iter().for_each(|text| merger.notes.general(text));
     merger.notes.files = Rc::new(files);
     merger.finish(columns).await
 }
@@ -170,6 +184,8 @@ pub(super) struct Merger {
     pub(super) notes: Notes,
     /// One table for each way of naming the host, the event and the other meanings.
     tables: Vec<(Vec<(String, Meaning)>, Table)>,
+    /// The lane of each file, for rows that name no host.
+    lanes: Files,
     spans: Vec<spans::Span>,
     /// The files that have one execution.
     parts: Vec<Draft>,
@@ -179,26 +195,24 @@ pub(super) struct Merger {
 }
 
 impl Merger {
-    /// Adds a file whose first line follows line `offset`. `file` is its name, unless it is alone.
-    pub(super) async fn add(&mut self, parsed: Parsed, file: Option<&str>, offset: u32) {
+    /// Adds a file whose first line follows line `offset`.
+    pub(super) async fn add(&mut self, parsed: Parsed, origin: Origin<'_>, offset: u32) {
         match parsed {
             Parsed::Table(mut table) => {
+                // In a single table, a row without a host is usually a total or a continued text.
+                let has_lane = !table.has_header || matches!(origin, Origin::OneOfSeveral(_));
+                let lane = origin.lane().filter(|_| has_lane);
+                self.lanes.starts.extend(lane.map(|lane| (offset, lane.to_string())));
+                lanes::settle(&mut table, origin, &mut self.notes);
                 let named = table.names.iter().cloned().zip(meanings(&table.names));
-                let is_key =
-                    |it: &Meaning| [Meaning::Host, Meaning::Event, Meaning::Time].contains(it);
+                let is_key = |it: &Meaning| match it {
+                    Meaning::Host => table.host.is_none(),
+                    _ => [Meaning::Event, Meaning::Time].contains(it),
+                };
                 let mut key: Vec<_> = named.filter(|(_, meaning)| is_key(meaning)).collect();
+                key.extend(table.host.map(|at| (table.names[at].clone(), Meaning::Host)));
                 crate::sim::sorted::sort_by(&mut key, |a, b| a.0.cmp(&b.0));
-                let has_host = table.host.is_some() || key.iter().any(|it| it.1 == Meaning::Host);
-                let stem = file.filter(|_| !has_host).map(stem);
-                let host = stem.and_then(|stem| Some((table.column(FILE_HOST)?, stem)));
-                for row in &mut table.rows {
-                    row.line += offset;
-                    row.cells.extend(host.map(|(at, stem)| (at, stem.to_string())));
-                }
-                if let Some((at, _)) = host {
-                    table.host = Some(at);
-                    self.notes.general(HOST_IS_FILE);
-                }
+                table.rows.iter_mut().for_each(|row| row.line += offset);
                 match self.tables.iter_mut().find(|(other, _)| *other == key) {
                     Some((_, first)) => first.append(table, &mut self.notes).await,
                     None => self.tables.push((key, table)),
@@ -215,8 +229,8 @@ impl Merger {
                     notes.append(draft.notes, offset);
                     for entry in &mut draft.entries {
                         entry.line += offset;
-                        if let Some(file) = file.filter(|_| entry.host.is_empty()) {
-                            entry.host = stem(file).to_string();
+                        if let Some(lane) = origin.lane().filter(|_| entry.host.is_empty()) {
+                            entry.host = lane.to_string();
                             notes.general(HOST_IS_FILE);
                         }
                     }
@@ -239,7 +253,7 @@ impl Merger {
             if [Meaning::Host, Meaning::Event].iter().any(|it| columns.place(*it).is_none()) {
                 return Err(formats::no_host(table.names.iter().map(String::as_str)));
             }
-            self.parts.push(table.into_draft(&columns).await);
+            self.parts.push(table.into_draft(&columns, &self.lanes).await);
             shown = is_alone.then_some(columns);
         }
         if !self.spans.is_empty() {
@@ -258,16 +272,6 @@ impl Merger {
         }
         Ok(Log { executions, columns: shown })
     }
-}
-
-/// The column that holds the host, for a file whose events name none.
-const FILE_HOST: &str = "file name";
-const HOST_IS_FILE: &str = "Events that name no host are drawn on a lane named after their file.";
-
-fn stem(name: &str) -> &str {
-    let start = name.rfind(['/', '\\']).map_or(0, |at| at + 1);
-    // Files such as `n1/app.log` and `n2/app.log` differ only in their folder.
-    name.rfind('.').filter(|dot| *dot > start).map_or(name, |dot| &name[..dot])
 }
 
 /// Returns the field that names an event's file.

@@ -1,14 +1,14 @@
 //! Rows with named cells, which most formats are parsed into, and their conversion to entries.
 
-use super::clocks::{Edge, EdgeKind};
 use super::columns::{Columns, MESSAGE, Meaning, leaf};
 use super::draft::Draft;
 use super::entry::{Entry, is_blank, short};
-use super::notes::Notes;
+use super::notes::{Files, Notes};
+use super::receivers::add_message;
 use super::slices::checkpoint;
 use super::words::{Role, role};
 use super::{EVENTS_MAX, FIELDS_MAX};
-use crate::sim::sorted::SortedMap;
+use crate::sim::sorted::{SortedMap, sort_by};
 
 /// Most rows to keep. This exceeds the event limit because some rows may not be events.
 pub(super) const ROWS_MAX: usize = 2 * EVENTS_MAX;
@@ -39,6 +39,8 @@ pub(super) struct Table {
     pub(super) omitted: usize,
     /// The host column, if the format defines it.
     pub(super) host: Option<usize>,
+    /// Whether all rows share one list of columns, as in CSV.
+    pub(super) has_header: bool,
 }
 
 impl Table {
@@ -109,15 +111,15 @@ impl Table {
         }
     }
 
-    /// Converts the rows to entries.
-    pub(super) async fn into_draft(self, columns: &Columns) -> Draft {
+    /// Converts the rows to entries. A row without a host goes to its file's lane in `lanes`.
+    pub(super) async fn into_draft(self, columns: &Columns, lanes: &Files) -> Draft {
         let mut draft = Draft { omitted: self.omitted, ..Draft::default() };
         let (receiver, notes) = (columns.place(Meaning::Receiver), &mut draft.notes);
         let mut rows = Vec::with_capacity(self.rows.len());
         let (mut sends, mut receipts) = (0, 0);
         for (at, row) in self.rows.into_iter().enumerate() {
             checkpoint(at).await;
-            let Some(entry) = entry(&row, columns, notes) else { continue };
+            let Some(entry) = entry(&row, columns, lanes, notes) else { continue };
             let to = receiver.map(|at| row.cell(at)).filter(|to| !is_blank(to)).map(short_host);
             let role = if to.is_some() { role(&entry) } else { Role::Unknown };
             sends += usize::from(role == Role::Send);
@@ -128,10 +130,16 @@ impl Table {
         // Either each row is a whole message, or sends and receipts have their own rows.
         let has_both_ends = sends > 0 && receipts > 0 && 2 * (sends + receipts) > addressed;
         let sender = columns.place(Meaning::Host).and_then(|at| columns.get(at));
+        let messages = rows.iter().filter(|(_, to, _)| to.is_some() && !has_both_ends);
+        let mut senders: Vec<String> = messages.map(|(entry, ..)| entry.host.clone()).collect();
+        sort_by(&mut senders, Ord::cmp);
+        let mut delivered = 0;
         for (at, (mut entry, to, role)) in rows.into_iter().enumerate() {
             checkpoint(at).await;
             match to {
-                Some(to) if !has_both_ends => add_message(&mut draft, entry, to),
+                Some(to) if !has_both_ends => {
+                    delivered += usize::from(add_message(&mut draft, entry, &to, &senders));
+                }
                 Some(to) if role == Role::Receive => {
                     let from = std::mem::replace(&mut entry.host, to);
                     entry.fields.extend(sender.map(|(name, _)| (name.to_string(), from)));
@@ -140,10 +148,10 @@ impl Table {
                 _ => draft.entries.push(entry),
             }
         }
-        if addressed > 0 && !has_both_ends {
+        if delivered > 0 {
             draft.notes.general(format!(
-                "Each row with a receiver ({addressed}) is drawn as a message that arrives at \
-                 once. To show delays and losses, log the send and the receipt separately."
+                "Rows with a receiver ({delivered}) are drawn as messages that arrive at once. To \
+                 show delays, log the send and the receipt separately."
             ));
         }
         draft
@@ -160,15 +168,19 @@ fn short_host(name: &str) -> String {
     if name.len() > 1_000 { short(name) } else { name.to_string() }
 }
 
-fn entry(row: &Row, columns: &Columns, notes: &mut Notes) -> Option<Entry> {
+fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Option<Entry> {
     let mut entry = Entry { line: row.line, ..Entry::default() };
     for (at, cell) in &row.cells {
         let Some((name, meaning)) = columns.get(*at) else { continue };
         entry.set(meaning, name, cell, notes);
     }
     if entry.host.is_empty() {
-        notes.line(row.line, "this line names no host, so it is left out.");
-        return None;
+        let Some(lane) = lanes.locate(row.line).1.filter(|it| !it.is_empty()) else {
+            notes.line(row.line, "this line names no host, so it is left out.");
+            return None;
+        };
+        notes.line(row.line, "this line names no host, so it is on a lane named after its file.");
+        entry.host = lane.to_string();
     }
     if entry.text.is_empty() {
         // Records from different loggers may name their text differently.
@@ -176,16 +188,4 @@ fn entry(row: &Row, columns: &Columns, notes: &mut Notes) -> Option<Entry> {
         entry.text = other.map(|(_, text)| text.clone()).unwrap_or_default();
     }
     Some(entry)
-}
-
-/// Adds the two events and the arrow of a row that is a whole message.
-fn add_message(draft: &mut Draft, row: Entry, to: String) {
-    // The row's own ID is not needed, and may be unique only per sender.
-    let row = Entry { message: String::new(), ..row };
-    let from = draft.entries.len() as u32;
-    let edge = Edge { from, to: from + 1, kind: EdgeKind::Message };
-    draft.edges.extend((to != row.host).then_some(edge));
-    let text = format!("receives {}", row.text);
-    let receipt = Entry { host: to, text, clock: None, ..row.clone() };
-    draft.entries.extend([Entry { text: format!("sends {}", row.text), ..row }, receipt]);
 }

@@ -8,15 +8,20 @@ const PREFIX: usize = 300;
 
 const SENDS: &str = "send sends sending sent resend resends resending resent publish publishes \
     publishing published produce produces producing produced emit emits emitting emitted broadcast \
-    broadcasts broadcasting forward forwards forwarding forwarded transmit transmits transmitted";
+    broadcasts broadcasting forward forwards forwarding forwarded transmit transmits transmitted \
+    transmitting retransmit retransmits retransmitting retransmitted enqueue enqueues enqueuing \
+    enqueueing enqueued";
 const RECEIVES: &str = "receive receives receiving received receipt recv recvd rcv rcvd recieve \
     recieves recieved deliver delivers delivering delivered consume consumes consuming \
-    consumed got";
+    consumed got dequeue dequeues dequeuing dequeueing dequeued";
 /// Words that negate a direction word after them. "t" is the end of "didn't".
 const NEGATIONS: &str = "not never no t cannot unable fail fails failed failure error without";
 /// Words that say that a message did not arrive.
 const LOSSES: &str = "drop drops dropping dropped lost loses timeout timed wait waits waiting \
     awaiting expects expecting missing";
+/// Words that, followed by "to", announce an action.
+const PLANS: &str = "about going preparing prepares ready planning plans scheduled waiting need \
+    needs want wants";
 /// Fields whose whole value may be a direction.
 const FIELDS: &str = "direction dir kind type eventtype op operation action phase";
 
@@ -72,12 +77,14 @@ pub(super) fn role_of_word(word: &str) -> Role {
 pub(super) fn role_of_text(text: &str) -> Role {
     let (mut rest, mut is_negated, mut is_lost) = (words(text), false, false);
     let mut previous = "";
+    let mut before = "";
     while let Some(word) = rest.next() {
         let next = rest.clone().next().unwrap_or_default();
         match role_of_word(word) {
             Role::Unknown => {}
             // "The vote sent by A arrives" is logged by the receiver.
             Role::Send if is_in(next, "by from") => {}
+            _ if is_planned(before, previous) => return Role::Neither,
             _ if is_negated || is_in(next, "failed fails failure timeout timed no nothing") => {
                 return Role::Neither;
             }
@@ -88,9 +95,30 @@ pub(super) fn role_of_text(text: &str) -> Role {
         let after = &text[word.as_ptr().addr() - text.as_ptr().addr() + word.len()..];
         is_negated = (is_negated || is_in(word, NEGATIONS)) && !after.starts_with([',', ';', '.']);
         is_lost |= is_in(word, LOSSES) || (previous == "times" && word == "out");
-        previous = word;
+        (before, previous) = (previous, word);
     }
     if is_lost { Role::Neither } else { Role::Unknown }
+}
+
+/// Whether the two words before a verb only announce it, as "about to" and "will be" do.
+fn is_planned(before: &str, previous: &str) -> bool {
+    let is_modal = |word: &str| is_in(word, "will would shall should must");
+    is_modal(previous)
+        || (is_modal(before) && is_in(previous, "be now then soon"))
+        || (is_in(previous, "to") && is_in(before, PLANS))
+}
+
+/// Whether a text says that something is being tried again.
+pub(super) fn is_retry(text: &str) -> bool {
+    let (mut before, mut previous) = ("", "");
+    for word in words(text) {
+        if is_in(word, "retry retrying retried retries") {
+            let is_over = words(text).any(|it| is_in(it, "exhausted exceeded giving gave gives"));
+            return !is_over && !is_planned(before, previous) && !is_in(previous, "not no never t");
+        }
+        (before, previous) = (previous, word);
+    }
+    false
 }
 
 /// Returns the role that a field states. Only fields with a fitting name count.

@@ -101,6 +101,7 @@ fn is_empty(cells: &[String]) -> bool {
 
 async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) -> Table {
     let mut table = Table::default();
+    table.has_header = true;
     let mut columns = Vec::new();
     for (number, name) in (1..).zip(names) {
         let is_taken = name.trim().is_empty() || table.names.iter().any(|it| it == name.trim());

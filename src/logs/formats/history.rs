@@ -131,6 +131,8 @@ fn operation(line: &str) -> Option<Fields> {
     let (function, rest) = after.split_once([' ', '\t']).unwrap_or((after, ""));
     let (value, error) = rest.trim().split_once('\t').unwrap_or((rest, ""));
     let after_level = before.trim_start_matches(|c: char| c.is_ascii_uppercase() || c == ' ');
+    // Some versions write the zone as in `10:00:00,000{GMT}`.
+    let after_level = after_level.split('{').next().unwrap_or_default();
     let time = split_leading(after_level).map_or("", |(time, _)| time);
     let fields = [
         ("logged at", time),

@@ -4,6 +4,7 @@
 //! Fields keep their order, and numbers keep all their digits. `serde_json` validates each record.
 
 use crate::logs::columns::{Meaning, rank};
+use crate::logs::times::{Shape, shape};
 use crate::logs::words::prefix;
 use serde::de::IgnoredAny;
 use std::borrow::Cow;
@@ -101,12 +102,26 @@ impl<'t> Object<'t> {
         for (name, value) in self.0.iter().filter(|(_, value)| *value != "null") {
             let path = [parent, prefix(name)].concat();
             let inner = Object::new(if depth > 0 { value } else { "" });
-            if inner.0.is_empty() || inner.is_clock(&path) {
+            if let Some(seconds) = inner.seconds() {
+                fields.push((path, seconds));
+            } else if inner.0.is_empty() || inner.is_clock(&path) {
                 fields.push((path, text(value).into_owned()));
             } else {
                 inner.flatten_into(fields, &(path + "."), depth - 1);
             }
         }
+    }
+
+    /// Joins a time such as `{"seconds": 1709632800, "nanos": 5}` into one number.
+    fn seconds(&self) -> Option<String> {
+        let whole = self.raw("epochSecond seconds _seconds secs secs_since_epoch tv_sec");
+        let part =
+            self.raw("nanoOfSecond nanos nano nanoseconds _nanoseconds nanos_since_epoch tv_nsec");
+        (self.0.len() == 1 + usize::from(!part.is_empty())).then_some(())?;
+        let nanos: u32 = if part.is_empty() { 0 } else { text(part).parse().ok()? };
+        let whole: u64 = text(whole).parse().ok().filter(|_| nanos < 1_000_000_000)?;
+        let number = format!("{whole}.{nanos:09}");
+        Some(if shape(&number) == Shape::Epoch { number } else { number + "s" })
     }
 
     fn is_clock(&self, path: &str) -> bool {

@@ -1,9 +1,10 @@
 //! Text logs with one event per line: `docker compose logs`, `kubectl logs --prefix`, syslog,
-//! logfmt, and lines that start with a time.
+//! access logs, logfmt, and lines that start with a time.
 
 use super::json::{Object, text as unquote, validate, value_length};
 use super::mostly;
 use crate::logs::columns::{Meaning, leaf, rank};
+use crate::logs::lanes::FILE_HOST;
 use crate::logs::notes::Notes;
 use crate::logs::slices::checkpoint;
 use crate::logs::table::Table;
@@ -14,7 +15,8 @@ type Fields = Vec<(String, String)>;
 type Parser = fn(&str) -> Option<Fields>;
 
 /// Each format's parser, its host field, and the note for a line that does not fit.
-const FORMATS: [(Parser, Option<&str>, &str); 3] = [
+const FORMATS: [(Parser, Option<&str>, &str); 4] = [
+    (access, Some(FILE_HOST), "this line is not in access log format, so it is left out."),
     (prefixed, Some("container"), "this line names no container, so it is left out."),
     (syslog, None, "this line is not in syslog format, so it is left out."),
     (logfmt, None, "this line has no key=value pairs, so it is left out."),
@@ -26,7 +28,7 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
     let (parse, host, complaint) = FORMATS.into_iter().find(|(parse, ..)| fits(*parse))?;
     let mut table = table(text, parse, complaint, notes).await;
     table.host = host.and_then(|name| table.column(name));
-    if host.is_some() && !table.names.iter().any(|name| name == "time") {
+    if host == Some("container") && !table.names.iter().any(|name| name == "time") {
         notes.general(
             "The lines have no times, and Docker does not print containers in order. Use \
              --timestamps to compare events of different containers.",
@@ -99,6 +101,25 @@ fn prefixed(line: &str) -> Option<Fields> {
     Some(all)
 }
 
+/// Parses a web server's common or combined format: `client - user [time] "request" status size …`.
+fn access(line: &str) -> Option<Fields> {
+    let (who, rest) = line.split_once(" [")?;
+    let [client, _, user] = who.splitn(4, ' ').collect::<Vec<&str>>()[..] else { return None };
+    let (time, rest) = rest.split_once("] \"")?;
+    let (request, rest) = rest.split_once("\" ")?;
+    let (status, details) = rest.split_once(' ')?;
+    (status.parse::<u16>().is_ok() && shape(time) == Shape::DateAndTime).then(|| {
+        fields([
+            ("time", time),
+            ("event", request),
+            ("client", client),
+            ("user", user),
+            ("status", status),
+            ("details", details),
+        ])
+    })
+}
+
 /// Parses RFC 5424, or `Dec 31 23:59:59 host program[7]: text` with any date format.
 fn syslog(line: &str) -> Option<Fields> {
     let priority = line.strip_prefix('<').and_then(|rest| rest.split_once('>'));
@@ -147,7 +168,7 @@ fn logfmt(line: &str) -> Option<Fields> {
 }
 
 /// Parses logfmt. Words without `=` continue the previous value, so that no text is lost.
-fn pairs(line: &str) -> Option<Fields> {
+pub(super) fn pairs(line: &str) -> Option<Fields> {
     let (mut rest, mut all) = (line.trim(), Fields::new());
     while !rest.is_empty() {
         let word = &rest[..rest.find([' ', '\t']).unwrap_or(rest.len())];

@@ -2,9 +2,11 @@
 
 mod csv;
 mod document;
+mod embedded;
 mod history;
 mod json;
 mod lines;
+mod loki;
 mod objects;
 mod shiviz;
 pub(super) mod spans;
@@ -65,14 +67,15 @@ pub(super) async fn parse(
     }
     // A reader that does not recognize the text must leave no notes.
     let mut found = Notes::default();
-    let parsed = match objects::read(text, &mut found).await? {
+    let mut parsed = match objects::read(text, &mut found).await? {
         Some(parsed) => parsed,
         None => {
             found = Notes::default();
             plain_text(text, typed, guess, &mut found).await?
         }
     };
-    if let Parsed::Table(table) = &parsed {
+    if let Parsed::Table(table) = &mut parsed {
+        embedded::expand(table, &mut found).await;
         check(table, guess)?;
     }
     notes.append(found, 0);

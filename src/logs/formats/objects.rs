@@ -2,7 +2,7 @@
 
 use super::json::{LineCounter, Object, elements, validate, value_length};
 use super::traces::Traces;
-use super::{Parsed, document, history, mostly, sample};
+use super::{Parsed, document, history, loki, mostly, sample};
 use crate::logs::columns::are_known;
 use crate::logs::entry::short;
 use crate::logs::notes::Notes;
@@ -45,6 +45,9 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Result<Option<Parsed>
             return Ok(Some(Parsed::Document(Box::new(document::read(&object).await?))));
         }
         if traces.read(source, &object, &mut reader.table, reader.notes).await? {
+            continue;
+        }
+        if loki::read(&object, &mut reader.lines, &mut reader.table, reader.notes).await {
             continue;
         }
         if !(is_alone && reader.read_inner_list(&object).await) {

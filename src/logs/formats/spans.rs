@@ -55,8 +55,8 @@ pub(crate) struct Span {
     pub(super) start: i64,
     pub(super) end: Option<i64>,
     pub(super) events: Vec<(i64, String)>,
-    /// Number of references to spans other than the parent.
-    pub(super) links: usize,
+    /// The trace and span IDs of references to spans other than the parent.
+    pub(super) links: Vec<(String, String)>,
     pub(super) fields: Vec<(String, String)>,
 }
 
@@ -113,8 +113,28 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
             None if !expects_return(span, from) => {}
             None => builder.notes.line(
                 span.line,
-                "the caller ends or fails before this span can answer, so no return is drawn.",
+                "the caller fails or, according to the times, ends before this span can answer, \
+                 so no return is drawn.",
             ),
+        }
+    }
+    for (at, span) in spans.iter().enumerate() {
+        checkpoint(at).await;
+        for (trace, id) in &span.links {
+            let key = (trace.as_str(), id.as_str());
+            let found = spans.partition_point(|it| it.key() < key);
+            let is_producer = |it: &Span| {
+                it.key() == key && it.kind == Kind::Producer && it.service != span.service
+            };
+            if span.kind == Kind::Consumer && spans.get(found).is_some_and(is_producer) {
+                builder.edges.push((bounds[found].0, bounds[at].0, EdgeKind::Message));
+            } else {
+                builder.notes.line(
+                    span.line,
+                    "this span has a link without an arrow. Only a consumer's link to a producer \
+                     in another service is drawn.",
+                );
+            }
         }
     }
     let (count, calls) = (many(spans.len() as u64, "span"), many(calls, "call"));
@@ -133,26 +153,28 @@ fn expects_return(span: &Span, caller: &Span) -> bool {
     !span.is_async && span.kind != Kind::Consumer && caller.kind != Kind::Producer
 }
 
-/// Whether a client span received the answer. Compares durations, which clock skew does not affect.
+/// Whether a client span received the answer. A server that starts before its client shows clock
+/// skew, but one that ends after its client may simply be too late.
 fn has_returned(server: &Span, client: &Span) -> bool {
-    let fits = server.duration().zip(client.duration()).is_some_and(|(it, outer)| it <= outer);
+    let fits = server.duration().zip(client.duration()).is_some_and(|(it, outer)| it <= outer)
+        && server.end <= client.end;
     fits && expects_return(server, client) && (!client.failed() || server.failed())
 }
 
 /// Sorts the spans by ID, with a client before the server that shares its ID. Removes duplicates.
 async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
     for span in spans.iter_mut() {
-        // Hexadecimal IDs are written in either case, and with or without leading zeros.
-        for id in [&mut span.trace, &mut span.id, &mut span.parent] {
-            if id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-                *id = id.trim_start_matches('0').to_ascii_lowercase();
+        let links = span.links.iter_mut().map(|(trace, id)| (trace, id));
+        for (trace, id) in links.chain([(&mut span.trace, &mut span.id)]) {
+            normalize_id(id);
+            normalize_id(trace);
+            // Users search for the trace ID in its full length of 16 or 32 digits.
+            let missing = trace.len().next_multiple_of(16) - trace.len();
+            if missing < 8 && trace.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+                trace.insert_str(0, &"0".repeat(missing));
             }
         }
-        // Users search for the trace ID in its full length of 16 or 32 digits.
-        let missing = span.trace.len().next_multiple_of(16) - span.trace.len();
-        if missing < 8 && span.trace.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-            span.trace.insert_str(0, &"0".repeat(missing));
-        }
+        normalize_id(&mut span.parent);
         if span.service.trim().is_empty() {
             span.service = "unknown".to_string();
             notes.line(span.line, "this span names no service, so it is on the lane “unknown”.");
@@ -160,12 +182,6 @@ async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
         span.end = span.end.filter(|end| *end >= span.start);
         if span.end.is_none() {
             notes.line(span.line, "this span has no end.");
-        }
-        if span.links > 0 {
-            notes.line(
-                span.line,
-                "this span links to spans besides its parent. Links have no arrows.",
-            );
         }
     }
     yield_now().await;
@@ -178,6 +194,13 @@ async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
         }
         is_same
     });
+}
+
+/// Removes the case and the leading zeros of a hexadecimal ID, because exporters differ in both.
+fn normalize_id(id: &mut String) {
+    if id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        *id = id.trim_start_matches('0').to_ascii_lowercase();
+    }
 }
 
 /// Returns the index of each span's parent.

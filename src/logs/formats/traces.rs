@@ -194,6 +194,10 @@ fn service(resource: &Object<'_>) -> String {
     find(&attributes, "service.name").or_else(|| find(&attributes, "host.name")).unwrap_or_default()
 }
 
+fn link(link: &Object<'_>) -> (String, String) {
+    (link.text("traceId trace_id traceID"), link.text("spanId span_id spanID"))
+}
+
 fn otlp(span: &Object<'_>, service: &str) -> Option<Span> {
     let start = nanos(span, "startTimeUnixNano start_time_unix_nano", 1)?;
     let mut fields = attributes(span, "attributes");
@@ -214,7 +218,7 @@ fn otlp(span: &Object<'_>, service: &str) -> Option<Span> {
         start,
         end: nanos(span, "endTimeUnixNano end_time_unix_nano", 1),
         events: span.list("events").take(ROWS_MAX).map(Object::new).filter_map(event).collect(),
-        links: span.list("links").count(),
+        links: span.list("links").map(|it| link(&Object::new(it))).collect(),
         fields,
         ..Span::default()
     })
@@ -266,7 +270,11 @@ fn jaeger(span: &Object<'_>, processes: &Object<'_>) -> Option<Span> {
         start,
         end: start.checked_add(nanos(span, "duration", 1_000).unwrap_or(0)),
         events: span.list("logs").take(ROWS_MAX).map(Object::new).filter_map(event).collect(),
-        links: references.len().saturating_sub(parent.is_some().into()),
+        links: references
+            .iter()
+            .filter(|it| !parent.is_some_and(|parent| std::ptr::eq(parent, *it)))
+            .map(link)
+            .collect(),
         fields,
         trace: trace.clone(),
         line: 0,

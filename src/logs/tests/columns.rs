@@ -97,7 +97,7 @@ fn objects_may_follow_a_banner() {
     let execution =
         one("> npm start\n{\"host\":\"a\",\"msg\":\"up\"}\n{\"host\":\"b\",\"msg\":\"up\"}");
     assert_eq!(hosts(&execution), ["a", "b"]);
-    assert_eq!(super::noted_lines(&execution), [1]);
+    assert_eq!(super::noted_lines(&execution), [0, 1]);
 }
 
 #[test]

@@ -20,7 +20,8 @@ fn messages_are_paired_only_where_the_log_is_clear() {
     ] {
         let execution = open(format!("host,event,msg_id,env\n{rows}"));
         assert_eq!(arrows(&execution), expected, "{rows}");
-        assert!(!expected.is_empty() || !execution.notes.is_empty(), "no note: {rows}");
+        // One note says that the log has no times.
+        assert!(!expected.is_empty() || execution.notes.len() > 1, "no note: {rows}");
     }
 }
 
@@ -52,7 +53,7 @@ fn no_row_or_text_of_an_untidy_table_is_lost_in_silence() {
 
 #[test]
 fn host_names_that_differ_only_in_case_are_reported() {
-    assert_eq!(noted_lines(&open("host,event\nash,x\nAsh,y")), [3]);
+    assert_eq!(noted_lines(&open("host,event\nash,x\nAsh,y")), [0, 3]);
 }
 
 #[test]
@@ -87,7 +88,7 @@ fn clocks_may_be_escaped_or_lists() {
 fn frequent_notes_do_not_hide_the_event_limit() {
     let text = ["host,event\n", &",x\n".repeat(60), &"a,x\n".repeat(EVENTS_MAX), "b,x"].concat();
     let reported = notes(&open(text));
-    assert!(reported.len() == 2 && reported[0].contains("1 event") && reported[1].contains("60"));
+    assert!(reported.len() == 3 && reported[0].contains("1 event") && reported[2].contains("60"));
 }
 
 #[test]

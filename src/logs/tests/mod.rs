@@ -1,6 +1,8 @@
 //! Tests of the log readers, and their shared helpers.
 
 mod columns;
+mod directions;
+mod exports;
 mod find;
 mod formats;
 mod lab;

@@ -161,7 +161,7 @@ pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
         .filter_map(|(at, it)| if let Value::Stamp(it) = it { Some((at, it)) } else { None })
         .collect();
     let unit = common_unit(&values, texts, notes);
-    let order = date_order(&stamps, notes);
+    let order = date_order(&stamps, texts, notes);
     report_differences(&stamps, texts, notes);
     // Values of different precision, such as with and without a date, cannot be compared.
     let precision = |value: &Value| match value {
@@ -220,7 +220,12 @@ fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Op
     if numbers().all(|(number, _)| epoch_unit(number).is_some()) {
         return None;
     }
+    // Spreadsheets count days from 1900. These are the years 2009 to 2050.
+    let (one, days) = (i128::from(SECOND), 40_000..55_000);
+    let is_serial = numbers().all(|(number, _)| days.contains(&(number / one)))
+        && numbers().any(|(number, _)| number % one != 0);
     let (unit, name) = match epoch_unit(largest) {
+        _ if is_serial => (DAY, "days, like a spreadsheet's dates"),
         Some(SECOND) => (SECOND, "seconds"),
         Some(1_000) => (1_000, "microseconds"),
         _ if scale(largest, 1_000_000).is_none() => (1, "nanoseconds"),
@@ -239,9 +244,8 @@ fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Op
 }
 
 /// Chooses the order in which most dates exist and, among those, the log spans the fewest days.
-fn date_order(stamps: &[(usize, &Stamp)], notes: &mut Notes) -> Order {
+fn date_order(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) -> Order {
     let mut dates: Vec<_> = stamps.iter().filter_map(|(_, stamp)| stamp.date).collect();
-    let count = dates.len();
     dates.dedup();
     let rate = |order: Order| {
         let days: Vec<i64> = dates.iter().filter_map(|date| date.days(order)).collect();
@@ -255,24 +259,30 @@ fn date_order(stamps: &[(usize, &Stamp)], notes: &mut Notes) -> Order {
     ];
     let rated = orders.map(|(order, name)| (rate(order), order, name));
     let (best, order, name) = *rated.iter().min_by_key(|it| it.0).unwrap_or(&rated[0]);
-    if rated.iter().any(|((invalid, span), ..)| *invalid == best.0 && *span != best.1) {
+    let mut open = stamps.iter().filter(|(_, stamp)| stamp.date.is_some_and(|it| it.is_open()));
+    if rated.iter().any(|((invalid, span), ..)| *invalid == best.0 && *span != best.1)
+        && let Some((at, _)) = open.next()
+    {
         notes.general(format!(
-            "The dates are ambiguous, like 3/4/24. All {count} are read with the {name} first, \
-             which gives the shortest log. Write them as 2024-03-04 to be sure."
+            "Dates such as “{}” ({}) do not show which number is the day, month or year. They are \
+             read with the {name} first, which gives the shortest log.",
+            short(texts[*at].1),
+            open.count() + 1,
         ));
     }
     order
 }
 
-/// Reports rows whose unparsed parts differ from the first row's, and rows that lack a zone.
+/// Reports rows whose unparsed parts differ from a plain row's, and rows that lack a zone.
 fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) {
-    let Some((first_at, first)) = stamps.first() else { return };
+    let plain = stamps.iter().find(|(_, stamp)| stamp.rest.is_empty());
+    let Some((first_at, first)) = plain.or(stamps.first()) else { return };
     let has_zones = stamps.iter().any(|(_, stamp)| stamp.offset.is_some());
     for (at, stamp) in stamps {
         let (line, text) = texts[*at];
         if stamp.rest != first.rest {
             notes.remark("unparsed time", line, || {
-                let part = short(if stamp.rest.is_empty() { &first.rest } else { &stamp.rest });
+                let part = short(&stamp.rest);
                 format!(
                     "the times “{}” and “{}” differ in a part that is not understood (“{part}”), \
                      so their order may be wrong.",

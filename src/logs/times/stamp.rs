@@ -71,6 +71,11 @@ impl Date {
         Date { first: month, second: day, third: year, order: Some(Order::MonthDayYear) }
     }
 
+    /// Whether the date itself leaves the order of its numbers open.
+    pub(super) fn is_open(self) -> bool {
+        self.order.is_none()
+    }
+
     pub(super) fn has_year(self) -> bool {
         self.third.is_some()
     }

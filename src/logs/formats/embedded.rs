@@ -1,0 +1,91 @@
+//! Reads the structure inside an event's text: JSON, logfmt, or the placeholders of a template.
+
+use super::json::{Object, validate};
+use super::lines::pairs;
+use crate::logs::FIELDS_MAX;
+use crate::logs::columns::{Meaning, leaf, meanings, rank};
+use crate::logs::notes::Notes;
+use crate::logs::slices::checkpoint;
+use crate::logs::table::{Row, Table, too_many_fields};
+use crate::logs::words::{is_in, prefix};
+
+/// Longer texts stay as they are.
+const TEXT_MAX: usize = 16 * 1024;
+
+/// Adds the fields inside each event's text as columns named `log.…`, and fills in templates.
+pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
+    let event = meanings(&table.names).iter().position(|it| *it == Meaning::Event);
+    // In a table without a header, a logger's fields come last.
+    let last = table.names.iter().rposition(|name| name.starts_with("column "));
+    let Some(column) = event.or(last) else { return };
+    let is_template = is_in(&leaf(&table.names[column]), "mt messagetemplate");
+    let mut rows = std::mem::take(&mut table.rows);
+    for (at, row) in rows.iter_mut().enumerate() {
+        checkpoint(at).await;
+        let text = row.cell(column);
+        if text.len() > TEXT_MAX {
+            continue;
+        }
+        if is_template {
+            let filled = fill(text, row, &table.names);
+            replace(row, column, filled);
+            continue;
+        }
+        let Some((before, mut fields)) = structure(text) else { continue };
+        let is_text = |name: &str| is_in(name, "msg message event") && before.is_empty();
+        let is_id =
+            |name: &str| matches!(rank(name), Some((Meaning::Message | Meaning::Request, _)));
+        if let Some(at) = fields.iter().position(|(name, _)| is_text(name) && event.is_some()) {
+            replace(row, column, fields.remove(at).1);
+        } else if event.is_none() && text.starts_with('{') {
+            replace(row, column, String::new());
+        } else if !fields.iter().take(FIELDS_MAX).any(|(name, _)| is_id(name)) {
+            continue;
+        }
+        for (name, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
+            match table.column(&format!("log.{name}")) {
+                Some(at) if row.cell(at).is_empty() => row.cells.push((at, value)),
+                Some(_) => {}
+                None => {
+                    too_many_fields(row.line, notes);
+                    break;
+                }
+            }
+        }
+    }
+    table.rows = rows;
+}
+
+fn replace(row: &mut Row, column: usize, text: String) {
+    if let Some((_, cell)) = row.cells.iter_mut().find(|(at, _)| *at == column) {
+        *cell = text;
+    }
+}
+
+/// Returns the text before a final JSON object, and its fields. Logfmt must be the whole text.
+fn structure(text: &str) -> Option<(&str, Vec<(String, String)>)> {
+    let split = text.find("{\"").filter(|_| text.ends_with('}')).map(|at| text.split_at(at));
+    match split.filter(|(_, json)| validate(json).is_ok()) {
+        Some((before, json)) => Some((before, Object::new(json).flatten())),
+        None => Some(("", pairs(text)?)),
+    }
+}
+
+/// Replaces Serilog's placeholders, such as `{Id}`, `{@Order}` and `{Took:0.0}`, with their values.
+fn fill(template: &str, row: &Row, names: &[String]) -> String {
+    let value = |hole: &str| {
+        let name = hole.trim_start_matches(['@', '$']).split([':', ',']).next()?;
+        let is_named = |it: &str| it.strip_prefix("Properties.").unwrap_or(it) == name;
+        row.cells.iter().find(|(at, _)| is_named(&names[*at])).map(|(_, value)| value.as_str())
+    };
+    let mut pieces = template.split('{');
+    let mut filled = pieces.next().unwrap_or_default().to_string();
+    for piece in pieces {
+        let hole = piece.split_once('}').filter(|_| filled.len() < 2 * template.len() + 1_000);
+        match hole.and_then(|(hole, rest)| Some((value(hole)?, rest))) {
+            Some((value, rest)) => filled.extend([prefix(value), rest]),
+            None => filled.extend(["{", piece]),
+        }
+    }
+    filled
+}

@@ -1,0 +1,57 @@
+//! Loki's query responses and push requests: streams with labels and `[time, line]` values.
+
+use super::json::{LineCounter, Object, elements, text};
+use crate::logs::FIELDS_MAX;
+use crate::logs::notes::Notes;
+use crate::logs::slices::checkpoint;
+use crate::logs::table::Table;
+use crate::logs::words::prefix;
+
+/// Most bytes of labels that are copied to each line of a stream.
+const LABELS_MAX: usize = 1_000;
+
+/// Adds the lines of the streams in `object` to `table`, and returns whether it has streams.
+pub(super) async fn read(
+    object: &Object<'_>,
+    lines: &mut LineCounter<'_>,
+    table: &mut Table,
+    notes: &mut Notes,
+) -> bool {
+    let list = if object.has("status") {
+        object.object("data").raw("result")
+    } else {
+        object.raw("streams")
+    };
+    let mut streams = elements(list).map(Object::new).peekable();
+    if !streams.peek().is_some_and(|it| it.has("stream") && it.has("values")) {
+        return false;
+    }
+    for stream in streams {
+        let (all, mut size) = (stream.object("stream").flatten(), 0);
+        let labels = all.iter().take(FIELDS_MAX).take_while(|(name, value)| {
+            size += name.len() + prefix(value).len();
+            size <= LABELS_MAX
+        });
+        let labels: Vec<(String, String)> =
+            labels.map(|(name, value)| (format!("stream.{name}"), prefix(value).into())).collect();
+        if labels.len() < all.len() {
+            let line = lines.line(stream.raw("stream"));
+            notes.line(line, "this stream's labels are too long, so some are left out.");
+        }
+        let first = table.rows.len();
+        for (at, source) in stream.list("values").enumerate() {
+            checkpoint(at).await;
+            if !table.overflows() {
+                let own = ["time", "log"].into_iter().zip(elements(source));
+                let own = own.map(|(name, value)| (name.to_string(), text(value).into_owned()));
+                table.push(lines.line(source), own.chain(labels.clone()).collect(), notes);
+            }
+        }
+        // By default, Loki returns the newest line first.
+        let (time, rows) = (table.column("time").unwrap_or(0), &mut table.rows[first..]);
+        if rows.first().map(|it| it.cell(time)) > rows.last().map(|it| it.cell(time)) {
+            rows.reverse();
+        }
+    }
+    true
+}

@@ -1,0 +1,187 @@
+//! The events that mention a message, with the role, the peer and the kind that each one states.
+
+use super::columns::{RECEIVERS, SENDERS, leaf};
+use super::entry::Entry;
+use super::hosts::Hosts;
+use super::words::{Role, is_in, is_retry, prefix, role, role_of_word, words};
+use crate::sim::sorted::{SortedMap, sort_by};
+use std::borrow::Cow;
+
+/// Words that do not tell one kind of message from another.
+const GENERIC: &str = "a an the it its is was has been of for on in with to from by via and id \
+    message messages msg packet event data request req successfully again back new duplicate \
+    retry retrying retried retries";
+const ACKS: &str = "ack nack acknowledgment acknowledgement";
+const REPLIES: &str = "reply response resp answer ok result confirmation";
+/// Number of words that are compared to tell the kind of a message.
+const KIND_WORDS: usize = 12;
+
+/// The basis for pairing.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(super) enum Key {
+    Id,
+    /// The sender, the receiver and the message's other fields or words.
+    Content,
+}
+
+/// An event that mentions a message.
+pub(super) struct Mention<'e> {
+    pub(super) entry: u32,
+    pub(super) host: u32,
+    pub(super) text: &'e str,
+    /// The message's ID, or its content.
+    pub(super) key: Cow<'e, str>,
+    pub(super) role: Role,
+    /// The receiver of a send or the sender of a receipt, if the event names it.
+    pub(super) peer: Option<u32>,
+    /// Whether the event states no direction, but tries something again.
+    is_retry: bool,
+}
+
+impl Mention<'_> {
+    /// Returns the words that say what kind of message this is. Equal content needs none.
+    fn kind(&self) -> Vec<String> {
+        let Cow::Borrowed(id) = self.key else { return Vec::new() };
+        let mut previous = "";
+        let text = prefix(self.text).split(' ').filter(|part| {
+            let is_peer = is_in(std::mem::replace(&mut previous, *part), "to from by");
+            !is_peer && part.trim_matches(|c: char| !c.is_alphanumeric()) != id
+        });
+        let is_telling = |word: &&str| {
+            word.starts_with(char::is_alphabetic)
+                && role_of_word(word) == Role::Unknown
+                && !is_in(word, GENERIC)
+        };
+        text.flat_map(words).filter(is_telling).take(KIND_WORDS).map(str::to_lowercase).collect()
+    }
+
+    /// Whether this send and `receipt` both name their message, and share no word for it.
+    pub(super) fn differs_from(&self, receipt: &Mention<'_>) -> bool {
+        let (sent, received) = (self.kind(), receipt.kind());
+        let is_reply =
+            |kind: &[String]| kind.iter().any(|it| is_in(it, ACKS) || is_in(it, REPLIES));
+        let is_shared = |one: &String| {
+            received.iter().any(|other| one.trim_end_matches('s') == other.trim_end_matches('s'))
+        };
+        let is_alike = sent.iter().any(is_shared) || (is_reply(&sent) && is_reply(&received));
+        !(sent.is_empty() || received.is_empty() || is_alike)
+    }
+
+    /// Whether the message is an acknowledgment, which often quotes the ID of another message.
+    pub(super) fn is_ack(&self) -> bool {
+        self.kind().first().is_some_and(|word| is_in(word, ACKS))
+    }
+
+    pub(super) fn can_reach(&self, receipt: &Mention<'_>) -> bool {
+        self.host != receipt.host
+            && self.peer.is_none_or(|to| to == receipt.host)
+            && receipt.peer.is_none_or(|from| from == self.host)
+    }
+}
+
+/// Returns the mention in entry `at`, if it has one.
+pub(super) fn mention<'e>(
+    entries: &'e [Entry],
+    hosts: &Hosts,
+    at: usize,
+    key: Key,
+) -> Option<Mention<'e>> {
+    let (entry, host) = (&entries[at], hosts.of[at]);
+    if key == Key::Id && entry.message.is_empty() {
+        return None;
+    }
+    let mut role = role(entry);
+    let is_retry = matches!(role, Role::Neither | Role::Unknown) && is_retry(&entry.text);
+    let address = match role {
+        Role::Send => address(entry, &RECEIVERS, "to"),
+        Role::Receive => address(entry, &SENDERS, "from"),
+        Role::Neither if !is_retry => return None,
+        Role::Neither | Role::Unknown => None,
+    };
+    let mut peer = address.and_then(|(_, name)| hosts.find(entries, name));
+    if role == Role::Unknown {
+        peer = named_sender(entries, hosts, &entry.text).filter(|sender| *sender != host);
+        role = if peer.is_some() { Role::Receive } else { role };
+    }
+    let key = match key {
+        Key::Id => Cow::Borrowed(entry.message.as_str()),
+        Key::Content => Cow::Owned(content(entry, peer.and(address)?)),
+    };
+    Some(Mention { entry: at as u32, host, text: &entry.text, key, role, peer, is_retry })
+}
+
+/// Returns the field that names the other end of a message, and its value. Falls back to the word
+/// after `preposition` in the text.
+fn address<'e>(entry: &'e Entry, names: &[&str], preposition: &str) -> Option<(&'e str, &'e str)> {
+    let field = entry.fields.iter().find(|(name, _)| names.contains(&leaf(name).as_str()));
+    field.map(|(name, value)| (name.as_str(), value.as_str())).or_else(|| {
+        let mut rest = prefix(&entry.text).split(' ').skip_while(|word| *word != preposition);
+        Some(("", rest.nth(1)?.trim_matches(|c: char| !c.is_alphanumeric())))
+    })
+}
+
+/// Returns the part of an event that both ends of a message log alike.
+fn content(entry: &Entry, (field, peer): (&str, &str)) -> String {
+    let parent = field.rfind('.').map(|at| &field[..=at]);
+    let is_content = |name: &str| match parent {
+        Some(parent) => name.starts_with(parent),
+        None => is_in(&leaf(name), "type msgtype messagetype message msg payload body seq term"),
+    };
+    let is_address = |name: &str| SENDERS.contains(&name) || RECEIVERS.contains(&name);
+    let mut parts: Vec<String> = (entry.fields.iter())
+        .filter(|(name, _)| is_content(name) && !is_address(&leaf(name)))
+        .filter(|(_, value)| parent.is_some() || role_of_word(value) == Role::Unknown)
+        .map(|(name, value)| format!("{name}={value}"))
+        .collect();
+    sort_by(&mut parts, Ord::cmp);
+    if parent.is_none() || parts.is_empty() {
+        let text = prefix(&entry.text).replace(&format!("to {peer}"), "");
+        let text = text.replace(&format!("from {peer}"), "");
+        let rest = words(&text).filter(|word| role_of_word(word) == Role::Unknown);
+        parts.extend(rest.map(str::to_lowercase));
+    }
+    parts.join("\n")
+}
+
+/// Returns the host in "sent by a".
+fn named_sender(entries: &[Entry], hosts: &Hosts, text: &str) -> Option<u32> {
+    let name = prefix(text).split_once("sent by ")?.1.split(' ').next()?;
+    hosts.find(entries, name.trim_matches(|c: char| !c.is_alphanumeric()))
+}
+
+/// Settles the roles that depend on a host's other mentions of the same message. `group` is in
+/// chronological order.
+pub(super) fn refine(group: &mut [Mention<'_>]) {
+    let is_queued = |it: &Mention<'_>| {
+        words(it.text).any(|word| word.get(..6).is_some_and(|it| is_in(it, "enqueu dequeu")))
+    };
+    // Each host's latest send or receipt.
+    let mut latest: SortedMap<u32, usize> = SortedMap::new();
+    for at in 0..group.len() {
+        let previous = latest.get(&group[at].host).copied();
+        let (earlier, rest) = group.split_at_mut(at);
+        let this = &mut rest[0];
+        match (previous.map(|at| &mut earlier[at]), this.role) {
+            // A receiver may retry its own work, so only a sender's retry is a send.
+            (Some(send), _) if this.is_retry && send.role == Role::Send => {
+                (this.role, this.peer) = (Role::Send, send.peer);
+            }
+            (_, Role::Neither | Role::Unknown) => continue,
+            // A queue within one host carries no message.
+            (Some(before), Role::Receive) if is_queued(this) => {
+                if before.role == Role::Send && is_queued(before) {
+                    (before.role, this.role) = (Role::Neither, Role::Neither);
+                } else if before.role == Role::Receive && !is_queued(before) {
+                    this.role = Role::Neither;
+                }
+            }
+            (Some(before), Role::Send)
+                if before.role == Role::Send && is_queued(before) && !is_queued(this) =>
+            {
+                before.role = Role::Neither;
+            }
+            _ => {}
+        }
+        latest.insert(this.host, at);
+    }
+}

@@ -1,0 +1,103 @@
+//! Turns a row that is a whole message, with a sender and its receivers, into events and arrows.
+
+use super::EVENTS_MAX;
+use super::clocks::{Edge, EdgeKind};
+use super::columns::{Meaning, leaf, rank};
+use super::draft::Draft;
+use super::entry::{Entry, short};
+use super::slices::checkpoint;
+use super::words::{is_in, prefix, words};
+use crate::sim::sorted::SortedSet;
+
+/// The start of a send's text.
+const SENDS: &str = "sends ";
+const LOSSES: &str = "drop dropped lost loss timeout timedout timed undelivered undeliverable \
+    unreachable discarded failed";
+pub(super) const TO_ITSELF: &str = "goes from a host to itself, so it has no arrow";
+
+/// Adds the send, the receipts and the arrows of a row, and returns whether the message arrives.
+/// `senders` is sorted.
+pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[String]) -> bool {
+    // The row's own ID is not needed, and may be unique only per sender.
+    let row = Entry { message: String::new(), ..row };
+    let from = draft.entries.len() as u32;
+    draft.entries.push(Entry { text: format!("{SENDS}{}", row.text), ..row.clone() });
+    if is_lost(&row) {
+        let text = "this row's status says that the message did not arrive, so it has no arrow.";
+        draft.notes.line(row.line, text);
+        return false;
+    }
+    let is_sender = |name: &str| senders.binary_search_by(|it| it.as_str().cmp(name)).is_ok();
+    let mut arrives = false;
+    for name in if is_sender(to) { vec![to] } else { split(to) } {
+        if is_in(name, "* all broadcast everyone everybody others") && !is_sender(name) {
+            draft.notes.remark("broadcast", row.line, || {
+                format!("“{name}” does not say who received this broadcast, so it has no arrow.")
+            });
+            continue;
+        }
+        // Further receipts are kept small, so that a list cannot multiply the size of the log.
+        let receipt = match arrives {
+            true if draft.entries.len() >= EVENTS_MAX => {
+                draft.omitted += 1;
+                continue;
+            }
+            true => {
+                let (text, when) = (prefix(&row.text).into(), prefix(&row.when).into());
+                Entry { line: row.line, text, when, ..Entry::default() }
+            }
+            false => Entry { clock: None, ..row.clone() },
+        };
+        if name == row.host {
+            draft.notes.remark(TO_ITSELF, row.line, || format!("this message {TO_ITSELF}."));
+        } else {
+            let to = draft.entries.len() as u32;
+            draft.edges.push(Edge { from, to, kind: EdgeKind::Message });
+        }
+        let text = format!("receives {}", receipt.text);
+        draft.entries.push(Entry { host: name.to_string(), text, ..receipt });
+        arrives = true;
+    }
+    if to.contains([',', ';', '|']) && !is_sender(to) {
+        draft.notes.remark("receivers", row.line, || {
+            format!("“{}” is read as a list of receivers.", short(to))
+        });
+    }
+    arrives
+}
+
+/// Splits `b,c` or `["b", "c"]` into distinct names.
+fn split(list: &str) -> Vec<&str> {
+    let inside = list.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(list);
+    let names = inside.split([',', ';', '|']).map(|it| it.trim().trim_matches(['"', '\'']));
+    let mut seen = SortedSet::new();
+    names.filter(|name| !name.is_empty() && seen.insert(*name)).collect()
+}
+
+/// Whether a field says that the message did not arrive.
+fn is_lost(entry: &Entry) -> bool {
+    entry.fields.iter().any(|(name, value)| match leaf(name).as_str() {
+        "status" | "state" | "result" | "outcome" | "fate" | "delivery" | "deliverystatus" => {
+            let has = |list: &str| words(value).any(|word| is_in(word, list));
+            if has("not never") { has("delivered received") } else { has(LOSSES) }
+        }
+        "dropped" | "lost" => is_in(value, "true yes y 1"),
+        "delivered" => is_in(value, "false no n 0"),
+        _ => false,
+    })
+}
+
+/// Returns the sends that [`add_message`] left without a receipt because of their status.
+pub(super) async fn lost_sends(entries: &[Entry]) -> Vec<u32> {
+    let mut lost = Vec::new();
+    for (at, entry) in entries.iter().enumerate() {
+        checkpoint(at).await;
+        // A send with an ID is paired with its receipts instead.
+        let is_send = entry.message.is_empty() && entry.text.starts_with(SENDS);
+        let is_receiver = |name: &str| matches!(rank(name), Some((Meaning::Receiver, _)));
+        if is_send && is_lost(entry) && entry.fields.iter().any(|(name, _)| is_receiver(name)) {
+            lost.push(at as u32);
+        }
+    }
+    lost
+}

@@ -35,6 +35,8 @@ pub fn set_renderer(render: fn(&Part) -> Html) {
 
 /// The chunk's name in static/boot.js.
 pub const NAME: &str = "later";
+/// The name of the chunk with the ring of cards.
+pub const RING: &str = "ring";
 
 /// A lazily loaded view.
 #[derive(Clone, PartialEq)]
@@ -88,6 +90,9 @@ pub enum Part {
     SaveLog(Logged),
     /// A worksheet view, which is in a separate chunk (page/src/worksheet).
     Worksheet(AppContext, View),
+    /// Loads the ring of cards, which is a separate chunk (page/src/stage/ring.rs), and then calls
+    /// back.
+    Ring(Callback<()>),
 }
 
 impl Part {
@@ -96,6 +101,7 @@ impl Part {
         match self {
             Part::Log(_) => imported::NAME,
             Part::Worksheet(..) => patternscope::worksheet::NAME,
+            Part::Ring(_) => RING,
             _ => NAME,
         }
     }
@@ -131,7 +137,8 @@ pub fn Lazy(Props { part }: &Props) -> Html {
     }
     // The placeholder for the stage's menu floats above the page, because the stage has no space
     // for it.
-    let class = classes!("later", matches!(part, Part::Toolbar(..)).then_some("coming"));
+    let class =
+        classes!("later", matches!(part, Part::Toolbar(..) | Part::Ring(_)).then_some("coming"));
     match (*state, part) {
         (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
         // These views are invisible on screen, so they need no placeholder.

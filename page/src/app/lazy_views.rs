@@ -20,6 +20,7 @@ use crate::panels::guarantees::guarantees;
 use crate::panels::print::Print;
 use crate::progress::SaveProgress;
 use crate::share::Share;
+use crate::stage::ring;
 use crate::stage::toolbar::toolbar;
 use crate::story::closing::Closing;
 use crate::story::end;
@@ -33,6 +34,7 @@ pub fn render(part: &Part) -> Html {
     match part {
         Part::Log(context) => logs::draw(context),
         Part::Worksheet(context, view) => worksheet::draw(context, view),
+        Part::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
         part => draw(part),
     }
 }
@@ -71,7 +73,7 @@ fn inside(part: &Part) -> Html {
         },
         Part::Goals(panel) => goals(panel),
         Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
-        Part::Log(_) | Part::Worksheet(..) => Html::default(),
+        Part::Log(_) | Part::Worksheet(..) | Part::Ring(_) => Html::default(),
     }
 }
 

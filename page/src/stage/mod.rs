@@ -10,6 +10,7 @@ mod disk;
 mod key_settings;
 mod partition_gesture;
 mod patch;
+pub mod ring;
 mod scene;
 pub mod toolbar;
 mod verdict;
@@ -24,8 +25,9 @@ use key_settings::key_settings;
 use partition_gesture::{CutLine, choice, drawn};
 use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
-use patternscope::view::ring::overlay::{Side, aside, beside};
-use patternscope::view::{Target, TopologyOptions, enlarged, sides_of_line, topology};
+use patternscope::view::ring::overlay::Side;
+use patternscope::view::{Target, TopologyOptions};
+use ring::Ring;
 use scene::{Fitted, SceneView};
 use std::rc::Rc;
 use verdict::VerdictBanner;
@@ -89,10 +91,12 @@ pub fn Stage(props: &Props) -> Html {
     });
     let fit = |scene| Fitted::new(scene, (width, height), props.text_px);
     let fitted = (*scene).clone().filter(|_| measured).map(fit);
-    let ring_zoom =
-        use_memo((Rc::as_ptr(&session.trace), [width, height], scene.is_some()), |_| {
-            if scene.is_some() { 1.0 } else { enlarged(&session.trace, (width, height), LARGEST) }
-        });
+    let ring = scene.is_none().then(Ring::get).flatten();
+    let redraw = use_force_update();
+    let on_ring_loaded = use_callback((), move |(), ()| redraw.force_update());
+    let ring_zoom = use_memo((Rc::as_ptr(&session.trace), [width, height], ring.is_some()), |_| {
+        ring.map_or(1.0, |ring| (ring.enlarged)(&session.trace, (width, height), LARGEST))
+    });
     let zoom = fitted.as_ref().map_or(*ring_zoom, |fitted| fitted.scale);
     let options = TopologyOptions {
         width: width / zoom,
@@ -125,9 +129,10 @@ pub fn Stage(props: &Props) -> Html {
             if target.is_some() && fitted.is_none() || phase == Phase::Canceled {
                 return line.set(None);
             }
-            let sides = match &fitted {
-                Some(fitted) => fitted.sides(from, to),
-                None => sides_of_line(&trace, &options, from, to),
+            let sides = match (&fitted, ring) {
+                (Some(fitted), _) => fitted.sides(from, to),
+                (None, Some(ring)) => (ring.sides_of_line)(&trace, &options, from, to),
+                (None, None) => return,
             };
             let parts = !sides.0.is_empty() && !sides.1.is_empty();
             let done = phase == Phase::Dropped;
@@ -141,13 +146,13 @@ pub fn Stage(props: &Props) -> Html {
     // Place the menu near the selection, where it covers the least.
     let place = match (session.selected, &fitted) {
         (Some(target), Some(fitted)) => fitted.menu(target, menu),
-        (Some(Target::Node(node)), None) if measured => {
-            let at = beside(&session.trace, &options, node, size);
-            Some((at.x * zoom, at.y * zoom))
-        }
+        (Some(Target::Node(node)), None) if measured => ring.map(|ring| {
+            let at = (ring.beside)(&session.trace, &options, node, size);
+            (at.x * zoom, at.y * zoom)
+        }),
         _ => None,
     };
-    let side = if fitted.is_some() { Side::Top } else { aside(&session.trace, &options, size) };
+    let side = ring.map_or(Side::Top, |ring| (ring.aside)(&session.trace, &options, size));
     let verdict = (*scene).as_ref().and_then(|scene| scene.verdict.as_ref());
     html! {
         <>
@@ -156,10 +161,12 @@ pub fn Stage(props: &Props) -> Html {
         <section class="stage" aria-label="Stage" data-test="stage" tabindex="-1" ref={container}>
             if let Some(fitted) = fitted {
                 <SceneView session={session.clone()} {fitted} {gestures} />
-            } else if measured {
-                <Drawing scene={topology(&session.trace, session.cursor, &options)} {zoom}
+            } else if let Some(ring) = ring.filter(|_| measured) {
+                <Drawing scene={(ring.topology)(&session.trace, session.cursor, &options)} {zoom}
                     layer={Layer::Stage} player={props.player.clone()} {gestures}
                     reachable={true} />
+            } else if measured {
+                <Lazy part={Part::Ring(on_ring_loaded)} />
             }
             if line.is_none() && session.selected.is_none() && session.cursor == 0
                 && session.part().is_none() {

@@ -113,6 +113,17 @@ fn the_builder_loads_an_engine_only_to_list_its_chapters() {
 }
 
 #[test]
+fn the_ring_is_loaded_only_for_a_run_without_a_scene() {
+    let site = Site::start("ring");
+    site.visit("#/failure-detector");
+    site.page.wait_for("[data-test=stage] .scene .node");
+    assert_eq!(site.loaded(), "common failure-detector");
+    site.visit("#/failure-detector?detector=swim&members=40");
+    site.page.wait_for("[data-test=stage] .drawing .node");
+    assert_eq!(site.loaded(), "common failure-detector ring");
+}
+
+#[test]
 fn what_a_visit_does_not_begin_with_can_be_asked_for_again() {
     let site = Site::start("later");
     let part = site.part("later");

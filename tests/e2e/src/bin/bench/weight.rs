@@ -66,7 +66,7 @@ impl Visit {
             let part = part.split_once('-').map(|(_, part)| part.trim_end_matches(".wasm"));
             return match part {
                 None | Some("common") => Some(Visit::AnyPattern),
-                Some("later" | "search" | "your-log" | "worksheet") => None,
+                Some("later" | "ring" | "search" | "your-log" | "worksheet") => None,
                 Some(checks) if checks.ends_with("-checks") => None,
                 Some(pattern) => Some(Visit::Pattern(pattern.to_owned())),
             };

@@ -1,0 +1,53 @@
+//! Lazy access to the ring of cards. Most runs have a scene, so the ring is a wasm chunk of its own
+//! that only crowds, large casts on small screens and patterns without a scene load.
+
+use crate::chunks::is_loaded;
+use crate::lazy::RING;
+use patternscope::run::Trace;
+use patternscope::session::NodeId;
+use patternscope::split_point;
+use patternscope::view::ring::overlay::{Side, aside, beside};
+use patternscope::view::{Point, Scene, TopologyOptions, enlarged, sides_of_line, topology};
+use yew::prelude::*;
+
+/// A width and a height.
+type Size = (f64, f64);
+/// The nodes on either side of a line.
+type Sides = (Vec<NodeId>, Vec<NodeId>);
+
+/// The functions of `view::ring` that the stage calls. Calling them directly would move them into
+/// the main chunk.
+#[derive(Copy, Clone)]
+pub struct Ring {
+    pub topology: fn(&Trace, u32, &TopologyOptions) -> Scene,
+    pub enlarged: fn(&Trace, Size, f64) -> f64,
+    pub sides_of_line: fn(&Trace, &TopologyOptions, Point, Point) -> Sides,
+    pub beside: fn(&Trace, &TopologyOptions, NodeId, Size) -> Point,
+    pub aside: fn(&Trace, &TopologyOptions, Size) -> Side,
+}
+
+impl Ring {
+    /// Returns the ring's functions, or `None` until their chunk is loaded.
+    pub fn get() -> Option<Ring> {
+        is_loaded(RING).then(enter)
+    }
+}
+
+fn functions() -> Ring {
+    Ring { topology, enlarged, sides_of_line, beside, aside }
+}
+
+split_point!("ring", fn enter() -> Ring = functions);
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub notify: Callback<()>,
+}
+
+/// Calls `notify` when it is mounted, which `Lazy` does once the ring's chunk is loaded.
+#[component]
+pub fn Loaded(Props { notify }: &Props) -> Html {
+    let notify = notify.clone();
+    use_effect_with((), move |()| notify.emit(()));
+    Html::default()
+}

@@ -6,8 +6,11 @@
 //! carol {"alice":2, "bob":1, "carol":1}      from bob, who is_implied of alice: one arrow, not two
 //! ```
 //!
-//! The arrows match ShiViz's `ModelGraph`. Unlike ShiViz, this accepts logs with missing events,
-//! with clocks that start at 0 or above 1, and with clocks that decrease.
+//! Only direct dependencies get arrows. Above, carol learns of alice's event through bob, so there
+//! is no arrow from alice to carol.
+//!
+//! The arrows match those of ShiViz's `ModelGraph`. Unlike ShiViz, this module accepts logs with
+//! missing events, with clocks that start at 0 or above 1, and with clocks that decrease.
 
 use super::entry::{Entry, short};
 use super::hosts::Hosts;
@@ -17,10 +20,12 @@ use crate::lesson::many;
 use crate::sim::sorted::{SortedSet, sort_by_key};
 use std::rc::Rc;
 
-/// Most clock entries to compare. Beyond this, redundant arrows are no longer removed.
+/// Maximum number of clock components to compare in one execution. Once it is exceeded, redundant
+/// arrows are no longer removed.
 const WORK_MAX: usize = 200_000_000;
 
-/// A happened-before edge between entries at different hosts.
+/// A happened-before edge between two log entries at different hosts. `from` and `to` are entry
+/// indexes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) struct Edge {
     pub(super) from: u32,
@@ -30,7 +35,8 @@ pub(super) struct Edge {
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum EdgeKind {
-    /// The source happened before the target, but the sending event is unknown.
+    /// The source happened before the target, but the event that sent the message is not in the
+    /// log. Such an edge affects the order of events and is not drawn as an arrow.
     Order,
     Message,
     Call,
@@ -45,16 +51,18 @@ impl Edge {
 
 /// The partial order of a log's entries.
 pub(super) struct PartialOrder {
-    /// Each entry's clock as (host, count) pairs, sorted by host. Zero counts are omitted.
+    /// Each entry's clock as (host number, count) pairs, sorted by host. Zero counts are omitted.
     pub(super) clocks: Vec<Vec<(u32, u64)>>,
-    /// Each host's entries, in order.
+    /// For each host, the indexes of its entries, in the order in which they happened.
     pub(super) lanes: Vec<Vec<u32>>,
     /// The edges between hosts.
     pub(super) edges: Vec<Edge>,
 }
 
-/// Shifts hosts that count from 0 so that they count from 1. This applies only to sparse clocks,
-/// which omit unknown hosts, because only there does 0 denote an event.
+/// Adds 1 to all counts of each host that numbers its events from 0.
+///
+/// Does nothing if every clock lists every host, because in such clocks 0 means "no event seen". A
+/// 0 denotes an event only in clocks that omit the hosts they have not heard from.
 pub(super) fn count_from_one(entries: &mut [Entry], hosts: &Hosts, notes: &mut Notes) {
     if entries.iter().flat_map(|entry| &entry.clock).all(|clock| clock.len() >= hosts.count) {
         return;
@@ -101,7 +109,8 @@ pub(super) async fn read(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) ->
     PartialOrder { clocks: reader.clocks, lanes: reader.lanes, edges: reader.edges }
 }
 
-/// Replaces the host names in each clock with numbers. Reports each host that has no events once.
+/// Returns each entry's clock with host numbers in place of host names. A name that has no events
+/// in the log is dropped from the clocks and reported once.
 async fn numbered(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) -> Vec<Vec<(u32, u64)>> {
     let mut unknown: Vec<&str> = Vec::new();
     let mut all = Vec::with_capacity(entries.len());
@@ -129,7 +138,7 @@ async fn numbered(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) -> Vec<Ve
     all
 }
 
-/// Returns the clock's count for `host`.
+/// Returns the clock's count for `host`, or 0 if it has none.
 fn count_of(clock: &[(u32, u64)], host: u32) -> u64 {
     clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |at| clock[at].1)
 }
@@ -139,7 +148,7 @@ struct Reader<'e> {
     hosts: &'e Hosts,
     clocks: Vec<Vec<(u32, u64)>>,
     lanes: Vec<Vec<u32>>,
-    /// The host's own count at each entry of its lane.
+    /// For each host, its own clock count at each of its entries. Parallel to `lanes`.
     counts: Vec<Vec<u64>>,
     edges: Vec<Edge>,
     work: usize,
@@ -219,8 +228,11 @@ impl Reader<'_> {
         }
     }
 
-    /// Lowers a count that is impossible and that the host's next clock contradicts. Otherwise one
-    /// wrong digit would hide all later messages from that sender.
+    /// Repairs counts in the clocks of `host` that are too high. If a count is higher than in the
+    /// host's next clock and `is_outlier` confirms the error, it is replaced by that next count.
+    ///
+    /// Arrows are drawn only where a count reaches a new maximum, so without this repair one wrong
+    /// digit would hide the later messages from that sender.
     async fn lower_outliers(&mut self, host: usize, notes: &mut Notes) {
         let mut lane = self.lanes[host].clone();
         lane.retain(|at| self.entries[*at as usize].own().is_some());
@@ -248,10 +260,11 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether entry `at` cannot have seen event `count` of `other`. The host's next entry has seen
-    /// only `lower`.
+    /// Whether entry `at` is wrong in claiming to have seen event number `count` of host `other`.
+    /// `lower` is the smaller count for `other` in the next clock of the entry's own host.
     fn is_outlier(&mut self, at: u32, (other, count): (u32, u64), lower: u64) -> bool {
-        // A missing component may be an omission. Only an explicit lower count is evidence.
+        // The next clock may simply omit `other`, which gives a `lower` of 0. It is evidence
+        // against `count` only if it states a lower count explicitly.
         let is_denied = lower > 0;
         let Ok(place) = self.counts[other as usize].binary_search(&count) else { return is_denied };
         let theirs = &self.clocks[self.lanes[other as usize][place] as usize];
@@ -264,8 +277,11 @@ impl Reader<'_> {
         theirs.iter().any(|(third, count)| *count > count_of(ours, *third))
     }
 
-    /// Finds the incoming edges of a host's entries. `known` and `slots` are scratch space, with a
-    /// 0 for every host.
+    /// Adds the edges that end at the entries of `host`, and reports counts that decrease.
+    ///
+    /// `scratch` is (`known`, `slots`). Both are indexed by host and must be all zeros on entry.
+    /// `known` tracks the highest count that `host` has seen of each other host, and `slots` is
+    /// working space for `connect`.
     async fn follow(&mut self, host: usize, scratch: (&mut [u64], &mut [u32]), notes: &mut Notes) {
         let (known, slots) = scratch;
         let (mut seen, mut before) = (0, None);
@@ -275,7 +291,8 @@ impl Reader<'_> {
             if self.entries[at as usize].clock.is_none() {
                 continue;
             }
-            // The components that advanced: the host, its count, and the entry with that count.
+            // One (other host, new count, index of that host's entry with this count) for each
+            // count that has increased. These entries are the possible senders.
             let mut advanced: Vec<(u32, u64, u32)> = Vec::new();
             let (mut present, mut decreased) = (0, None);
             let clock = std::mem::take(&mut self.clocks[at as usize]);
@@ -317,8 +334,11 @@ impl Reader<'_> {
         }
     }
 
-    /// Returns the entry of `other` with exactly this count, which may have sent a message. If it
-    /// is missing, adds an ordering edge from the entry before it.
+    /// Finds the possible sender of a message to entry `at`: the entry of host `other` whose own
+    /// count is `count`. Returns (`other`, `count`, index of that entry).
+    ///
+    /// If the log lacks that entry, returns `None` and adds an ordering edge from the closest
+    /// earlier entry of `other`, if there is one.
     fn latest(
         &mut self,
         at: u32,
@@ -346,8 +366,9 @@ impl Reader<'_> {
         None
     }
 
-    /// Adds an arrow from each sender in `advanced` that no other sender has already seen
-    /// (transitive reduction).
+    /// Adds an arrow to entry `at` from each possible sender in `advanced`, unless the clock of
+    /// another of these senders already includes it (transitive reduction). Reports a sender that
+    /// has seen more events of some host than `at` has.
     fn connect(
         &mut self,
         at: u32,

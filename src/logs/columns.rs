@@ -1,5 +1,7 @@
-//! Assigns a meaning to each column, JSON field or capture group: by its name, then by its
-//! contents. The user can override the result.
+//! Decides what each column of a log means, such as the host, the time or the event's text.
+//!
+//! JSON fields and the capture groups of a regular expression count as columns too. The column's
+//! name is tried first, and then its contents. The user can override the result.
 
 use super::entry::{is_blank, parse_clock, short};
 use super::notes::Notes;
@@ -22,15 +24,17 @@ pub enum Meaning {
     Clock,
     /// A message ID, which pairs a send with its receipts.
     Message,
-    /// A request ID, which is followed from host to host.
+    /// A request ID. Consecutive events of one request at different hosts are joined by arrows.
     Request,
-    /// The receiver. The row is then a message, and becomes two events.
+    /// The host that receives a message. A row that has one usually stands for the whole message,
+    /// and becomes a send event and a receive event.
     Receiver,
     /// A field that is only displayed.
     Other,
 }
 
-/// Known column names in [`normalize`]d form, the most reliable first.
+/// Known column names, as space-separated lists in [`normalize`]d form. Among names with the same
+/// meaning, an earlier one is more reliable.
 const NAMES: &[(&str, Meaning)] = &[
     ("event text description log what action activity eventname", Meaning::Event),
     ("host node process service server hostname nodeid nid nodename hostid", Meaning::Host),
@@ -46,9 +50,10 @@ const NAMES: &[(&str, Meaning)] = &[
     ("to receiver recipient dst dest destination target consumer", Meaning::Receiver),
 ];
 
-/// Names of the event's text or, if another column has the text, possibly of a message ID.
+/// Ambiguous column names. Such a column holds the event's text, unless another column does. In
+/// that case it may hold a message ID.
 pub(super) const MESSAGE: [&str; 2] = ["message", "msg"];
-/// Names of the event's text that count only if no other name does.
+/// Fallback names for the column with the event's text, used only if no column has a better name.
 const WEAK_EVENTS: &str = "renderedmessage mt messagetemplate body content line payload type \
     eventtype request operation op method command";
 pub(super) const SENDERS: [&str; 5] = ["from", "sender", "src", "source", "producer"];
@@ -75,7 +80,8 @@ impl Columns {
         self.meanings.iter().position(|it| *it == meaning)
     }
 
-    /// Gives `meaning` to the column at `place` only, or to no column.
+    /// Gives `meaning` to the column with index `place`, if any, and takes it from all other
+    /// columns.
     pub fn choose(&mut self, meaning: Meaning, place: Option<usize>) {
         for (at, it) in self.meanings.iter_mut().enumerate() {
             if Some(at) == place {
@@ -90,7 +96,8 @@ impl Columns {
         Some((self.names.get(at)?, self.meanings[at]))
     }
 
-    /// Infers the meanings of a table's columns, and reports those that no name supports.
+    /// Infers the meanings of a table's columns. Adds a note for each meaning that is guessed from
+    /// a column's contents instead of its name.
     pub(super) async fn infer(table: &Table, notes: &mut Notes) -> Columns {
         let mut columns = Columns { meanings: meanings(&table.names), names: table.names.clone() };
         let step = table.rows.len().div_ceil(SAMPLE).max(1) | 1;
@@ -107,7 +114,8 @@ impl Columns {
             columns.choose(Meaning::Message, None);
         }
         columns.check_journal(notes);
-        // Of all sources of arrows, only the most exact one is used.
+        // Prefer the more exact sources of arrows. Receivers are used only if there are no clocks
+        // and the host column names the sender. Request IDs are the last resort.
         if columns.has_any(&[Meaning::Clock]) || !columns.is_called(Meaning::Host, &SENDERS) {
             columns.choose(Meaning::Receiver, None);
         }
@@ -129,7 +137,7 @@ impl Columns {
         (0..self.names.len()).filter(|at| self.meanings[*at] == meaning).collect()
     }
 
-    /// Ignores a "clock" column that holds Lamport clocks or times.
+    /// Ignores the clock column if it holds no vector clocks, but Lamport clocks or times, say.
     fn check_clock(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let Some(at) = self.place(Meaning::Clock) else { return };
         if sample.values(at).next().is_some()
@@ -144,7 +152,8 @@ impl Columns {
         }
     }
 
-    /// Ignores the `MESSAGE_ID` of systemd's journal.
+    /// Ignores the `MESSAGE_ID` of systemd's journal, which identifies a type of event and not a
+    /// message between hosts.
     fn check_journal(&mut self, notes: &mut Notes) {
         let has = |name: &str| self.names.iter().any(|it| it == name);
         if self.place(Meaning::Message).is_some_and(|at| self.names[at] == "MESSAGE_ID")
@@ -155,7 +164,9 @@ impl Columns {
         }
     }
 
-    /// Finds the time by its contents, if the names give none or only one half of it.
+    /// Chooses the column or columns that hold the time. If no column with a time-like name holds a
+    /// full timestamp, searches the contents of the unassigned columns for one, or for the date
+    /// that goes with a time of day.
     async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let named = self.with(Meaning::Time);
         let shapes: Vec<Shape> = named.iter().map(|at| sample.shape(*at)).collect();
@@ -168,7 +179,8 @@ impl Columns {
             [] => vec![Shape::DateAndTime, Shape::Epoch, Shape::TimeOfDay],
             [Shape::Date] => vec![Shape::DateAndTime, Shape::Epoch, Shape::TimeOfDay],
             [Shape::TimeOfDay] => vec![Shape::Date],
-            // A "time" column may be a duration, next to a real timestamp.
+            // The column that is named like a time holds something else, perhaps a duration. Look
+            // for a full timestamp in another column.
             [Shape::Other] => vec![Shape::DateAndTime],
             _ => return,
         };
@@ -206,7 +218,8 @@ impl Columns {
         }
     }
 
-    /// Prefers another host column if the best-named one is mostly empty or has a single value.
+    /// Switches to another column that is named like a host, if the current host column is mostly
+    /// empty or has the same value in every row.
     fn improve_host(&mut self, rows: &[Row], sample: &Sample<'_>) {
         let Some(host) = self.place(Meaning::Host) else { return };
         let varies = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));
@@ -225,8 +238,9 @@ impl Columns {
         }
     }
 
-    /// Guesses what no name identifies. The event is the column with the most letters, and the host
-    /// is the first column with a few recurring values.
+    /// Guesses the event and host columns if no name identifies them. The event is the column with
+    /// the most letters. The host is the first column that is always filled, is not a log level,
+    /// and has several values, of which some repeat.
     fn guess_missing(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         let letters = |at: &usize| {
             let text = sample.values(*at).flat_map(|it| prefix(it).chars());
@@ -243,7 +257,8 @@ impl Columns {
         let mut free = self.with(Meaning::Other);
         let varying: Vec<usize> =
             free.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
-        // A constant column says nothing, so it is the event only if there would otherwise be none.
+        // A column with the same value in every row makes a useless event text. Consider such
+        // columns only if no varying column would be left after one is set aside for the host.
         let has_choice = varying.len() > usize::from(self.place(Meaning::Host).is_none());
         let event = if has_choice { &varying } else { &free }.iter().copied().max_by_key(letters);
         let event = event.filter(|_| self.place(Meaning::Event).is_none());
@@ -265,8 +280,9 @@ impl Columns {
         }
     }
 
-    /// Whether a "message" column holds IDs. Two hosts that log the same sentence, such as
-    /// "connection refused", have not exchanged a message.
+    /// Whether the column called "message" or "msg" holds message IDs instead of free text. Free
+    /// text must not produce arrows: two hosts that both log "connection refused" have not
+    /// exchanged a message.
     fn has_ids(&self, sample: &Sample<'_>) -> bool {
         let (Some(at), Some(event)) = (self.place(Meaning::Message), self.place(Meaning::Event))
         else {
@@ -287,7 +303,7 @@ impl Columns {
     }
 }
 
-/// Rows from all parts of a table.
+/// A sample of a table's rows, taken at regular intervals.
 struct Sample<'t>(Vec<&'t Row>);
 
 impl Sample<'_> {
@@ -299,7 +315,8 @@ impl Sample<'_> {
         self.values(at).collect::<SortedSet<&str>>().len()
     }
 
-    /// Returns the shape that at least two thirds of a column's cells have.
+    /// Returns the time format that column `at` has in at least two thirds of the sampled rows, or
+    /// `Shape::Other` if there is none.
     fn shape(&self, at: usize) -> Shape {
         let shapes: Vec<Shape> = self.values(at).map(|it| shape(prefix(it))).collect();
         let count = |shape: &Shape| shapes.iter().filter(|it| *it == shape).count();
@@ -308,7 +325,9 @@ impl Sample<'_> {
     }
 }
 
-/// Returns the meaning of a column name, and its rank. A lower rank is more reliable.
+/// Returns the meaning that a column name suggests, and the name's rank. A lower rank is more
+/// reliable. The rank is (row in `NAMES`, position in that row), with a penalty added to the row
+/// for a nested name.
 pub(super) fn rank(name: &str) -> Option<(Meaning, (usize, usize))> {
     let find = |name: &str, first: usize| {
         (first..).zip(NAMES).find_map(|(row, (names, meaning))| {
@@ -316,14 +335,16 @@ pub(super) fn rank(name: &str) -> Option<(Meaning, (usize, usize))> {
         })
     };
     let with_unit = || unit_of(name).map(|_| (Meaning::Time, (NAMES.len(), 0)));
-    // In a path such as `kubernetes.container.name`, the end counts. Shallow paths rank first.
+    // A path is matched by its last segment, ignoring a final `.name`, so
+    // `kubernetes.container.name` matches "container". Shallow paths rank before deep ones.
     let path = name.trim_end_matches(".name");
     let depth = name.matches('.').count();
     let by_path = || find(&leaf(path), depth * NAMES.len()).filter(|_| !is_foreign(path));
     find(&normalize(name), 0).or_else(with_unit).or_else(by_path)
 }
 
-/// Whether a path describes a request or its user, as `req.headers.host` does.
+/// Whether a path describes a request, a user or an error instead of the logged event, as
+/// `req.headers.host` does. A path that ends in "id" is exempt.
 fn is_foreign(path: &str) -> bool {
     let is_id = leaf(path).ends_with("id");
     let mut parents = path.rsplit('.').skip(1);
@@ -353,7 +374,8 @@ pub(super) fn meanings<S: AsRef<str>>(names: &[S]) -> Vec<Meaning> {
         let is_better = |other: usize| {
             ranks[other].is_some_and(|(same, it)| same == meaning && (it, other) < (rank, at))
         };
-        // A date and a time of day form one timestamp.
+        // A "date" column keeps its meaning even if there is a better time column, because that one
+        // may hold only the time of day.
         let is_half = normalize(names[at].as_ref()) == "date";
         if !is_half && (0..ranks.len()).any(is_better) { Meaning::Other } else { meaning }
     };

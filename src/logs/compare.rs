@@ -19,11 +19,13 @@ pub struct Difference {
     pub first: Vec<u32>,
     /// Events that only the second execution has.
     pub second: Vec<u32>,
-    /// Number of events in both.
+    /// Number of events that both executions have.
     pub shared: usize,
 }
 
-/// Returns the multiset difference of two executions. Events are equal if their host and text are.
+/// Returns the events that only one of two executions has. Two events are equal if they have the
+/// same host and text. Repetitions count: an event that occurs three times in one execution and
+/// once in the other differs twice.
 pub fn compare(first: &Execution, second: &Execution) -> Difference {
     let (one, other) = (Texts::of(first), Texts::of(second));
     let mut difference = Difference::default();

@@ -5,7 +5,8 @@ use super::notes::Notes;
 use super::slices::{checkpoint, yield_now};
 use crate::encoding::text_of;
 
-/// File signatures, each with the advice for that kind of file.
+/// The leading bytes (magic numbers) of file types that cannot be read, each with the text that
+/// completes the error message "The file is …".
 const SIGNATURES: [(&[u8], &str); 11] = [
     (b"\x1f\x8b", "compressed with gzip. Unpack it first"),
     (b"\x28\xb5\x2f\xfd", "compressed with zstd. Unpack it first"),
@@ -20,7 +21,8 @@ const SIGNATURES: [(&[u8], &str); 11] = [
     (b"LPKSHHRH", "a binary journal. Export it with journalctl -o json"),
 ];
 
-/// Decodes `bytes`, ends all lines with `\n`, and removes NUL bytes and terminal colors.
+/// Decodes `bytes`, converts all line endings to `\n`, and removes NUL bytes and ANSI color codes.
+/// The error is a message for the user.
 pub(super) async fn decode(bytes: &[u8], notes: &mut Notes) -> Result<String, String> {
     if let Some((_, advice)) = SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err(format!("The file is {advice}."));
@@ -58,8 +60,8 @@ pub(super) fn without_colors(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Whether control characters are scattered through the start of `text`. A crash leaves one long
-/// run of NUL bytes in a log, which counts once.
+/// Whether control characters are scattered through the start of `text`. A run of the same
+/// character counts only once, because a crash can leave a long run of NUL bytes in a text log.
 fn is_binary(text: &str) -> bool {
     let start = &text.as_bytes()[..text.len().min(4_096)];
     let is_control = |byte: u8| byte < b' ' && !b"\t\n\x0c\x1b\x1e".contains(&byte);

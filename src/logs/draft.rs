@@ -1,4 +1,5 @@
-//! The entries of one execution before they are ordered, and the merging of several files.
+//! `Draft`: the events of one execution as they were parsed, before they are ordered. Also merges
+//! the drafts of several files.
 
 use super::EVENTS_MAX;
 use super::clocks::Edge;
@@ -7,16 +8,16 @@ use super::notes::Notes;
 use crate::lesson::many;
 use crate::sim::sorted::{SortedSet, sort_by};
 
-/// An execution as a reader produces it.
+/// An execution as a format's parser produces it, with its entries not yet ordered.
 #[derive(Debug, Default)]
 pub(super) struct Draft {
     pub(super) name: String,
     pub(super) entries: Vec<Entry>,
-    /// The arrows that the format itself states.
+    /// The arrows that the log states explicitly, such as the calls between the spans of a trace.
     pub(super) edges: Vec<Edge>,
-    /// Whether the format states all arrows, so that none are inferred from words.
+    /// Whether `edges` is complete, so that sends and receipts must not be paired by their content.
     pub(super) has_all_edges: bool,
-    /// Number of records that the reader skipped because of a limit.
+    /// Number of records that were skipped because of a size limit.
     pub(super) omitted: usize,
     pub(super) notes: Notes,
 }
@@ -34,8 +35,12 @@ impl Draft {
         self
     }
 
-    /// Keeps merged files together, unless they are different runs of the same hosts: they repeat
-    /// a host's clock count, or they share a host and have nothing to order its events by.
+    /// Splits a merged draft into one draft per file if the files seem to be different runs of the
+    /// same hosts. Otherwise returns the draft whole.
+    ///
+    /// Files count as different runs if two of them have an event with the same host and the same
+    /// own clock count, or if they share a host and there are no times or clocks to order its
+    /// events by.
     pub(super) fn split_conflicting(mut self, notes: &mut Notes) -> Vec<Draft> {
         let files = notes.files.clone();
         if files.starts.len() < 2 {

@@ -19,17 +19,21 @@ use crate::sim::time::{NodeId, Time};
 pub(super) struct Drawing<'e> {
     pub(super) entries: &'e [Entry],
     pub(super) hosts: &'e Hosts,
-    /// The time of each entry, in nanoseconds.
+    /// The time of each entry, in nanoseconds. `None` if the log has no usable times.
     pub(super) times: Option<&'e [i64]>,
     pub(super) order: &'e PartialOrder,
-    /// The sends without a receipt.
+    /// The indexes of the entries that send a message that is never received.
     pub(super) unreceived: &'e [u32],
     pub(super) files: &'e Files,
 }
 
 impl Drawing<'_> {
-    /// Returns the entries as a run, in the order of `places`. In a log that this lab exported, the
-    /// entries that all hosts have for one event number become a single global event again.
+    /// Returns the contents of the trace, and the details of each of its records. `places` lists
+    /// the entry indexes in the order in which they become records.
+    ///
+    /// `numbers` is given for a log that this lab exported, and holds each entry's original event
+    /// number. The export writes a global event, such as a partition, once for every host. Those
+    /// copies become a single record again.
     pub(super) async fn draw(
         &self,
         places: &[u32],
@@ -42,7 +46,8 @@ impl Drawing<'_> {
         let start = self.times.and_then(|ns| ns.iter().min().copied()).unwrap_or(0);
         let mut records = vec![blank("The log begins.", RecordKind::Start)];
         let mut details = vec![Told::default()];
-        // The record of each entry, the last record at each host, and the last global record.
+        // Record numbers: `of` has the record of each entry, `last` the latest record at each host,
+        // and `last_global` the latest record that belongs to no host.
         let mut of: Vec<u32> = vec![0; self.entries.len()];
         let mut last: Vec<u32> = vec![0; self.hosts.count];
         let mut last_global = 0;
@@ -117,7 +122,10 @@ impl Drawing<'_> {
         Some(clock.iter().map(|(host, count)| (NodeId(*host as u16), *count)).collect())
     }
 
-    /// Returns the messages, and the causal edges beyond each record's one `cause`.
+    /// Links the records according to the edges. `of` maps each entry to its record.
+    ///
+    /// Returns the messages and the extra causal edges. A record holds only one `cause`, so each
+    /// further edge into it is returned as (record, earlier record).
     async fn connect(&self, records: &mut [Record], of: &[u32]) -> (Vec<Message>, Vec<(u32, u32)>) {
         let mut edges = self.order.edges.clone();
         edges.retain(|edge| of[edge.from as usize] < of[edge.to as usize]);

@@ -5,7 +5,8 @@ use super::decode::without_colors;
 use super::notes::Notes;
 use serde_json::Value;
 
-/// Maximum length of an event's text or field, in bytes. Longer ones would slow the page down.
+/// Maximum length of an event's text or field, in bytes. Longer values are cut, because they would
+/// slow the page down.
 const TEXT_MAX: usize = 10_000;
 
 /// An event of a log.
@@ -19,7 +20,8 @@ pub struct Entry {
     pub text: String,
     /// The timestamp as written, or an empty string.
     pub when: String,
-    /// The vector clock, as (host, count) pairs. In a clock written as a list, hosts are empty.
+    /// The vector clock, as (host name, count) pairs. If the clock is written as a list, such as
+    /// `[1, 0]`, the host names are empty strings.
     pub clock: Option<Vec<(String, u64)>>,
     /// The message ID, which pairs a send with its receipts, or an empty string.
     pub message: String,
@@ -30,7 +32,8 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// Stores the value of a column or capture group.
+    /// Stores `value`, from the column or capture group `name`, in the field that `meaning`
+    /// selects.
     pub(super) fn set(&mut self, meaning: Meaning, name: &str, value: &str, notes: &mut Notes) {
         let whole = value.trim();
         if whole.is_empty() {
@@ -45,7 +48,8 @@ impl Entry {
             }
             return;
         }
-        // JSON strings can still hold color codes, as escapes.
+        // Colors were removed when the file was decoded, but a JSON string can hide more of them
+        // behind escapes such as `\u001b`.
         let kept = &whole[..whole.floor_char_boundary(TEXT_MAX)];
         let mut value: String = without_colors(kept).collect();
         if kept.len() < whole.len() {
@@ -64,7 +68,7 @@ impl Entry {
                 self.when.extend([space, &value, unit]);
             }
             _ => {
-                // Tracing libraries write zeros for "no trace".
+                // Tracing libraries write an ID of all zeros when there is no trace.
                 let is_zeros = whole.len() >= 16 && whole.bytes().all(|it| b"0-".contains(&it));
                 match meaning {
                     _ if is_blank(whole) || is_zeros => {}
@@ -91,7 +95,7 @@ pub(super) fn is_blank(cell: &str) -> bool {
     WORDS.iter().any(|word| cell.eq_ignore_ascii_case(word))
 }
 
-/// Truncates a text for quoting in a message.
+/// Truncates a text so that it can be quoted in a note or an error message.
 pub(super) fn short(text: &str) -> String {
     const CHARS_MAX: usize = 60;
     let mut short: String = text.trim().chars().take(CHARS_MAX).collect();
@@ -103,7 +107,8 @@ pub(super) fn short(text: &str) -> String {
 
 /// Parses `{"a": 1, "b": 2}`, `{'a': 1}`, `a:1 b:2`, `a=1; b=2`, `map[a:1]` or `[1, 2]`.
 pub(super) fn parse_clock(text: &str) -> Option<Vec<(String, u64)>> {
-    // Like ShiViz, retry with `\"` unescaped, because TLC prints a clock as a quoted string.
+    // Like ShiViz, retry with `\"` unescaped, because TLC (the TLA+ model checker) prints a clock
+    // as a quoted string.
     let json = serde_json::from_str(text).ok().filter(Value::is_object).or_else(|| {
         let unescaped = text.contains("\\\"").then(|| text.replace("\\\"", "\""))?;
         serde_json::from_str(unescaped.trim_matches('"')).ok()

@@ -1,4 +1,5 @@
-//! Builds an execution from a draft: reads its times, finds its arrows and orders its events.
+//! Turns the parsed entries of a log (a `Draft`) into an `Execution`: reads their times, finds the
+//! arrows between them, and puts them in order.
 
 use super::clocks::{self, Edge};
 use super::draft::Draft;
@@ -19,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::rc::Rc;
 
-/// Most executions in one log.
+/// Maximum number of executions in one log. Later ones are left out.
 const EXECUTIONS_MAX: usize = 1_000;
 
 /// The details of an event that the diagram does not draw.
@@ -40,7 +41,7 @@ pub struct Execution {
     pub name: String,
     /// The trace. Its first event is a synthetic start.
     pub trace: Rc<Trace>,
-    /// The details of each event of the trace.
+    /// The details of each event, indexed by its event number in the trace.
     pub told: Vec<Told>,
     /// The log's contradictions, and everything that was guessed, dropped or cut.
     pub notes: Vec<Note>,
@@ -167,7 +168,8 @@ fn strip_event_numbers(entries: &mut [Entry]) -> Option<Vec<u32>> {
     Some(numbers)
 }
 
-/// Returns the time of each entry, or `None` if too few can be read.
+/// Returns the time of each entry in nanoseconds, with `None` for a missing or unreadable one.
+/// Returns `None` altogether if too few times can be read to order the log by them.
 async fn read_times(entries: &[Entry], notes: &mut Notes) -> Option<Vec<Option<i64>>> {
     let written = entries.iter().filter(|entry| !is_blank(&entry.when)).count();
     if written == 0 {
@@ -203,8 +205,11 @@ fn is_newest_first(times: &[Option<i64>]) -> bool {
     known().next() > known().last() && known().is_sorted_by(|earlier, later| earlier >= later)
 }
 
-/// Gives each entry without a time that of the entry above it, within the times of its neighbors
-/// at the same host.
+/// Returns a time for every entry, by estimating the times that `known` lacks.
+///
+/// An entry without a time takes the time of the entry above it in the log. That estimate is then
+/// clamped between the previous and the next time at the entry's own host, so that the host's
+/// events stay in order.
 fn fill_gaps(known: &[Option<i64>], lanes: &[Vec<u32>]) -> Vec<i64> {
     let mut last = known.iter().flatten().next().copied().unwrap_or(0);
     let carry = |time: &Option<i64>| {
@@ -227,7 +232,8 @@ fn fill_gaps(known: &[Option<i64>], lanes: &[Vec<u32>]) -> Vec<i64> {
     times
 }
 
-/// Sorts each host's events by time, and reports where that changes the order of a file.
+/// Sorts each host's events by time. Reports each event whose time is earlier than that of the
+/// host's previous event in the same file.
 fn sort_lanes(lanes: &mut [Vec<u32>], times: &[i64], entries: &[Entry], notes: &mut Notes) {
     const BACKWARD: &str = "this event's time is earlier than that of its host's previous line. \
         Events are drawn in the order of their times.";
@@ -244,7 +250,8 @@ fn sort_lanes(lanes: &mut [Vec<u32>], times: &[i64], entries: &[Entry], notes: &
     }
 }
 
-/// Reports, for each pair of hosts, the message that arrived longest before it was sent.
+/// Reports clock skew: messages that, according to the timestamps, arrived before they were sent.
+/// Only the worst case is reported for each sender and receiver.
 fn report_skew(entries: &[Entry], hosts: &Hosts, edges: &[Edge], times: &[i64], notes: &mut Notes) {
     let early = |edge: &Edge| times[edge.from as usize].saturating_sub(times[edge.to as usize]);
     let channel = |edge: &Edge| (hosts.of[edge.from as usize], hosts.of[edge.to as usize]);

@@ -1,7 +1,8 @@
-//! Logs that a regular expression splits into events, as in ShiViz.
+//! Reads logs by means of a regular expression that matches one event, as ShiViz does.
 //!
-//! ShiViz's expressions use JavaScript syntax, so the caller runs the search: a worker in the page,
-//! and the `regex` crate natively. A [`Search`] describes the job and converts its result.
+//! ShiViz's expressions use JavaScript syntax, and this module does not run them itself. It
+//! describes the job as a [`Search`], and converts the matches that the caller returns. The page
+//! runs the search in a worker, and native builds use the `regex` crate.
 
 use super::columns::{Meaning, meanings};
 use super::draft::Draft;
@@ -19,7 +20,8 @@ pub(super) const NO_EVENT: &str = "this line is not part of an event, so it is l
 /// Number of matches in a preview.
 const PREVIEW: usize = 5;
 
-/// The expressions that the user typed. If they are empty, the format is detected.
+/// The regular expressions that the user entered. If they are empty, the log's format is detected
+/// automatically.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Expressions {
     /// Matches one event.
@@ -33,7 +35,7 @@ pub struct Expressions {
 pub struct Search {
     /// The text to search.
     pub text: String,
-    /// The number of the text's first line, from 1.
+    /// The 1-based line number at which `text` starts in its file.
     pub line: u32,
     /// Matches one event. `^` and `$` match at every line.
     pub event: String,
@@ -41,7 +43,7 @@ pub struct Search {
     pub between: String,
     /// The names of the capture groups to return.
     pub names: Vec<String>,
-    /// The number of matches in one execution after which the search stops.
+    /// Maximum number of matches to return for each execution.
     pub most: usize,
 }
 
@@ -64,7 +66,7 @@ pub struct Answer {
 /// The matches in one execution.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Part {
-    /// The separator's `trace` group.
+    /// The execution's name, from the capture group `trace` of the separator before it.
     pub name: String,
     /// The line on which the execution starts.
     pub line: u32,
@@ -84,7 +86,8 @@ pub(super) fn is_banner(line: &str) -> bool {
     line.len() >= 6 && line.starts_with("===") && line.ends_with("===")
 }
 
-/// Returns the search for `text`, if the user or the text's first line gives an expression.
+/// Returns the search to run on `text`, or `None` if there is no expression for events. The
+/// expression is the one that the user entered (`typed`), or else the text's first line.
 pub(super) fn search(
     text: &str,
     typed: &Expressions,
@@ -108,14 +111,15 @@ fn no_group(name: &str) -> String {
     )
 }
 
-/// Returns the expressions in the first two lines of a file, and the number of lines they take.
+/// Returns the expressions at the top of a file, and the number of lines that they occupy. As in
+/// ShiViz, the first line may match an event, and the second the separator between executions.
 fn header(text: &str) -> (Expressions, usize) {
     let mut lines = sample(text).split('\n').map(str::trim);
     let (first, second) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
-    // A JSON record or a table row may quote an expression.
+    // A line that starts like JSON is a log record, even if it quotes an expression.
     let is_event =
         !group_names(first).is_empty() && !first.contains("(?<trace>") && !first.starts_with("{\"");
-    // The second line is optional, so it may already belong to the log.
+    // The separator expression is optional, so the second line may already be part of the log.
     let separates = second.starts_with(['^', '=', '-', '#', '*']) || second.contains("(?<");
     let between = if separates { second } else { "" };
     match (is_event, between.contains("(?<trace>")) {
@@ -146,7 +150,8 @@ pub(super) fn name_executions(drafts: &mut [Draft]) {
     }
 }
 
-/// Suggests an expression to start from, based on the first line of `text` that has a time.
+/// Suggests an expression for the user to edit, based on the first line of `text` that starts with
+/// a time.
 pub fn suggest_expression(text: &str) -> String {
     let timed = sample(text).lines().take(20).find_map(|it| Some((it, split_leading(it)?)));
     let (mut expression, rest) = match timed {

@@ -1,4 +1,4 @@
-//! Numbers the hosts of a log.
+//! Assigns a number to each host of a log, and looks up hosts by name.
 
 use super::HOSTS_MAX;
 use super::entry::{Entry, short};
@@ -7,11 +7,11 @@ use crate::sim::sorted::{sort_by, sort_by_key};
 
 /// The hosts of a log, numbered in order of first appearance.
 pub(super) struct Hosts {
-    /// The first entry of each host, sorted by host name.
+    /// The index of each host's first entry, sorted by host name.
     named: Vec<u32>,
-    /// The number of each host, sorted by host name.
+    /// The number of each host, in the same order as `named`.
     numbers: Vec<u32>,
-    /// The host of each entry.
+    /// The host number of each entry.
     pub(super) of: Vec<u32>,
     /// Number of hosts.
     pub(super) count: usize,

@@ -1,4 +1,5 @@
-//! Reads a single text at once. [`Reading`](super::Reading) also handles files and time slices.
+//! Reads a log from a single text in one blocking call. To read files, or to read in time slices,
+//! use [`Reading`](super::Reading).
 
 use super::expression::{Expressions, Search};
 use super::formats::{self, Guess, Parsed};
@@ -18,14 +19,16 @@ pub enum Input {
 }
 
 impl Input {
-    /// Detects the format of `text` and reads it. The error is a message for the user.
+    /// Detects the format of `text` and reads it. `typed` holds the regular expressions that the
+    /// user entered, if any. The error is a message for the user.
     pub fn of(text: &str, typed: &Expressions) -> Result<Input, String> {
         read(text, typed, Guess::Nothing, None)
     }
 }
 
 impl Columns {
-    /// Reads `text` with these columns. The error is a message for the user.
+    /// Reads `text`, using these column meanings instead of inferring them. The error is a message
+    /// for the user.
     pub fn read(&self, text: &str) -> Result<Log, String> {
         match read(text, &Expressions::default(), Guess::Columns, Some(self.clone()))? {
             Input::Log(log) => Ok(log),

@@ -1,4 +1,5 @@
-//! Decides whether a table's events get their lanes from a column or from their file's name.
+//! Decides where a table's host names come from: one of its columns, or the name of its file. Each
+//! host name becomes a lane in the diagram.
 
 use super::columns::{Meaning, SENDERS, leaf, rank};
 use super::entry::{is_blank, short};
@@ -7,14 +8,16 @@ use super::table::Table;
 use super::words::is_in;
 use crate::sim::sorted::sort_by;
 
-/// The column that holds the host, for a file whose events name none.
+/// The name of the synthetic column that holds the file's name, for use as the host.
 pub(super) const FILE_HOST: &str = "file name";
 pub(super) const HOST_IS_FILE: &str =
     "Events that name no host are drawn on a lane named after their file.";
-/// Objects whose fields describe the writer of a record.
+/// Names of JSON objects whose fields describe the machine or process that wrote the record. A host
+/// field inside one of them is trusted.
 const WRITERS: &str = "kubernetes k8s docker container resource host service node process agent \
     stream labels tags source event";
-/// Objects whose fields usually describe another machine.
+/// Names of JSON objects whose fields usually describe another machine. A host field inside one of
+/// them is not trusted.
 const PEERS: &str = "attr peer remote client upstream";
 /// Number of rows that are sampled to tell whether a column is mostly empty.
 const SAMPLE: usize = 200;
@@ -22,23 +25,25 @@ const SAMPLE: usize = 200;
 /// The file that a table comes from.
 #[derive(Copy, Clone)]
 pub(super) enum Origin<'n> {
-    /// A text without a name.
+    /// A text that does not come from a named file.
     Text,
     OnlyFile(&'n str),
     OneOfSeveral(&'n str),
 }
 
 impl<'n> Origin<'n> {
-    /// Returns the name of the file's lane.
+    /// Returns the lane name for this file: its path without the extension.
     pub(super) fn lane(self) -> Option<&'n str> {
         let (Origin::OnlyFile(name) | Origin::OneOfSeveral(name)) = self else { return None };
         let start = name.rfind(['/', '\\']).map_or(0, |at| at + 1);
-        // Files such as `n1/app.log` and `n2/app.log` differ only in their folder.
+        // Keep the folder, because files such as `n1/app.log` and `n2/app.log` differ only in that.
         Some(name.rfind('.').filter(|dot| *dot > start).map_or(name, |dot| &name[..dot]))
     }
 }
 
-/// Sets the table's host column, unless its best-named column can be trusted.
+/// Overrides the table's host column if the column with the most host-like name cannot be trusted,
+/// or if one of several files has no such column. The replacement is another column or the file's
+/// name. Fills in the `FILE_HOST` column if that is the host.
 pub(super) fn settle(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
     if table.host.is_none() && !matches!(origin, Origin::Text) {
         table.host = replacement(table, origin, notes);
@@ -68,7 +73,8 @@ fn replacement(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) -> Opti
     other.or_else(|| table.column(FILE_HOST))
 }
 
-/// Returns the reason why a column that is named like a host may be something else.
+/// Returns a reason to doubt that `column` holds the host, despite its name. Returns `None` if the
+/// column can be trusted.
 fn doubt(table: &Table, column: usize, origin: Origin<'_>) -> Option<&'static str> {
     let is_alone = !matches!(origin, Origin::OneOfSeveral(_));
     let path = table.names[column].trim_end_matches(".name");
@@ -79,6 +85,8 @@ fn doubt(table: &Table, column: usize, origin: Origin<'_>) -> Option<&'static st
     }
     let rows = table.rows.iter().step_by(table.rows.len().div_ceil(SAMPLE).max(1) | 1);
     let is_sparse = 2 * rows.clone().filter(|row| is_blank(row.cell(column))).count() > rows.len();
-    // The header of a single table is deliberate, whereas a logger adds fields as they come.
+    // If the only file is a table with a header, its author chose the columns deliberately, so even
+    // a mostly empty one is trusted. A logger, however, may add a host field to a few records for
+    // other purposes.
     (is_sparse && !(is_alone && table.has_header)).then_some("most events lack it")
 }

@@ -1,4 +1,5 @@
-//! Marks on the events that help to find a bug: errors, and messages that were never received.
+//! Marks that draw attention to events that may point to a bug: errors, and sends whose message was
+//! never received.
 
 use super::Execution;
 use super::columns::leaf;
@@ -63,7 +64,8 @@ impl Mark {
     }
 }
 
-/// Whether an event reports an error. Its text counts only if it has no log level.
+/// Whether an event reports an error, judging by its fields and its text. The text is examined only
+/// if no field gives a log level.
 pub(super) fn is_error(text: &str, fields: &[(String, String)]) -> bool {
     let mut has_level = false;
     for (name, value) in fields {
@@ -71,7 +73,7 @@ pub(super) fn is_error(text: &str, fields: &[(String, String)]) -> bool {
         let is_error = match leaf(name).as_str() {
             "level" | "lvl" | "loglevel" | "levelname" | "severity" | "severitytext" => {
                 has_level = true;
-                // Bunyan and pino use 50 and 60.
+                // The Node.js loggers Bunyan and pino write 50 for "error" and 60 for "fatal".
                 is_in(value, ERROR_LEVELS) || matches!(number, Some(50 | 60))
             }
             "priority" => name == "PRIORITY" && number.is_some_and(|it| it <= 3),

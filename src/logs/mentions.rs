@@ -1,4 +1,6 @@
-//! The events that mention a message, with the role, the peer and the kind that each one states.
+//! Extracts what a log event says about a message: whether it sends or receives it, which host is
+//! at the other end, and what kind of message it is. `messages.rs` pairs these mentions into
+//! arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
 use super::entry::Entry;
@@ -13,10 +15,10 @@ const GENERIC: &str = "a an the it its is was has been of for on in with to from
     retry retrying retried retries";
 const ACKS: &str = "ack nack acknowledgment acknowledgement";
 const REPLIES: &str = "reply response resp answer ok result confirmation";
-/// Number of words that are compared to tell the kind of a message.
+/// Maximum number of an event's words that are used to determine the kind of its message.
 const KIND_WORDS: usize = 12;
 
-/// The basis for pairing.
+/// The property by which a send and a receipt are recognized as the same message.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(super) enum Key {
     Id,
@@ -34,12 +36,14 @@ pub(super) struct Mention<'e> {
     pub(super) role: Role,
     /// The receiver of a send or the sender of a receipt, if the event names it.
     pub(super) peer: Option<u32>,
-    /// Whether the event states no direction, but tries something again.
+    /// Whether the event's text reports a retry, without saying that it sends or receives.
     is_retry: bool,
 }
 
 impl Mention<'_> {
-    /// Returns the words that say what kind of message this is. Equal content needs none.
+    /// Returns the words of the text that describe the kind of message, such as "vote" in "sends
+    /// vote to b". Returns no words if messages are paired by content, because the texts then need
+    /// no further comparison.
     fn kind(&self) -> Vec<String> {
         let Cow::Borrowed(id) = self.key else { return Vec::new() };
         let mut previous = "";
@@ -55,7 +59,9 @@ impl Mention<'_> {
         text.flat_map(words).filter(is_telling).take(KIND_WORDS).map(str::to_lowercase).collect()
     }
 
-    /// Whether this send and `receipt` both name their message, and share no word for it.
+    /// Whether this send and `receipt` describe different kinds of message: both have words for the
+    /// kind, and they have none in common. Two words for a reply, such as "response" and "ack",
+    /// count as the same kind.
     pub(super) fn differs_from(&self, receipt: &Mention<'_>) -> bool {
         let (sent, received) = (self.kind(), receipt.kind());
         let is_reply =
@@ -79,7 +85,7 @@ impl Mention<'_> {
     }
 }
 
-/// Returns the mention in entry `at`, if it has one.
+/// Returns what entry `at` says about a message, or `None` if it mentions none.
 pub(super) fn mention<'e>(
     entries: &'e [Entry],
     hosts: &Hosts,
@@ -110,8 +116,9 @@ pub(super) fn mention<'e>(
     Some(Mention { entry: at as u32, host, text: &entry.text, key, role, peer, is_retry })
 }
 
-/// Returns the field that names the other end of a message, and its value. Falls back to the word
-/// after `preposition` in the text.
+/// Finds the host at the other end of a message, and returns (field name, host name). It is taken
+/// from a field with one of `names`. Failing that, it is the word after `preposition` in the text,
+/// and the field name is empty.
 fn address<'e>(entry: &'e Entry, names: &[&str], preposition: &str) -> Option<(&'e str, &'e str)> {
     let field = entry.fields.iter().find(|(name, _)| names.contains(&leaf(name).as_str()));
     field.map(|(name, value)| (name.as_str(), value.as_str())).or_else(|| {
@@ -120,7 +127,9 @@ fn address<'e>(entry: &'e Entry, names: &[&str], preposition: &str) -> Option<(&
     })
 }
 
-/// Returns the part of an event that both ends of a message log alike.
+/// Returns the key for pairing by content: the fields and words that the sender and the receiver
+/// are expected to log identically. Direction words and host addresses are left out. (`field`,
+/// `peer`) is the result of `address`.
 fn content(entry: &Entry, (field, peer): (&str, &str)) -> String {
     let parent = field.rfind('.').map(|at| &field[..=at]);
     let is_content = |name: &str| match parent {
@@ -143,31 +152,33 @@ fn content(entry: &Entry, (field, peer): (&str, &str)) -> String {
     parts.join("\n")
 }
 
-/// Returns the host in "sent by a".
+/// Returns the number of the host that `text` names after "sent by", if any.
 fn named_sender(entries: &[Entry], hosts: &Hosts, text: &str) -> Option<u32> {
     let name = prefix(text).split_once("sent by ")?.1.split(' ').next()?;
     hosts.find(entries, name.trim_matches(|c: char| !c.is_alphanumeric()))
 }
 
-/// Settles the roles that depend on a host's other mentions of the same message. `group` is in
-/// chronological order.
+/// Corrects the roles that depend on what the same host logged earlier about the same message, as
+/// for retries and local queues. `group` holds the mentions of one message, in chronological order.
 pub(super) fn refine(group: &mut [Mention<'_>]) {
     let is_queued = |it: &Mention<'_>| {
         words(it.text).any(|word| word.get(..6).is_some_and(|it| is_in(it, "enqueu dequeu")))
     };
-    // Each host's latest send or receipt.
+    // For each host, the index in `group` of its latest send or receipt.
     let mut latest: SortedMap<u32, usize> = SortedMap::new();
     for at in 0..group.len() {
         let previous = latest.get(&group[at].host).copied();
         let (earlier, rest) = group.split_at_mut(at);
         let this = &mut rest[0];
         match (previous.map(|at| &mut earlier[at]), this.role) {
-            // A receiver may retry its own work, so only a sender's retry is a send.
+            // A retry counts as another send only if the host has sent the message before. A
+            // receiver that logs a retry is only repeating its own work.
             (Some(send), _) if this.is_retry && send.role == Role::Send => {
                 (this.role, this.peer) = (Role::Send, send.peer);
             }
             (_, Role::Neither | Role::Unknown) => continue,
-            // A queue within one host carries no message.
+            // A host that enqueues or dequeues the message locally is not sending or receiving it
+            // over the network.
             (Some(before), Role::Receive) if is_queued(this) => {
                 if before.role == Role::Send && is_queued(before) {
                     (before.role, this.role) = (Role::Neither, Role::Neither);

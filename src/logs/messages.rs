@@ -14,10 +14,11 @@ use super::words::Role;
 use crate::lesson::many;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
-/// Most sends with one ID that are compared with each receipt.
+/// Maximum number of sends with the same key that are compared with each receipt. If there are
+/// more, the messages are paired in chronological order.
 const SENDS_MAX: usize = 64;
 
-/// The result of pairing.
+/// The result of pairing. The lists of events hold entry indexes.
 #[derive(Default)]
 pub(super) struct Pairs {
     pub(super) edges: Vec<Edge>,
@@ -27,17 +28,21 @@ pub(super) struct Pairs {
     unsent: Vec<u32>,
     /// Events without an arrow, because several pairings are possible.
     ambiguous: Vec<u32>,
-    /// Receipts that name another kind of message than the only send that fits.
+    /// Receipts whose text describes a different kind of message than the text of the matching
+    /// send.
     mismatched: Vec<u32>,
-    /// Events that share an ID and their text with another host's event, and state no direction.
+    /// Events that have the same ID and text as an event at another host, with no word that says
+    /// which of the two is the send.
     alike: Vec<u32>,
     /// Receipts of messages from a host to itself.
     local: Vec<u32>,
-    /// Whether the key that is being paired has several sends.
+    /// Whether the ID or content that is currently being paired occurs in several sends.
     is_reused: bool,
-    /// Number of arrows whose direction no word states.
+    /// Number of arrows whose direction is a guess, because one end does not say whether it sends
+    /// or receives.
     undirected: usize,
-    /// Number of arrows that depend on the order of messages with the same key.
+    /// Number of arrows that are a guess, because several messages have the same key and were
+    /// paired in chronological order.
     by_order: usize,
 }
 
@@ -86,7 +91,8 @@ pub(super) async fn pair(
 }
 
 impl Pairs {
-    /// Adds an arrow unless the texts speak against it, and returns whether it did.
+    /// Adds an arrow from `send` to `receipt`, unless their texts suggest that they are not the two
+    /// ends of one message. Returns whether it was added.
     fn arrow(&mut self, send: &Mention<'_>, receipt: &Mention<'_>) -> bool {
         let is_undirected = send.role == Role::Unknown || receipt.role == Role::Unknown;
         if is_undirected && send.role == receipt.role && send.text == receipt.text {
@@ -102,7 +108,7 @@ impl Pairs {
         true
     }
 
-    /// Pairs the events with one key, which are in chronological order.
+    /// Pairs the mentions that share one ID or content. `group` is in chronological order.
     fn add_group(&mut self, group: &[Mention<'_>]) {
         let with = |role: Role| group.iter().filter(move |it| it.role == role);
         let (sends, receipts) = (with(Role::Send).count(), with(Role::Receive).count());
@@ -110,7 +116,9 @@ impl Pairs {
         if sends == 0 || receipts == 0 && with(Role::Unknown).any(|it| it.host != group[0].host) {
             return self.add_undirected(group);
         }
-        // If all sends or all receipts name their peer, each channel is paired by itself.
+        // Split the group by channel, and pair each channel separately. It can be split by sender
+        // if every receipt names its sender, and by receiver if there are several sends and each
+        // names its receiver.
         let by_receiver = with(Role::Send).all(|it| it.peer.is_some());
         let by_sender = with(Role::Receive).all(|it| it.peer.is_some());
         let channel = |it: &&Mention<'_>| {
@@ -123,7 +131,8 @@ impl Pairs {
         directed.chunk_by(|a, b| channel(a) == channel(b)).for_each(|it| self.add_channel(it));
     }
 
-    /// Pairs a group in which no word identifies the send, or no word identifies a receipt.
+    /// Pairs a group that lacks an explicit send or an explicit receipt. Events that state no
+    /// direction take the missing role.
     fn add_undirected(&mut self, group: &[Mention<'_>]) {
         let sends: Vec<_> = group.iter().filter(|it| it.role == Role::Send).collect();
         let others = || group.iter().filter(|it| it.role == Role::Unknown);
@@ -134,7 +143,8 @@ impl Pairs {
         let wanted = if has_receipts { Role::Receive } else { Role::Unknown };
         let is_receipt = |it: &&Mention<'_>| it.role == wanted && first.can_reach(it);
         let mut receipts: Vec<_> = group.iter().filter(is_receipt).collect();
-        // The sender's last mention before the message turns up elsewhere.
+        // If no event is an explicit send, guess that it is the sender's last mention of the
+        // message before another host mentions it.
         let before = group.iter().take_while(|it| it.host == first.host);
         let guess = before.filter(|it| it.role == Role::Unknown).last();
         let turns = group.chunk_by(|a, b| a.host == b.host).filter(|it| it[0].host == first.host);
@@ -151,7 +161,8 @@ impl Pairs {
         receipts.into_iter().for_each(|receipt| _ = self.arrow(send, receipt));
     }
 
-    /// Pairs explicit sends and receipts that have the same key and may share a channel.
+    /// Pairs the explicit sends and receipts of one key and one channel. If the events do not name
+    /// their peers, they may come from several channels.
     fn add_channel(&mut self, events: &[&Mention<'_>]) {
         let (sends, receipts): (Vec<&Mention<'_>>, Vec<&Mention<'_>>) =
             events.iter().partition(|it| it.role == Role::Send);
@@ -164,7 +175,8 @@ impl Pairs {
         if !receipts.iter().all(is_forced) {
             return self.add_in_order(events);
         }
-        // The order is irrelevant here, so clock skew does no harm.
+        // Each receipt fits at most one send. Pairing therefore does not depend on the order of the
+        // events, and clock skew does no harm.
         let mut is_received = vec![false; sends.len()];
         for receipt in receipts {
             if let Some(at) = sends.iter().position(|it| it.can_reach(receipt)) {
@@ -182,10 +194,12 @@ impl Pairs {
         self.unreceived.extend(lost.map(|(send, _)| send.entry));
     }
 
-    /// Pairs messages with a reused key. A burst ends when it has as many receipts as sends.
+    /// Pairs messages that share a key in chronological order, first send to first receipt. The
+    /// events are processed in bursts. A burst ends as soon as it has as many receipts as sends.
     fn add_in_order(&mut self, events: &[&Mention<'_>]) {
         let (mut sends, mut receipts) = (Vec::<&Mention<'_>>::new(), Vec::<&Mention<'_>>::new());
-        // The previous burst's only send, which may be a broadcast, and the hosts that it reached.
+        // If the previous burst had a single send: that send and the hosts that received it. It may
+        // be a broadcast, so receipts at further hosts can still belong to it.
         let mut last: Option<(&Mention<'_>, Vec<u32>)> = None;
         for (at, event) in events.iter().copied().enumerate() {
             if event.role == Role::Send {
@@ -201,7 +215,8 @@ impl Pairs {
                         self.by_order += usize::from(self.arrow(send, event));
                         continue;
                     }
-                    // A duplicate or clock skew would shift every later pair by one.
+                    // This receipt has no send, because of a duplicate or clock skew. Continuing
+                    // would shift every later pair by one, so leave the rest unpaired.
                     _ => {
                         let rest = events[at..].iter().filter(|it| it.role == Role::Receive);
                         return self.ambiguous.extend(rest.map(|it| it.entry));
@@ -266,7 +281,8 @@ impl Pairs {
     }
 }
 
-/// Returns an arrow wherever the next event of a request, by `times`, is at another host.
+/// Follows each request ID from host to host. Sorts the events of a request by `times`, and returns
+/// an arrow between each two consecutive events that are at different hosts.
 pub(super) fn hops(
     entries: &[Entry],
     hosts: &Hosts,

@@ -52,13 +52,14 @@ pub use reading::{Progress, Reading, Source};
 
 /// Maximum size of a log, in bytes.
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;
-/// Most events of one execution. Later ones are left out.
+/// Maximum number of events in one execution. Later ones are left out.
 pub const EVENTS_MAX: usize = 50_000;
-/// Most hosts in a log.
+/// Maximum number of hosts in one execution. A log with more is refused.
 pub const HOSTS_MAX: usize = 10_000;
-/// Most distinct field names. Further fields are left out.
+/// Maximum number of distinct field names. Further fields are left out.
 const FIELDS_MAX: usize = 200;
-/// Most hosts for which clocks are shown beside the events.
+/// Maximum number of hosts for which vector clocks are shown beside the events. With more hosts, no
+/// clocks are shown.
 pub const CLOCKS_MAX: usize = 64;
 
 /// A log, with one or more executions.
@@ -70,7 +71,7 @@ pub struct Log {
     pub columns: Option<Columns>,
 }
 
-/// Decodes a file in any supported encoding, and ends its lines with `\n`.
+/// Decodes a file in any supported encoding, and converts all line endings to `\n`.
 pub fn text_of(bytes: &[u8]) -> String {
     lines_of(crate::encoding::text_of(bytes))
 }

@@ -5,9 +5,10 @@ use super::Execution;
 use crate::lesson::many;
 use std::rc::Rc;
 
-/// Most contradictions to list. The rest are counted.
+/// Maximum number of contradictions to list. The rest are only counted.
 const CONTRADICTIONS_MAX: usize = 50;
-/// Most remarks of one kind to list. If there are more, the first one stands for all.
+/// Maximum number of remarks of one kind to list. If there are more, only the first is listed,
+/// along with the total.
 const REMARKS_MAX: usize = 3;
 /// The field that holds an event's file name, if several files were opened.
 pub(super) const FILE: &str = "file";
@@ -17,9 +18,10 @@ pub(super) const FILE: &str = "file";
 pub struct Note {
     /// The line that the note is about, from 1, or 0 for the whole log.
     pub line: u32,
-    /// The message. If there is a line, the message continues "Line 5: ".
+    /// The text for the user. If `line` is not 0, the text is worded to follow a prefix such as
+    /// "Line 5: ".
     pub text: String,
-    /// Whether the log contradicts itself.
+    /// Whether the note reports a contradiction in the log, as opposed to a remark.
     pub is_wrong: bool,
 }
 
@@ -39,10 +41,12 @@ impl Note {
 
 const IN_FILE: &str = "in “";
 
-/// The files of a log. While it is read, their lines are numbered consecutively.
+/// The files that make up a log. During reading, line numbers run on from one file to the next.
+/// This type maps such a number back to a file and a line within it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Files {
-    /// Each file's name, with the number of lines before it. Empty for a single file.
+    /// For each file, (number of lines in all earlier files, file name). Empty if the log is a
+    /// single file.
     pub(super) starts: Vec<(u32, String)>,
 }
 

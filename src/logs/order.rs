@@ -1,4 +1,6 @@
-//! Sorts a log's events topologically (Kahn's algorithm), and breaks ties by time or depth.
+//! Sorts a log's events so that every cause comes before its effects (a topological sort, with
+//! Kahn's algorithm). Concurrent events are ordered by time, or else by the length of the longest
+//! causal chain that leads to them.
 
 use super::clocks::Edge;
 use super::entry::Entry;
@@ -8,8 +10,9 @@ use crate::sim::sorted::sort_by_key;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Returns the entries in topological order. Ties are broken by `keys`, or by depth if there are
-/// none. An edge that closes a cycle is removed and reported.
+/// Returns the entry indexes in topological order. Ties are broken by `keys`, which has a sort key
+/// for each entry, or without keys by the length of the longest path to the entry. An edge that
+/// closes a cycle is removed from `edges` and reported.
 pub(super) async fn order(
     entries: &[Entry],
     lanes: &[Vec<u32>],
@@ -53,17 +56,18 @@ struct Sorter<'k> {
     keys: Option<&'k [i64]>,
     /// Length of the longest path to each entry.
     depth: Vec<i64>,
-    /// Number of unfinished predecessors of each entry.
+    /// For each entry, the number of its predecessors that have not been emitted yet.
     blockers: Vec<u32>,
-    /// The next entry at the same host.
+    /// For each entry, the next entry at the same host.
     next: Vec<Option<u32>>,
-    /// Edge indexes, sorted by source.
+    /// The indexes of all edges, sorted by the entry at which they start.
     out: Vec<u32>,
     open: BinaryHeap<Reverse<(i64, u32)>>,
     dropped: Vec<bool>,
     is_done: Vec<bool>,
     done: Vec<u32>,
-    /// The position of each lane's first unfinished entry.
+    /// For each lane, the position of its first entry that has not been emitted. Updated by
+    /// `stuck`.
     heads: Vec<usize>,
 }
 
@@ -109,7 +113,8 @@ impl<'k> Sorter<'k> {
         self.open.push(Reverse((self.key(at), at)));
     }
 
-    /// Emits ready entries until none is left.
+    /// Emits entries whose predecessors have all been emitted, until there are no more such
+    /// entries.
     fn run(&mut self, edges: &[Edge]) {
         while let Some(Reverse((_, at))) = self.open.pop() {
             self.is_done[at as usize] = true;
@@ -138,7 +143,8 @@ impl<'k> Sorter<'k> {
         }
     }
 
-    /// Returns the earliest blocked lane head, or `None` if all entries are emitted.
+    /// Returns the entry at which to break a cycle, or `None` if all entries have been emitted. Of
+    /// each lane's first remaining entry, it is the one with the lowest key.
     fn stuck(&mut self, lanes: &[Vec<u32>]) -> Option<u32> {
         if self.done.len() == self.is_done.len() {
             return None;

@@ -1,15 +1,18 @@
-//! Assigns hosts to the components of vector clocks that are written as lists, like `[1, 0]`.
+//! Works out which host each position of a vector clock belongs to, for clocks that are written as
+//! lists without host names, such as `[1, 0]`.
 
 use super::entry::{Entry, short};
 use super::hosts::Hosts;
 use super::notes::Notes;
 use crate::sim::sorted::sort_by_key;
 
-/// Most components for which the hosts are inferred.
+/// Maximum number of positions in a list clock that are matched to hosts. Later positions are
+/// ignored.
 const WIDTH_MAX: usize = 256;
 
-/// Names the components of all list clocks. A host owns a component that is positive and grows with
-/// each of its events. If no assignment fits, the clocks are removed.
+/// Fills in the host names of all clocks that are written as lists. A position can belong to a host
+/// only if its count is positive and increases with each of that host's events. If the hosts cannot
+/// all be given a position, these clocks are removed.
 pub(super) fn name_components(entries: &mut [Entry], hosts: &Hosts, notes: &mut Notes) {
     let is_list = |entry: &Entry| entry.clock.iter().flatten().any(|(name, _)| name.is_empty());
     let lists: Vec<usize> = (0..entries.len()).filter(|at| is_list(&entries[*at])).collect();

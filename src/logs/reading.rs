@@ -65,7 +65,8 @@ pub struct Reading {
 }
 
 impl Reading {
-    /// Prepares to read `sources`. Without `columns`, the meanings of columns are inferred.
+    /// Prepares to read `sources`. `typed` holds the regular expressions that the user entered, if
+    /// any. If `columns` is `None`, the meanings of the columns are inferred.
     pub fn new(sources: Vec<Source>, typed: Expressions, columns: Option<Columns>) -> Reading {
         let mailbox = Rc::new(RefCell::default());
         let work = read(sources, typed, columns, mailbox.clone());
@@ -182,24 +183,28 @@ async fn ask(mailbox: &RefCell<Mailbox>, search: Rc<Search>) -> Result<Found, St
 #[derive(Default)]
 pub(super) struct Merger {
     pub(super) notes: Notes,
-    /// One table for each way of naming the host, the event and the other meanings.
+    /// The tables, each with the names and meanings of its host, event and time columns. Files that
+    /// agree in these columns are appended to the same table.
     tables: Vec<(Vec<(String, Meaning)>, Table)>,
-    /// The lane of each file, for rows that name no host.
+    /// Maps a line to the lane named after its file, for rows that name no host.
     lanes: Files,
     spans: Vec<spans::Span>,
-    /// The files that have one execution.
+    /// The drafts of files that contain a single execution. They are merged into one if they fit
+    /// together.
     parts: Vec<Draft>,
-    /// The executions of files that have several.
+    /// The drafts of files that contain several executions. They stay separate.
     executions: Vec<Draft>,
     documents: Vec<super::Execution>,
 }
 
 impl Merger {
-    /// Adds a file whose first line follows line `offset`.
+    /// Adds a parsed file. `offset` is the number of lines in all earlier files.
     pub(super) async fn add(&mut self, parsed: Parsed, origin: Origin<'_>, offset: u32) {
         match parsed {
             Parsed::Table(mut table) => {
-                // In a single table, a row without a host is usually a total or a continued text.
+                // Rows without a host go to a lane named after the file, unless the only file is a
+                // table with a header. There, such a row is usually a total or the continuation of
+                // a text, and is left out.
                 let has_lane = !table.has_header || matches!(origin, Origin::OneOfSeveral(_));
                 let lane = origin.lane().filter(|_| has_lane);
                 self.lanes.starts.extend(lane.map(|lane| (offset, lane.to_string())));

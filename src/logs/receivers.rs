@@ -1,4 +1,5 @@
-//! Turns a row that is a whole message, with a sender and its receivers, into events and arrows.
+//! Handles tables in which one row describes a whole message, with its sender and its receivers.
+//! Each such row becomes a send event, a receive event per receiver, and the arrows between them.
 
 use super::EVENTS_MAX;
 use super::clocks::{Edge, EdgeKind};
@@ -9,16 +10,18 @@ use super::slices::checkpoint;
 use super::words::{is_in, prefix, words};
 use crate::sim::sorted::SortedSet;
 
-/// The start of a send's text.
+/// The prefix that `add_message` puts before the text of a send event.
 const SENDS: &str = "sends ";
 const LOSSES: &str = "drop dropped lost loss timeout timedout timed undelivered undeliverable \
     unreachable discarded failed";
 pub(super) const TO_ITSELF: &str = "goes from a host to itself, so it has no arrow";
 
-/// Adds the send, the receipts and the arrows of a row, and returns whether the message arrives.
-/// `senders` is sorted.
+/// Adds the send event, the receive events and the arrows for `row`, and returns whether the
+/// message reaches any receiver. `to` is the row's receiver cell. `senders` is the sorted list of
+/// all hosts that send a message in this table.
 pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[String]) -> bool {
-    // The row's own ID is not needed, and may be unique only per sender.
+    // Clear the message ID, so that these events are not paired again by ID. The row already gives
+    // both ends, and its ID may be unique only per sender.
     let row = Entry { message: String::new(), ..row };
     let from = draft.entries.len() as u32;
     draft.entries.push(Entry { text: format!("{SENDS}{}", row.text), ..row.clone() });
@@ -36,7 +39,8 @@ pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[St
             });
             continue;
         }
-        // Further receipts are kept small, so that a list cannot multiply the size of the log.
+        // Only the first receipt copies the whole row. Further ones get just the time and the start
+        // of the text, so that a long list of receivers cannot multiply the log's size.
         let receipt = match arrives {
             true if draft.entries.len() >= EVENTS_MAX => {
                 draft.omitted += 1;
@@ -87,12 +91,13 @@ fn is_lost(entry: &Entry) -> bool {
     })
 }
 
-/// Returns the sends that [`add_message`] left without a receipt because of their status.
+/// Returns the indexes of the send events that [`add_message`] left without a receipt, because a
+/// field of their row says that the message did not arrive.
 pub(super) async fn lost_sends(entries: &[Entry]) -> Vec<u32> {
     let mut lost = Vec::new();
     for (at, entry) in entries.iter().enumerate() {
         checkpoint(at).await;
-        // A send with an ID is paired with its receipts instead.
+        // Skip sends that have a message ID. Pairing by ID decides whether those were received.
         let is_send = entry.message.is_empty() && entry.text.starts_with(SENDS);
         let is_receiver = |name: &str| matches!(rank(name), Some((Meaning::Receiver, _)));
         if is_send && is_lost(entry) && entry.fields.iter().any(|(name, _)| is_receiver(name)) {

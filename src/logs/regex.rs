@@ -24,7 +24,8 @@ fn compile(source: &str) -> Result<Regex, String> {
                 out.push_str(r"[\s\S]");
                 chars.nth(1);
             }
-            // JavaScript reads these literally.
+            // JavaScript treats these characters as literals here, but the `regex` crate needs them
+            // escaped.
             '{' if !is_count() => out.push_str(r"\{"),
             '[' | '&' | '~' if in_class => out.extend(['\\', c]),
             _ => {

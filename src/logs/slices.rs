@@ -7,7 +7,7 @@ use std::task::{Context, Poll, Waker};
 /// Number of loop iterations between two yield points.
 const STRIDE: usize = 32;
 
-/// Yields in every few iterations of a loop.
+/// Yields once every `STRIDE` iterations. Call it in a loop with the loop's counter.
 pub(super) async fn checkpoint(iteration: usize) {
     if iteration.is_multiple_of(STRIDE) {
         yield_now().await;

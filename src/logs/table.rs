@@ -1,4 +1,5 @@
-//! Rows with named cells, which most formats are parsed into, and their conversion to entries.
+//! `Table`, the intermediate form that most log formats are parsed into: rows of cells in named
+//! columns. Also converts the rows to log entries.
 
 use super::columns::{Columns, MESSAGE, Meaning, leaf};
 use super::draft::Draft;
@@ -10,7 +11,8 @@ use super::words::{Role, role};
 use super::{EVENTS_MAX, FIELDS_MAX};
 use crate::sim::sorted::{SortedMap, sort_by};
 
-/// Most rows to keep. This exceeds the event limit because some rows may not be events.
+/// Maximum number of rows to keep. This exceeds the event limit because some rows may not be
+/// events.
 pub(super) const ROWS_MAX: usize = 2 * EVENTS_MAX;
 /// Maximum length of a column name, in bytes.
 const NAME_MAX: usize = 200;
@@ -37,7 +39,8 @@ pub(super) struct Table {
     pub(super) rows: Vec<Row>,
     /// Number of records beyond [`ROWS_MAX`].
     pub(super) omitted: usize,
-    /// The host column, if the format defines it.
+    /// The index of the host column, if the format or `lanes::settle` has fixed it. Otherwise the
+    /// host column is inferred.
     pub(super) host: Option<usize>,
     /// Whether all rows share one list of columns, as in CSV.
     pub(super) has_header: bool,
@@ -63,14 +66,15 @@ impl Table {
         self.names[column] = name.to_string();
     }
 
-    /// Counts a record as omitted if the table is full, and returns whether it was.
+    /// Returns whether the table is full. If it is, also counts one more record as omitted.
     pub(super) fn overflows(&mut self) -> bool {
         let is_full = self.rows.len() >= ROWS_MAX;
         self.omitted += usize::from(is_full);
         is_full
     }
 
-    /// Adds a record of (name, value) pairs. A repeated name gets a number.
+    /// Adds a record of (name, value) pairs. If a name occurs twice, its second value goes into a
+    /// column with " 2" appended to the name.
     pub(super) fn push(&mut self, line: u32, fields: Vec<(String, String)>, notes: &mut Notes) {
         let (mut cells, mut is_cut) = (Vec::with_capacity(fields.len()), false);
         let mut is_used = [false; FIELDS_MAX];
@@ -127,7 +131,9 @@ impl Table {
             rows.push((entry, to, role));
         }
         let addressed = rows.iter().filter(|(_, to, _)| to.is_some()).count();
-        // Either each row is a whole message, or sends and receipts have their own rows.
+        // A table with a receiver column either has one row per message, or separate rows for the
+        // send and the receipt. Assume the latter if both occur, and most rows with a receiver say
+        // which of the two they are.
         let has_both_ends = sends > 0 && receipts > 0 && 2 * (sends + receipts) > addressed;
         let sender = columns.place(Meaning::Host).and_then(|at| columns.get(at));
         let messages = rows.iter().filter(|(_, to, _)| to.is_some() && !has_both_ends);
@@ -183,7 +189,8 @@ fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Opti
         entry.host = lane.to_string();
     }
     if entry.text.is_empty() {
-        // Records from different loggers may name their text differently.
+        // The event column is empty in this row. It may come from another logger, which calls its
+        // text "message" or "msg".
         let other = entry.fields.iter().find(|(name, _)| MESSAGE.contains(&leaf(name).as_str()));
         entry.text = other.map(|(_, text)| text.clone()).unwrap_or_default();
     }

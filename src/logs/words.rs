@@ -1,4 +1,4 @@
-//! Recognizes sends and receipts by the words in an event.
+//! Decides from the words in an event's text and fields whether it sends or receives a message.
 
 use super::columns::leaf;
 use super::entry::Entry;
@@ -14,15 +14,16 @@ const SENDS: &str = "send sends sending sent resend resends resending resent pub
 const RECEIVES: &str = "receive receives receiving received receipt recv recvd rcv rcvd recieve \
     recieves recieved deliver delivers delivering delivered consume consumes consuming \
     consumed got dequeue dequeues dequeuing dequeueing dequeued";
-/// Words that negate a direction word after them. "t" is the end of "didn't".
+/// Words that negate a later word for sending or receiving. "t" is listed because "didn't" is split
+/// into "didn" and "t".
 const NEGATIONS: &str = "not never no t cannot unable fail fails failed failure error without";
 /// Words that say that a message did not arrive.
 const LOSSES: &str = "drop drops dropping dropped lost loses timeout timed wait waits waiting \
     awaiting expects expecting missing";
-/// Words that, followed by "to", announce an action.
+/// Words that, followed by "to", say that an action is only planned, as in "about to send".
 const PLANS: &str = "about going preparing prepares ready planning plans scheduled waiting need \
     needs want wants";
-/// Fields whose whole value may be a direction.
+/// Names of fields whose value may state the direction, as in `type=send`.
 const FIELDS: &str = "direction dir kind type eventtype op operation action phase";
 
 /// The role of an event for the message that it mentions.
@@ -73,7 +74,8 @@ pub(super) fn role_of_word(word: &str) -> Role {
     }
 }
 
-/// Returns the role that the first direction word in `text` states.
+/// Returns the role that the first word for sending or receiving in `text` states. Returns
+/// `Role::Neither` if that word is negated or only planned, or if the message is reported lost.
 pub(super) fn role_of_text(text: &str) -> Role {
     let (mut rest, mut is_negated, mut is_lost) = (words(text), false, false);
     let mut previous = "";
@@ -82,7 +84,8 @@ pub(super) fn role_of_text(text: &str) -> Role {
         let next = rest.clone().next().unwrap_or_default();
         match role_of_word(word) {
             Role::Unknown => {}
-            // "The vote sent by A arrives" is logged by the receiver.
+            // "Sent by" and "sent from" do not make the event a send: "The vote sent by A arrives"
+            // is logged by the receiver.
             Role::Send if is_in(next, "by from") => {}
             _ if is_planned(before, previous) => return Role::Neither,
             _ if is_negated || is_in(next, "failed fails failure timeout timed no nothing") => {
@@ -91,7 +94,7 @@ pub(super) fn role_of_text(text: &str) -> Role {
             Role::Receive if is_lost => return Role::Neither,
             role => return role,
         }
-        // A negation ends with its clause: "error, sends abort".
+        // A negation applies only until the end of its clause, so "error, sends abort" is a send.
         let after = &text[word.as_ptr().addr() - text.as_ptr().addr() + word.len()..];
         is_negated = (is_negated || is_in(word, NEGATIONS)) && !after.starts_with([',', ';', '.']);
         is_lost |= is_in(word, LOSSES) || (previous == "times" && word == "out");
@@ -100,7 +103,8 @@ pub(super) fn role_of_text(text: &str) -> Role {
     if is_lost { Role::Neither } else { Role::Unknown }
 }
 
-/// Whether the two words before a verb only announce it, as "about to" and "will be" do.
+/// Whether the two words before a verb say that the action is only planned, as "about to" and "will
+/// be" do. `previous` is the word directly before the verb, and `before` precedes it.
 fn is_planned(before: &str, previous: &str) -> bool {
     let is_modal = |word: &str| is_in(word, "will would shall should must");
     is_modal(previous)
@@ -121,7 +125,8 @@ pub(super) fn is_retry(text: &str) -> bool {
     false
 }
 
-/// Returns the role that a field states. Only fields with a fitting name count.
+/// Returns the role that a field's value states. The value counts only if the field's name suggests
+/// a direction, as "direction" and "type" do.
 pub(super) fn role_of_field(name: &str, value: &str) -> Role {
     if value.len() > 12 {
         return Role::Unknown;
@@ -129,7 +134,8 @@ pub(super) fn role_of_field(name: &str, value: &str) -> Role {
     let (role, names) = match role_of_word(value) {
         _ if is_in(value, "out outbound outgoing tx") => (Role::Send, "direction dir"),
         _ if is_in(value, "in inbound incoming rx") => (Role::Receive, "direction dir"),
-        // This is also a common message type, which both ends log.
+        // These words are also common message types, which the sender and the receiver both log, so
+        // they do not tell the direction.
         _ if is_in(value, "broadcast publish forward receipt") => (Role::Unknown, ""),
         role => (role, FIELDS),
     };
@@ -140,7 +146,8 @@ pub(super) fn role_of_field(name: &str, value: &str) -> Role {
 pub(super) fn role(entry: &Entry) -> Role {
     let mut roles = entry.fields.iter().map(|(name, value)| role_of_field(name, value));
     roles.find(|role| *role != Role::Unknown).unwrap_or_else(|| {
-        // Both ends may quote the ID, even if it looks like a direction word.
+        // The message ID may itself contain a direction word, as "received-1" does. Both ends may
+        // quote the ID, so remove it from the text before looking for the direction.
         let is_quoted = entry.message.len() > 3 && entry.text != entry.message;
         if is_quoted && role_of_text(&entry.message) != Role::Unknown {
             return role_of_text(&entry.text.replace(&entry.message, " "));

@@ -1,5 +1,5 @@
-//! Exports an execution as JSON, as a ShiViz log or as CSV. The last two get new vector clocks that
-//! count from 1, which other tools require.
+//! Exports an execution as JSON, as a ShiViz log or as CSV. For ShiViz and CSV, the vector clocks
+//! are recomputed so that they count from 1, which other tools require.
 
 use super::{Execution, FIELDS_MAX, Told};
 use crate::export::csv::{BOM, escape};
@@ -12,7 +12,8 @@ use serde_json::Value;
 use std::fmt::Write;
 use std::ops::Range;
 
-/// Most hosts in an export with vector clocks. With more, the clocks would dwarf the rest.
+/// Maximum number of hosts in an export with vector clocks. With more, the clocks would be far
+/// larger than the rest of the log.
 const HOSTS_MAX: usize = 1_000;
 /// Maximum length of an export, in bytes.
 const LENGTH_MAX: usize = 100_000_000;
@@ -80,14 +81,16 @@ pub fn table(execution: &Execution) -> Result<String, String> {
 /// Returns an event's text and announcements as a single line.
 fn text(execution: &Execution, at: u32) -> String {
     let record = execution.trace.record(at);
-    // Marks are derived again when the export is read.
+    // Leave out marks, which are the notes that have a `fact`. They are derived again when the
+    // export is read.
     let notes = record.notes.iter().filter(|note| note.fact.is_empty()).map(|it| it.text.as_str());
     let texts: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
     let ends = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
     texts.join(" ").trim().replace(ends, " ")
 }
 
-/// Returns the hosts at which an event is written: all for a global event, and none for a loss.
+/// Returns the range of host indexes under which an event is exported. A global event is written
+/// once for every host, and the loss of a message is not written at all.
 fn places(trace: &Trace, record: &Record) -> Range<usize> {
     let sender = record.message.map(|letter| trace.letters[letter as usize].name.from);
     match record.node.or(sender) {
@@ -97,7 +100,9 @@ fn places(trace: &Trace, record: &Record) -> Range<usize> {
     }
 }
 
-/// Calls `emit` with each event's number, host and clock. `emit` returns the output length so far.
+/// Computes the vector clocks, and calls `emit` with each event's number, host name and clock (as
+/// JSON). `emit` returns the length of the output so far, so that the export can stop with an error
+/// at `LENGTH_MAX`.
 fn each(
     execution: &Execution,
     mut emit: impl FnMut(u32, &str, &str) -> usize,
@@ -114,7 +119,8 @@ fn each(
     let names: Vec<String> =
         hosts.iter().map(|host| Value::from(host.as_str()).to_string()).collect();
     let mut clocks: Vec<Vec<u32>> = vec![vec![0; hosts.len()]; hosts.len()];
-    // The sender's clock for each message.
+    // `sent_with` has the sender's clock for each message, and `arrived` has the messages that
+    // arrive at each event.
     let mut sent_with: Vec<Vec<u32>> = vec![Vec::new(); trace.letters.len()];
     let mut arrived: Vec<Vec<u32>> = vec![Vec::new(); trace.records.len()];
     for (id, letter) in (0..).zip(&trace.letters) {
@@ -123,7 +129,8 @@ fn each(
         }
     }
     for (at, record) in (0..).zip(&trace.records) {
-        // The start event of an imported log is synthetic.
+        // Skip the start event unless it sends messages, because an imported log's start is
+        // synthetic.
         let is_written = at > 0 || !record.sent.is_empty();
         for host in places(trace, record).filter(|_| is_written) {
             for letter in &arrived[at as usize] {

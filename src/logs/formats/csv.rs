@@ -11,7 +11,7 @@ use crate::logs::table::{Row, Table, too_many_fields};
 use crate::logs::times::{Shape, shape};
 
 const DELIMITERS: [u8; 4] = *b",;\t|";
-/// Number of records at the top that may be a title or comments.
+/// Maximum number of records above the header that are skipped as a title or comments.
 const PREAMBLE_MAX: usize = 20;
 
 /// Reads a table whose header names the host and the event.
@@ -28,7 +28,8 @@ pub(super) async fn read_named(text: &str, notes: &mut Notes) -> Option<Table> {
             }
         }
     }
-    // A title such as "Host, event" can look like a header, but only if it is right above one.
+    // A title such as "Host, event" can look like a header. So among the first candidate and those
+    // up to two lines below it, choose the one with the most known column names.
     let first = headers.iter().map(|it| it.1).min()?;
     let (_, _, above, delimiter) = headers.into_iter().filter(|it| it.1 <= first + 2).min()?;
     let mut records = Records::new(text, delimiter);
@@ -49,7 +50,7 @@ pub(super) async fn read_unnamed(text: &str, notes: &mut Notes) -> Option<Table>
         let above = rows.windows(3).take(PREAMBLE_MAX).position(is_start)?;
         let (first, rest) = rows[above..].split_first()?;
         let regular = rest.iter().filter(|row| row.len() == first.len()).count();
-        // In "10:00:01,123 INFO …" the comma is a decimal point.
+        // In "10:00:01,123 INFO …" the comma is a decimal point, and does not separate two cells.
         let splits_time = |row: &Vec<String>| {
             let is_fraction = |it: &String| it.bytes().take_while(u8::is_ascii_digit).count() == 3;
             shape(&row[0]) != Shape::Other && row.get(1).is_some_and(is_fraction)
@@ -72,7 +73,8 @@ pub(super) async fn read_unnamed(text: &str, notes: &mut Notes) -> Option<Table>
     Some(table(&names, records, notes).await)
 }
 
-/// Whether `first` is a header: no cell of it is a number or a time, or recurs in its column.
+/// Whether `first` is a header and not data. It is data if any of its cells is a time, has digits
+/// as all cells below it do, or occurs again in its column.
 fn is_header(first: &[String], rest: &[Vec<String>]) -> bool {
     let is_data = |(at, cell): (usize, &String)| {
         let has_digits = |cell: &String| cell.contains(|c: char| c.is_ascii_digit());
@@ -87,14 +89,14 @@ fn is_header(first: &[String], rest: &[Vec<String>]) -> bool {
 
 fn skip_preamble(records: &mut Records<'_>, count: usize, notes: &mut Notes) {
     for (line, cells) in records.take(count) {
-        // Excel writes "sep=;" for itself.
+        // A line such as "sep=;" only tells Excel the delimiter, so it needs no note.
         if !is_empty(&cells) && !cells[0].starts_with("sep=") {
             notes.line(line, "this line is above the table, so it is left out.");
         }
     }
 }
 
-/// Whether a record is blank or a rule, such as `|---|---|` in Markdown.
+/// Whether a record is blank or a horizontal line, such as `|---|---|` in Markdown.
 fn is_empty(cells: &[String]) -> bool {
     cells.iter().all(|cell| cell.chars().all(|c| c.is_whitespace() || "-+:=".contains(c)))
 }
@@ -117,7 +119,8 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
         }
         let known = |cell: &String| table.names.iter().position(|name| name == cell.trim());
         if cells.len() > 1 && cells.iter().all(|cell| known(cell).is_some()) {
-            // Concatenated tables may order their columns differently.
+            // This row repeats the header, as in concatenated files. The next table may have its
+            // columns in a different order.
             let order: Vec<Option<usize>> = cells.iter().map(known).collect();
             if (1..order.len().min(FIELDS_MAX)).all(|at| !order[..at].contains(&order[at])) {
                 columns = order;
@@ -151,10 +154,12 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
     table
 }
 
-/// The non-empty records of a table, each with its first line.
+/// An iterator over the non-empty records of a table. Yields each record's first line number and
+/// its cells.
 ///
-/// The `csv` crate silently drops stray quotes, and lets an unclosed one swallow the following
-/// rows. From the first such record on, a lenient reader takes over, which keeps them as text.
+/// The `csv` crate silently drops stray quotes, and lets an unclosed quote swallow the following
+/// rows. So from the first record with such a quote on, a lenient reader takes over, which treats
+/// these quotes as ordinary text.
 struct Records<'t> {
     text: &'t str,
     delimiter: u8,

@@ -22,7 +22,7 @@ const DAMAGED: &str =
 /// Reads a document, given the members of its top-level object.
 pub(super) async fn read(object: &Object<'_>) -> Result<Execution, String> {
     let events = object.list("events").count();
-    // The start event does not count.
+    // The synthetic start event does not count toward the limit.
     if events > EVENTS_MAX + 1 {
         return Err(format!("This run has {events} events; {EVENTS_MAX} can be drawn."));
     }
@@ -178,7 +178,7 @@ impl Reader<'_> {
         let (from, to) = (self.node(&letter["from"])?, self.node(&letter["to"])?);
         Some(Message {
             name: MessageName { from, to, ordinal: number(letter, "ordinal")? },
-            // Documents of earlier versions have no title.
+            // Documents from earlier versions of the lab have no `title`, so fall back to `label`.
             label: text(letter, if letter["title"].is_string() { "title" } else { "label" }),
             look: match letter["look"].as_str() {
                 Some("answer") => Look::Answer,
@@ -210,7 +210,8 @@ impl Reader<'_> {
     }
 }
 
-/// Turns the sentences that a saved log has for its marks back into marks.
+/// Restores a record's marks. A saved document stores each mark only as a sentence among the
+/// record's notes.
 fn restore_marks(record: &mut Record) {
     for mark in Mark::ALL {
         if let Some(at) = record.notes.iter().position(|note| note.text == mark.sentence()) {

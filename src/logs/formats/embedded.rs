@@ -1,4 +1,5 @@
-//! Reads the structure inside an event's text: JSON, logfmt, or the placeholders of a template.
+//! Extracts the fields that are embedded in an event's text as JSON or logfmt (`key=value` pairs),
+//! and fills in the placeholders of message templates.
 
 use super::json::{Object, validate};
 use super::lines::pairs;
@@ -9,13 +10,14 @@ use crate::logs::slices::checkpoint;
 use crate::logs::table::{Row, Table, too_many_fields};
 use crate::logs::words::{is_in, prefix};
 
-/// Longer texts stay as they are.
+/// Maximum length of a text to expand, in bytes. Longer texts are left unchanged.
 const TEXT_MAX: usize = 16 * 1024;
 
 /// Adds the fields inside each event's text as columns named `log.…`, and fills in templates.
 pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
     let event = meanings(&table.names).iter().position(|it| *it == Meaning::Event);
-    // In a table without a header, a logger's fields come last.
+    // If no column is named for the event and the table has no header, use the last column, because
+    // that is where loggers put their structured fields.
     let last = table.names.iter().rposition(|name| name.starts_with("column "));
     let Some(column) = event.or(last) else { return };
     let is_template = is_in(&leaf(&table.names[column]), "mt messagetemplate");
@@ -62,7 +64,9 @@ fn replace(row: &mut Row, column: usize, text: String) {
     }
 }
 
-/// Returns the text before a final JSON object, and its fields. Logfmt must be the whole text.
+/// Parses the fields embedded in `text`, which must either end with a JSON object or be logfmt
+/// throughout. Returns the text before the fields (empty for logfmt), and the fields as (name,
+/// value) pairs.
 fn structure(text: &str) -> Option<(&str, Vec<(String, String)>)> {
     let split = text.find("{\"").filter(|_| text.ends_with('}')).map(|at| text.split_at(at));
     match split.filter(|(_, json)| validate(json).is_ok()) {

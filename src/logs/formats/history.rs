@@ -1,4 +1,5 @@
-//! Operation histories of Jepsen, Maelstrom and Porcupine, with a lane per process.
+//! Reads the operation histories of the testing tools Jepsen, Maelstrom and Porcupine. Each process
+//! gets a lane. A history is either in EDN (Clojure's data format) or in plain text:
 //!
 //! ```text
 //! {:process 0, :type :invoke, :f :write, :value 3}     history.edn
@@ -13,7 +14,9 @@ use crate::logs::table::Table;
 use crate::logs::times::split_leading;
 
 const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
-/// Number of damaged maps after which maps must end on their own line. This keeps the time linear.
+/// Maximum number of damaged maps to tolerate before each map must end on the line where it starts.
+/// Looking for the end of an unclosed map scans the rest of the file, so without this limit many
+/// such maps would take quadratic time.
 const DAMAGED_MAX: usize = 8;
 
 type Fields = Vec<(String, String)>;
@@ -21,7 +24,8 @@ type Fields = Vec<(String, String)>;
 /// Reads a history in EDN or in Jepsen's text format. Returns `None` for any other text.
 pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
     let is_edn = sample(text).lines().take(20).any(|line| map_start(line).is_some());
-    // In `jepsen.log`, a long setup precedes the first operation.
+    // Search more than the usual sample, because `jepsen.log` has a long setup phase before its
+    // first operation.
     let start = &text[..text.floor_char_boundary(2 * 1024 * 1024)];
     let is_text = || start.lines().any(|it| it.contains(":invoke") && operation(it).is_some());
     let (mut table, mut found) = (Table::default(), Notes::default());
@@ -47,7 +51,8 @@ fn add(table: &mut Table, line: u32, fields: Option<Fields>, notes: &mut Notes) 
     }
 }
 
-/// Returns the text from the `{` of an EDN map with keyword keys, skipping a record's tag.
+/// If `text` starts with an EDN map whose first key is a keyword, returns the text from the map's
+/// `{` on. A record tag before the map, such as `#jepsen.history.Op`, is skipped.
 fn map_start(text: &str) -> Option<&str> {
     let text = text.trim_start_matches([' ', '[', '(']);
     let is_tag = |c: char| c.is_alphanumeric() || "._/- ".contains(c);
@@ -78,7 +83,8 @@ async fn read_edn(text: &str, table: &mut Table, notes: &mut Notes) {
     }
 }
 
-/// Returns the length of the EDN form that `text` starts with, or `None` if it does not end.
+/// Returns the length in bytes of the EDN value that `text` starts with, or `None` if the value is
+/// not closed.
 fn form_length(text: &str) -> Option<usize> {
     let (mut depth, mut in_string, mut is_escaped) = (0_usize, false, false);
     // A tag, as in `#inst "2026"`, belongs to the form after it.
@@ -103,7 +109,7 @@ fn form_length(text: &str) -> Option<usize> {
     (depth == 0 && !in_string).then_some(text.len())
 }
 
-/// Returns the keys and values of a map, without the colons of keywords.
+/// Returns the (key, value) pairs of an EDN map. Keywords lose their leading colon.
 fn members(map: &str) -> Fields {
     let mut rest = map.get(1..map.len() - 1).unwrap_or_default();
     let mut next = || {
@@ -115,7 +121,8 @@ fn members(map: &str) -> Fields {
     std::iter::from_fn(|| Some((next()?, next()?))).collect()
 }
 
-/// Parses a line that ends with a process, a type, a function and a value.
+/// Parses a line of Jepsen's text format, which ends with a process, a type, a function and a
+/// value, as in `0 :invoke :write 3`.
 fn operation(line: &str) -> Option<Fields> {
     let position = |kind: &'static str| {
         let mut found = line.match_indices(':').take(20).map(|(at, _)| line.split_at(at));
@@ -131,7 +138,7 @@ fn operation(line: &str) -> Option<Fields> {
     let (function, rest) = after.split_once([' ', '\t']).unwrap_or((after, ""));
     let (value, error) = rest.trim().split_once('\t').unwrap_or((rest, ""));
     let after_level = before.trim_start_matches(|c: char| c.is_ascii_uppercase() || c == ' ');
-    // Some versions write the zone as in `10:00:00,000{GMT}`.
+    // Some versions of Jepsen append the time zone in braces, as in `10:00:00,000{GMT}`.
     let after_level = after_level.split('{').next().unwrap_or_default();
     let time = split_leading(after_level).map_or("", |(time, _)| time);
     let fields = [
@@ -146,7 +153,9 @@ fn operation(line: &str) -> Option<Fields> {
     Some(fields.into_iter().map(field).collect())
 }
 
-/// If `table` is a history, describes each operation in an `event` column and gives times a unit.
+/// Prepares a table that holds an operation history, and leaves any other table unchanged. Makes
+/// the process the host, adds an `event` column with a text such as "invoke write 3", and marks the
+/// numbers in `time` as nanoseconds.
 pub(super) async fn adapt(table: &mut Table) {
     let find = |name: &str| table.names.iter().position(|it| it == name);
     let (Some(process), Some(kind), Some(_)) = (find("process"), find("type"), find("f")) else {
@@ -166,7 +175,8 @@ pub(super) async fn adapt(table: &mut Table) {
         checkpoint(at).await;
         let words = parts.into_iter().flatten().map(|at| row.cell(at));
         let text = words.filter(|word| !word.is_empty()).collect::<Vec<&str>>().join(" ");
-        // The type stays a field, because it marks failed operations.
+        // Remove the cells that the text now contains. Keep `type`, because a type of "fail" is
+        // what marks the event as an error.
         row.cells.retain(|(at, _)| !parts[1..].contains(&Some(*at)));
         row.cells.push((event, text));
         for (at, cell) in row.cells.iter_mut().filter(|(_, cell)| cell.parse::<u64>().is_ok()) {

@@ -9,10 +9,11 @@ use crate::logs::words::prefix;
 use serde::de::IgnoredAny;
 use std::borrow::Cow;
 
-/// Objects that are nested deeper than this remain JSON text.
+/// Maximum depth to which nested objects are flattened into fields. Deeper objects stay JSON text.
 const DEPTH_MAX: usize = 5;
 
-/// Returns the length of the value that `text` starts with, or `None` if it does not end.
+/// Returns the length in bytes of the JSON value that `text` starts with, or `None` if the value is
+/// not closed.
 pub(super) fn value_length(text: &str) -> Option<usize> {
     let bytes = text.as_bytes();
     if !matches!(bytes.first()?, b'{' | b'[' | b'"') {
@@ -69,7 +70,8 @@ impl<'t> Object<'t> {
         Object(std::iter::from_fn(|| Some((text(parts.next()?), parts.next()?))).collect())
     }
 
-    /// Returns the source of the first member with one of these space-separated names, or `""`.
+    /// Returns the source text of a member's value. `names` is a space-separated list of
+    /// alternative names, which are tried in order. Returns `""` if all are missing or `null`.
     pub(super) fn raw(&self, names: &str) -> &'t str {
         let find = |name| self.0.iter().find(|(it, value)| it == name && *value != "null");
         names.split(' ').find_map(find).map_or("", |(_, value)| value)
@@ -91,7 +93,8 @@ impl<'t> Object<'t> {
         elements(self.raw(names))
     }
 
-    /// Returns all values by their paths, such as `body.type`. A vector clock stays one value.
+    /// Flattens nested objects into (path, value) pairs, with paths such as `body.type`. An object
+    /// that looks like a vector clock stays a single value.
     pub(super) fn flatten(&self) -> Vec<(String, String)> {
         let mut fields = Vec::new();
         self.flatten_into(&mut fields, "", DEPTH_MAX);
@@ -112,7 +115,8 @@ impl<'t> Object<'t> {
         }
     }
 
-    /// Joins a time such as `{"seconds": 1709632800, "nanos": 5}` into one number.
+    /// If this object is a time such as `{"seconds": 1709632800, "nanos": 5}`, returns it as a
+    /// decimal number of seconds.
     fn seconds(&self) -> Option<String> {
         let whole = self.raw("epochSecond seconds _seconds secs secs_since_epoch tv_sec");
         let part =

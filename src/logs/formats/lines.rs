@@ -1,5 +1,5 @@
-//! Text logs with one event per line: `docker compose logs`, `kubectl logs --prefix`, syslog,
-//! access logs, logfmt, and lines that start with a time.
+//! Text logs with one event per line: `docker compose logs`, `kubectl logs --prefix`, syslog, web
+//! server access logs, logfmt (`key=value` pairs), and lines that start with a time.
 
 use super::json::{Object, text as unquote, validate, value_length};
 use super::mostly;
@@ -14,7 +14,8 @@ use crate::logs::words::is_in;
 type Fields = Vec<(String, String)>;
 type Parser = fn(&str) -> Option<Fields>;
 
-/// Each format's parser, its host field, and the note for a line that does not fit.
+/// The line formats, in the order in which they are tried. Each has its parser, the name of the
+/// column that holds the host (`None` to infer it), and the note for a line that does not parse.
 const FORMATS: [(Parser, Option<&str>, &str); 4] = [
     (access, Some(FILE_HOST), "this line is not in access log format, so it is left out."),
     (prefixed, Some("container"), "this line names no container, so it is left out."),
@@ -22,7 +23,7 @@ const FORMATS: [(Parser, Option<&str>, &str); 4] = [
     (logfmt, None, "this line has no key=value pairs, so it is left out."),
 ];
 
-/// Reads the first format that most lines have.
+/// Reads `text` in the first of `FORMATS` that parses most of its lines, if there is one.
 pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
     let fits = |parse: Parser| mostly(text, |line| parse(line).is_some());
     let (parse, host, complaint) = FORMATS.into_iter().find(|(parse, ..)| fits(*parse))?;
@@ -73,14 +74,16 @@ fn is_name(text: &str) -> bool {
     text.starts_with(|c: char| c.is_alphanumeric() || "_@".contains(c)) && text.chars().all(is_part)
 }
 
-/// Parses `web-1  | text` or `[pod/web/app] text`. The text may have a time, JSON or logfmt.
+/// Parses a line that starts with a container name: `web-1  | text` (Docker Compose) or
+/// `[pod/web/app] text` (kubectl). The text may start with a time, and may be JSON or logfmt.
 fn prefixed(line: &str) -> Option<Fields> {
     let (container, rest) = match line.strip_prefix("[pod/") {
         Some(rest) => rest.split_once(']')?,
         None => line.split_once(" |")?,
     };
     let container = Some(container.trim_end()).filter(|it| is_name(it))?;
-    // A table with `|` between its columns has no replica numbers.
+    // Reject rows of a table with `|` between its columns. Such a row has further `|` signs, and
+    // its first cell does not end in a replica number as `web-1` does.
     let is_numbered = container.trim_end_matches(char::is_numeric).ends_with(['-', '_']);
     if !container.contains(char::is_alphabetic) || (!is_numbered && rest.contains(" | ")) {
         return None;

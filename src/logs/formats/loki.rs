@@ -1,4 +1,5 @@
-//! Loki's query responses and push requests: streams with labels and `[time, line]` values.
+//! Reads the JSON of Grafana Loki's query responses and push requests. Both hold streams, and each
+//! stream has labels and a list of `[time, line]` values.
 
 use super::json::{LineCounter, Object, elements, text};
 use crate::logs::FIELDS_MAX;
@@ -7,7 +8,7 @@ use crate::logs::slices::checkpoint;
 use crate::logs::table::Table;
 use crate::logs::words::prefix;
 
-/// Most bytes of labels that are copied to each line of a stream.
+/// Maximum total size, in bytes, of the labels that are copied from a stream to each of its rows.
 const LABELS_MAX: usize = 1_000;
 
 /// Adds the lines of the streams in `object` to `table`, and returns whether it has streams.

@@ -35,12 +35,13 @@ pub(super) enum Parsed {
     Search(Search),
 }
 
-/// How much may be guessed about a text whose names do not identify the host and the event.
+/// How much the importer may guess if the column names do not identify the host and the event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum Guess {
     Nothing,
     Columns,
-    /// The text is one of several files, so its file name can also be the host.
+    /// Columns may be guessed, and the file name may serve as the host. Used if the text is one of
+    /// several files.
     ColumnsOrFile,
 }
 
@@ -49,7 +50,8 @@ const UNKNOWN: &str = "The format is not recognized: no line has a vector clock 
     it, give an expression with the groups host and event, under “How to read it” or with \
     --expression.";
 
-/// Parses `text`, whose lines end with `\n`. The error is a message for the user.
+/// Detects the format of `text` and parses it. Line endings must already be `\n`. `typed` holds the
+/// expressions that the user entered. The error is a message for the user.
 pub(super) async fn parse(
     text: &str,
     typed: &Expressions,
@@ -65,7 +67,8 @@ pub(super) async fn parse(
             None => Parsed::Search(search),
         });
     }
-    // A reader that does not recognize the text must leave no notes.
+    // Collect the notes separately, so that they can be discarded if the text turns out not to be
+    // JSON.
     let mut found = Notes::default();
     let mut parsed = match objects::read(text, &mut found).await? {
         Some(parsed) => parsed,
@@ -131,7 +134,7 @@ fn check(table: &Table, guess: Guess) -> Result<(), String> {
     Err(no_host(table.names.iter().map(String::as_str)))
 }
 
-/// Returns the refusal for records that lack a host or an event.
+/// Returns the error message for records that have no host field or no event field.
 pub(super) fn no_host<'n>(names: impl Iterator<Item = &'n str>) -> String {
     let names: Vec<String> = names.take(20).map(short).collect();
     format!(
@@ -167,8 +170,8 @@ pub(super) fn sample(text: &str) -> &str {
     &text[..text.floor_char_boundary(64 * 1024)]
 }
 
-/// Whether more than half of the first non-empty lines pass `test`. Indented lines that fail it do
-/// not count, because they usually continue a stack trace.
+/// Whether more than half of the first 100 non-empty lines pass `test`. Indented lines that fail it
+/// do not count, because they usually continue a stack trace.
 fn mostly(text: &str, test: impl Fn(&str) -> bool) -> bool {
     let lines = text.lines().filter(|line| !line.trim().is_empty()).take(100);
     let vote = |line: &str| match test(&line[..line.floor_char_boundary(4_096)]) {

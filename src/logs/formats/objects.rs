@@ -9,12 +9,14 @@ use crate::logs::notes::Notes;
 use crate::logs::slices::{checkpoint, yield_now};
 use crate::logs::table::Table;
 
-/// Number of levels of an object in which a list of events is sought.
+/// Maximum nesting depth at which to look for the array of events inside an object.
 const NESTING_MAX: usize = 4;
-/// Number of damaged objects after which objects must end on their own line. This keeps the time
-/// linear.
+/// Maximum number of damaged objects to tolerate before each object must end on the line where it
+/// starts. Looking for the end of an unclosed object scans the rest of the file, so without this
+/// limit many such objects would take quadratic time.
 const DAMAGED_MAX: usize = 8;
-/// Objects up to this size are validated in one step.
+/// Maximum size, in bytes, of an object that is validated as a whole. Larger objects skip this
+/// check, because it cannot be split into time slices.
 const RECORD_MAX: usize = 1024 * 1024;
 
 /// Reads JSON. Returns `None` if `text` is something else.
@@ -24,7 +26,8 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Result<Option<Parsed>
         inside.is_some_and(|it| it.trim_start().starts_with(['"', '}']))
     };
     let is_record = |line: &str| is_object(line) && !line.starts_with([' ', '\t']);
-    // A comment or a code fence may precede an indented document.
+    // A pretty-printed document may start after a few other lines, such as a comment or a Markdown
+    // code fence.
     let mut starts = sample(text).match_indices('\n').take(3).map(|(at, _)| &text[at + 1..]);
     let has_preamble =
         starts.any(|it| it.starts_with(['{', '[']) && it[1..].starts_with('\n') && is_object(it));
@@ -62,7 +65,7 @@ pub(super) async fn read(text: &str, notes: &mut Notes) -> Result<Option<Parsed>
     Ok(Some(Parsed::Table(table)))
 }
 
-/// Returns the outermost objects, and reports the lines between them.
+/// Returns the source text of each top-level object, and reports the lines that belong to none.
 async fn split<'t>(text: &'t str, notes: &mut Notes) -> Result<Vec<&'t str>, String> {
     let (mut objects, mut lines) = (Vec::new(), LineCounter::new(text));
     let (mut rest, mut damaged) = (text, 0);
@@ -127,7 +130,9 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// Reads the events from a list inside `object`, and returns whether there is such a list.
+    /// Reads the events from an array nested in `object`, and returns whether it found one. Of
+    /// several arrays of objects, it prefers one whose first element looks like an event, and then
+    /// the largest.
     async fn read_inner_list(&mut self, object: &Object<'_>) -> bool {
         let mut lists = Vec::new();
         let mut level: Vec<(String, &str)> =

@@ -1,4 +1,5 @@
-//! Logs with vector clocks in the layouts of ShiViz and GoVector, which need no expression.
+//! Reads logs with vector clocks in the standard layouts of ShiViz and GoVector. The user does not
+//! have to enter a regular expression for these three layouts:
 //!
 //! ```text
 //! sends vote           a {"a":1}            [10:00:01] [user/a] {"a":1} sends vote
@@ -20,7 +21,8 @@ use crate::sim::sorted::{SortedMap, SortedSet};
 
 const TEXT_FIRST: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
-/// A TLC error trace with the variables that ShiViz's TLA+ examples use.
+/// The expression for an error trace of TLC, the TLA+ model checker. It expects the variables
+/// `Host` and `Clock`, as in ShiViz's TLA+ examples.
 const TLC: &str =
     r#"^State \d+: <(?<event>\w*).*>\n/\\ Host = (?<host>.*)\n/\\ Clock = "(?<clock>.*)""#;
 
@@ -32,8 +34,9 @@ pub(crate) enum Layout {
 }
 
 impl Layout {
-    /// Returns the layout, if `search` uses one of the standard expressions. As a regular
-    /// expression, they take quadratic time on a long line.
+    /// Returns the layout that `search` describes, if it uses one of ShiViz's standard expressions.
+    /// Such a log is parsed by hand, because a regex engine would take quadratic time on a long
+    /// line.
     pub(super) fn of(search: &Search) -> Option<Layout> {
         let is_standard = ["", BANNER].contains(&search.between.as_str());
         match search.event.as_str() {
@@ -95,7 +98,8 @@ struct Line<'t> {
 struct Part<'t> {
     name: &'t str,
     lines: Vec<Line<'t>>,
-    /// The names in the clocks that count their own host.
+    /// The known host names. They are collected only from trustworthy clock lines: those whose
+    /// clock has a count for the line's own host.
     hosts: SortedSet<String>,
     clocks: usize,
 }
@@ -138,7 +142,8 @@ async fn split(text: &str, first_line: u32) -> Vec<Part<'_>> {
         part.lines.push(Line { number, text, clock });
     }
     parts.push(part);
-    // An event's text may look like a clock line, as `PUT {"key":1}` does.
+    // An event's text may look like a clock line, as `PUT {"key":1}` does. Treat such a line as
+    // text if its supposed host is neither a known host nor counted in its own clock.
     for Part { lines, hosts, .. } in &mut parts {
         let counts_itself =
             |it: &ClockLine<'_>| it.clock.iter().flatten().any(|(name, _)| name == it.host);
@@ -156,8 +161,9 @@ impl Part<'_> {
         self.lines.get(at)?.clock.is_none().then_some(at)
     }
 
-    /// Detects the layout from the first and last lines. If there is text on both sides, as below
-    /// a banner, the words of the events decide.
+    /// Returns `given`, or else detects the layout by checking for text above the first clock line
+    /// and below the last one. If that is inconclusive, for example because the log starts with a
+    /// title, the layout with more `evidence` wins and a note reports the guess.
     fn layout(&self, given: Option<Layout>, notes: &mut Notes) -> Layout {
         let has_text = |at: Option<usize>, layout| {
             let text = at.and_then(|at| self.text_of(at, layout));
@@ -187,8 +193,11 @@ impl Part<'_> {
         if is_clock_first { Layout::ClockFirst } else { Layout::TextFirst }
     }
 
-    /// Scores how well the texts fit their clocks in this layout: a receipt should advance another
-    /// host's count, and GoVector starts each host with a fixed text.
+    /// Scores how well the event texts fit their clocks under `layout`. Higher is better.
+    ///
+    /// A text that describes a receipt should have a clock in which another host's count increased,
+    /// and a text that describes a send should not. GoVector also logs "Initialization Complete" as
+    /// the first event of each host.
     fn evidence(&self, layout: Layout) -> i32 {
         let mut seen: SortedMap<&str, u64> = SortedMap::new();
         let mut score = 0;
@@ -250,7 +259,8 @@ async fn drafts(parts: Vec<Part<'_>>, given: Option<Layout>, notes: &mut Notes) 
     drafts
 }
 
-/// Splits a line around its clock. The host is the clock's name that stands last before it.
+/// Parses a line in the one-line layout into `[time, host, clock, text]`. The host is the last word
+/// before the clock that is also a name in the clock.
 fn inline(line: &str) -> Option<[&str; 4]> {
     let start = prefix(line).find("{\"")?;
     let (before, rest) = line.split_at(start);

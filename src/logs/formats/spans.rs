@@ -1,7 +1,7 @@
-//! Turns spans into events and arrows, with a lane per service.
+//! Turns the spans of a distributed trace into events and arrows, with a lane per service.
 //!
-//! A span becomes a start and an end event. A span whose parent is in another service is a call,
-//! and its end is the return.
+//! A span becomes a start event and an end event. If its parent is in another service, a call arrow
+//! leads to its start, and a return arrow leaves from its end.
 
 use crate::lesson::many;
 use crate::logs::clocks::{Edge, EdgeKind};
@@ -14,7 +14,8 @@ use crate::logs::slices::{checkpoint, yield_now};
 use crate::logs::times::format_unix;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
-/// Nesting beyond this depth does not affect the order of simultaneous events.
+/// Maximum number of spans to visit when computing a span's depth or choosing its parent. Nesting
+/// beyond this depth does not affect the order of simultaneous events.
 const DEPTH_MAX: usize = 64;
 
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,7 +56,7 @@ pub(crate) struct Span {
     pub(super) start: i64,
     pub(super) end: Option<i64>,
     pub(super) events: Vec<(i64, String)>,
-    /// The trace and span IDs of references to spans other than the parent.
+    /// The (trace ID, span ID) of each span that this one refers to, other than its parent.
     pub(super) links: Vec<(String, String)>,
     pub(super) fields: Vec<(String, String)>,
 }
@@ -153,22 +154,27 @@ fn expects_return(span: &Span, caller: &Span) -> bool {
     !span.is_async && span.kind != Kind::Consumer && caller.kind != Kind::Producer
 }
 
-/// Whether a client span received the answer. A server that starts before its client shows clock
-/// skew, but one that ends after its client may simply be too late.
+/// Whether the `client` span received the answer of the `server` span.
+///
+/// A server span that starts before its client can only mean clock skew, so that is tolerated. One
+/// that ends after its client, or lasts longer, may really have answered too late, so it counts as
+/// not returned. So does one that succeeded while its client failed.
 fn has_returned(server: &Span, client: &Span) -> bool {
     let fits = server.duration().zip(client.duration()).is_some_and(|(it, outer)| it <= outer)
         && server.end <= client.end;
     fits && expects_return(server, client) && (!client.failed() || server.failed())
 }
 
-/// Sorts the spans by ID, with a client before the server that shares its ID. Removes duplicates.
+/// Normalizes the IDs, sorts the spans by ID, and removes duplicates. If a client span and a server
+/// span share an ID, the client comes first.
 async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
     for span in spans.iter_mut() {
         let links = span.links.iter_mut().map(|(trace, id)| (trace, id));
         for (trace, id) in links.chain([(&mut span.trace, &mut span.id)]) {
             normalize_id(id);
             normalize_id(trace);
-            // Users search for the trace ID in its full length of 16 or 32 digits.
+            // Restore the leading zeros of the trace ID, because users search for it in its full
+            // length of 16 or 32 digits.
             let missing = trace.len().next_multiple_of(16) - trace.len();
             if missing < 8 && trace.bytes().all(|byte| byte.is_ascii_hexdigit()) {
                 trace.insert_str(0, &"0".repeat(missing));
@@ -196,7 +202,7 @@ async fn normalize(spans: &mut Vec<Span>, notes: &mut Notes) {
     });
 }
 
-/// Removes the case and the leading zeros of a hexadecimal ID, because exporters differ in both.
+/// Lowercases a hexadecimal ID and strips its leading zeros, because exporters differ in both.
 fn normalize_id(id: &mut String) {
     if id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
         *id = id.trim_start_matches('0').to_ascii_lowercase();
@@ -211,7 +217,8 @@ async fn parents(spans: &[Span], notes: &mut Notes) -> Vec<Option<usize>> {
     let mut parents = Vec::with_capacity(spans.len());
     for (at, span) in spans.iter().enumerate() {
         checkpoint(at).await;
-        // In Zipkin, a server can share its client's ID. The children then belong to the server.
+        // In Zipkin, a server span can have the same ID as its client span. The client is then the
+        // server's parent, and spans that name this ID as their parent belong to the server.
         let first = with_key(span.key()).start;
         if span.kind >= Kind::Server && spans[first].kind <= Kind::Producer {
             parents.push(Some(first));
@@ -233,8 +240,11 @@ async fn parents(spans: &[Span], notes: &mut Notes) -> Vec<Option<usize>> {
     parents
 }
 
-/// Orders simultaneous events: first ends, inner before outer, then starts, outer before inner,
-/// and last the ends of spans without duration.
+/// The sort key for events with the same timestamp, as (phase, nesting order). The phases are:
+///
+/// - 0: Spans end, inner ones first. The second element is the negated depth.
+/// - 1: Spans start, outer ones first. The second element is the depth.
+/// - 2: Spans of zero duration end, which must follow their own start. Inner ones come first.
 type Rank = (u8, i32);
 
 struct Builder {
@@ -272,7 +282,9 @@ impl Builder {
         (start, end)
     }
 
-    /// Adds the caller's side of a call for which it has no span, and returns the call and return.
+    /// Adds "calls" and "returns" events to the caller's lane, for a call that has no client span
+    /// of its own. Their times are taken from `span`, the span that was called. Returns the indexes
+    /// of the call event and, if there is one, the return event.
     fn inferred_call(&mut self, caller: &Span, span: &Span, depth: i32) -> (usize, Option<usize>) {
         let last = caller.end.unwrap_or(i64::MAX);
         let time = span.start.clamp(caller.start, last);

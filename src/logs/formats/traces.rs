@@ -1,4 +1,4 @@
-//! The JSON of distributed tracing: OpenTelemetry (OTLP), Jaeger and Zipkin v2.
+//! Parses the JSON formats of distributed tracing: OpenTelemetry (OTLP), Jaeger and Zipkin v2.
 
 use super::json::{LineCounter, Object, elements, text};
 use super::spans::{Kind, Span};
@@ -14,11 +14,11 @@ const OTLP_LOGS: &str = "resourceLogs resource_logs";
 
 type Fields = Vec<(String, String)>;
 
-/// Collects the spans in the objects of a file.
+/// Collects the spans from the JSON objects of one file.
 pub(super) struct Traces<'t> {
     lines: LineCounter<'t>,
     spans: Vec<Span>,
-    /// Number of spans beyond the limit.
+    /// Number of spans that were skipped because `EVENTS_MAX` had been reached.
     omitted: usize,
     is_trace: bool,
 }
@@ -46,7 +46,7 @@ impl<'t> Traces<'t> {
         if self.read_bare(source, object, table, notes).await {
             return Ok(true);
         }
-        // Query APIs wrap one trace or a list of them.
+        // Responses of query APIs wrap one trace, or an array of traces, in an outer object.
         let wrapped = object.raw("data result trace traces");
         let single = Some(wrapped).filter(|it| it.starts_with('{'));
         let mut is_trace = false;
@@ -167,7 +167,8 @@ fn is_zipkin(span: &Object<'_>) -> bool {
     span.has("localEndpoint remoteEndpoint") || (span.has("duration") && !span.has("message msg"))
 }
 
-/// Parses a positive integer, which may be quoted, and converts it from `unit` to nanoseconds.
+/// Reads a member that holds a positive number, quoted or not, and converts it to nanoseconds.
+/// `unit` is the number of nanoseconds in the member's unit.
 fn nanos(object: &Object<'_>, names: &str, unit: i64) -> Option<i64> {
     let text = object.text(names);
     let number = text.parse::<i64>().ok().or_else(|| Some(text.parse::<f64>().ok()? as i64))?;
@@ -284,7 +285,7 @@ fn jaeger(span: &Object<'_>, processes: &Object<'_>) -> Option<Span> {
 fn zipkin(span: &Object<'_>) -> Option<Span> {
     let start = nanos(span, "timestamp", 1_000)?;
     let tags = span.object("tags").0.into_iter().take(FIELDS_MAX);
-    // An error tag marks an error even if it is empty.
+    // In Zipkin, a tag named "error" marks the span as failed even if its value is empty.
     let tag = |(name, value): (std::borrow::Cow<'_, str>, &str)| match text(value) {
         value if value.is_empty() && name == "error" => (name.into_owned(), "true".to_string()),
         value => (name.into_owned(), value.into_owned()),

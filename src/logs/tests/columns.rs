@@ -1,4 +1,5 @@
-//! Column meanings: by name, by contents and by choice.
+//! Tests how columns get their meanings: from their names, from their contents, or from the user's
+//! choice.
 
 use super::find::{log, one};
 use super::{arrows, notes, sound};

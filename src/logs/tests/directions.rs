@@ -1,11 +1,13 @@
-//! The words and fields that decide whether two events get an arrow.
+//! Tests which words and fields make an event a send or a receipt, and so decide whether two events
+//! get an arrow.
 
 use super::find::open;
 use super::formats::{OTLP, ZIPKIN};
 use super::{arrows, events, noted_lines};
 use crate::logs::{Execution, Mark};
 
-/// Reads rows of `host,event`, one second apart, that all have the same message ID.
+/// Reads a table whose rows are given as `host,event` and separated by `;`. The rows are one second
+/// apart, and all have the same message ID.
 fn with_one_id(rows: &str) -> Execution {
     let rows = rows.split(';').enumerate().map(|(at, row)| format!("{at}s,{row},m1\n"));
     open(format!("time,host,event,msg_id\n{}", rows.collect::<String>()))

@@ -1,4 +1,5 @@
-//! The output of particular loggers, servers and log stores.
+//! Tests reading the output of particular loggers, servers and log stores, such as Serilog,
+//! systemd's journal and Loki.
 
 use super::find::{files, open};
 use super::{arrows, events, noted_lines, notes};

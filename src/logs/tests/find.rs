@@ -1,4 +1,4 @@
-//! Reads test logs through the public entry points.
+//! Helpers that read test logs through the public entry points.
 
 use crate::logs::regex::find;
 use crate::logs::{Execution, Expressions, Input, Log, Reading, Source};

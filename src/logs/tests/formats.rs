@@ -1,4 +1,4 @@
-//! Each format, with a small log that follows its specification.
+//! Tests each log format with a small sample that follows the format's specification.
 
 use super::find::{log, open};
 use super::{arrows, events};

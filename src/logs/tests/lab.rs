@@ -1,4 +1,4 @@
-//! The lab's own exports are imported as the same diagram.
+//! Tests that exporting a run of the lab and importing it again gives the same diagram.
 
 use super::find::one;
 use super::sound;
@@ -12,14 +12,15 @@ use crate::run::imported::Recorded;
 use crate::run::trace::{Ending, RecordKind, Trace};
 use crate::view::{Axis, SpacetimeOptions, spacetime};
 
-/// Every pattern with the run of its story.
+/// Returns the default link of every pattern, with the trace of its run.
 fn runs() -> Vec<(Link, Trace)> {
     let catalog = catalog();
     let names = catalog.iter().map(|lesson| Link::of(lesson.about().name));
     names.map(|link| (link.clone(), catalog.get(&link.pattern).expect("it").run(&link))).collect()
 }
 
-/// Badges, flags, bars and the ticks of nodes' own clocks are of the pattern and in no export.
+/// Removes the parts of a trace that only the pattern can provide and that no export contains:
+/// badges, flags, bars, violated properties and the settings of the nodes' own clocks.
 fn bare(mut trace: Trace) -> Trace {
     trace.bars.clear();
     trace.dials = Dials::default();
@@ -37,7 +38,9 @@ fn a_document_comes_back_as_the_same_diagram() {
         let execution = one(&text);
         sound(&execution);
         let trace = bare(trace);
-        // In a log everything has happened, wherever the playhead is; in a run only at its end.
+        // An imported trace is always drawn in full, whereas a simulated run is drawn in full only
+        // if the playhead is at its end. So for earlier positions, compare with `over`, a copy of
+        // the run that counts as imported.
         let over = Recorded::of(&trace).trace();
         for axis in [Axis::Time, Axis::Steps] {
             let options = SpacetimeOptions { axis, to: 0.4, clocks: true, ..Default::default() };
@@ -50,7 +53,8 @@ fn a_document_comes_back_as_the_same_diagram() {
     }
 }
 
-/// A log for ShiViz has no losses, and no arrow for what the receiver knew already.
+/// The round trip is not exact. A ShiViz log omits the events for lost messages, and its clocks
+/// show no arrow for a message whose send the receiver already knew about.
 #[test]
 fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
     for (link, trace) in runs() {

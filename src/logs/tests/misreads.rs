@@ -1,4 +1,5 @@
-//! Logs that invite a wrong arrow, a wrong order or silent loss.
+//! Tests logs that could easily be misread, with a wrong arrow, a wrong order or silently lost data
+//! as the result.
 
 use super::find::{files, open};
 use super::{arrows, events, noted_lines, notes};
@@ -20,7 +21,8 @@ fn messages_are_paired_only_where_the_log_is_clear() {
     ] {
         let execution = open(format!("host,event,msg_id,env\n{rows}"));
         assert_eq!(arrows(&execution), expected, "{rows}");
-        // One note says that the log has no times.
+        // A missing arrow needs a note of its own. One note is always there, and says that the log
+        // has no times.
         assert!(!expected.is_empty() || execution.notes.len() > 1, "no note: {rows}");
     }
 }

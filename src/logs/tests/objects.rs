@@ -1,4 +1,4 @@
-//! Structured logs, as the libraries of many languages write them.
+//! Tests structured JSON logs, as the logging libraries of many languages write them.
 
 use super::find::{log, one};
 use super::{arrows, notes, sound};

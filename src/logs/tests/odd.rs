@@ -1,11 +1,12 @@
-//! Logs that contradict themselves, end too soon, or are too large.
+//! Tests logs that contradict themselves, end too soon, or are too large.
 
 use super::find::{log, one};
 use super::{arrows, notes, sound};
 use crate::logs::{BYTES_MAX, EVENTS_MAX, Expressions, HOSTS_MAX, refusal};
 use std::fmt::Write;
 
-/// Formats `a 1 b 2` as a ShiViz event at host `a` with that clock.
+/// Formats a ShiViz event from a clock such as `a 1 b 2`, which stands for `{"a":1,"b":2}`. The
+/// first name is the event's host.
 fn line(text: &str) -> String {
     let words: Vec<&str> = text.split(' ').collect();
     let entries: Vec<String> =
@@ -59,7 +60,8 @@ fn one_count_that_is_too_high_hides_no_message() {
         let note = format!("! 3: b cannot know {count} events of a yet, and in line 5 it knows 1.");
         check(&["a 1", &slip, "b 2 a 1", "a 2 b 2", "a 3 b 2", "b 3 a 3"], &arrows, &[&note]);
     }
-    // A possible count is accepted, and the next clock is reported instead.
+    // Here b could really have seen event 2 of a. So that count is kept, and b's next clock is
+    // reported for decreasing.
     check(&["a 1", "a 2", "b 1 a 2", "b 2 a 1"], &["a 2 → b 1"], &["! 7: b knows 1 event of a"]);
 }
 
@@ -86,7 +88,7 @@ fn a_log_may_begin_late_have_gaps_and_end_early() {
     );
     check(&["a 1", "b 1 a 9"], &[], &["3: it knows of event 9 of a, whose log ends with event 1"]);
     check(&["a 1", "b 1 x 9"], &[], &["3: its clock counts events of x, but this log has none"]);
-    // Knowing a missing event implies knowing the events before it.
+    // b has seen event 3 of a, which is not in the log. It must still come after a's event 1.
     let execution = one(&["a 1", "a 4", "b 1 a 3"].map(line).concat());
     assert_eq!(
         execution.trace.chain(1, 3).or(execution.trace.chain(1, 2)).map(|it| it.len()),

@@ -1,4 +1,6 @@
-//! Seeded property tests: the way a log is written does not change it, and damage is harmless.
+//! Property tests with a fixed seed. They check that a log's format and encoding do not affect the
+//! result, that reused message IDs never give wrong arrows without a note, and that a damaged log
+//! is either refused or read consistently.
 
 use super::find::{files, open};
 use super::formats::{HISTORIES, JAEGER, OTLP, TWO_EVENTS, ZIPKIN};
@@ -11,7 +13,10 @@ use proptest::test_runner::RngSeed;
 /// An event as [time, host, text, message ID].
 type Row = [String; 4];
 
-/// Returns the events of messages that are each (sender, receiver offset, delay, text).
+/// Returns a send row and a receive row for each message, sorted by time.
+///
+/// A message is (sender, offset, delay, text). Its receiver is host `(sender + offset) % 4`, and
+/// its delay is in steps of 100 ms. `id` maps a message's index to its ID.
 fn rows(messages: &[(u8, u8, usize, &str)], id: fn(usize) -> usize) -> Vec<Row> {
     let mut rows = Vec::new();
     for (at, (from, offset, delay, text)) in messages.iter().enumerate() {

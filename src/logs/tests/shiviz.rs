@@ -1,4 +1,4 @@
-//! Logs with vector clocks: the arrows are those that ShiViz draws.
+//! Tests logs with vector clocks. The arrows must be those that ShiViz draws.
 
 use super::find::{log, one};
 use super::{arrows, notes, sound};
@@ -92,7 +92,7 @@ fn an_expression_that_does_not_fit_is_reported() {
 /// An event of a made-up execution: its host, and its clock.
 type Stamped = (usize, [u64; 5]);
 
-/// An execution in which every event hears from up to two earlier ones.
+/// Returns a random execution in which each event receives messages from up to two earlier events.
 fn random_execution(seed: u64) -> Vec<Stamped> {
     let mut rng = Random::stream(seed, Tag::Test, [0; 3]);
     let (mut events, mut clocks) = (Vec::<Stamped>::new(), [[0; 5]; 5]);
@@ -108,8 +108,8 @@ fn random_execution(seed: u64) -> Vec<Stamped> {
     events
 }
 
-/// Where clocks are sound, ShiViz draws an arrow from an event to one at another host exactly when
-/// nothing happened between the two.
+/// If the clocks are consistent, ShiViz draws an arrow from event A to event B at another host
+/// exactly when A happened before B and no third event lies causally between them.
 #[test]
 fn arrows_join_events_with_nothing_between_them() {
     let before = |a: &Stamped, b: &Stamped| a != b && a.1[a.0] <= b.1[a.0];
@@ -128,7 +128,7 @@ fn arrows_join_events_with_nothing_between_them() {
         let mut expected: Vec<String> =
             pairs.filter(is_next).map(|(a, b)| format!("{} → {}", name(a), name(b))).collect();
         expected.sort();
-        // Logs are mostly the files of their hosts, one after the other.
+        // Group the events by host, because a real log is usually the hosts' files concatenated.
         events.sort_by_key(|(host, _)| *host);
         let execution = one(&events.iter().map(written).collect::<String>());
         sound(&execution);
@@ -137,9 +137,9 @@ fn arrows_join_events_with_nothing_between_them() {
     }
 }
 
-/// Public logs, with the hosts, events and edges that ShiViz's own model makes of them. They are
-/// not part of this project: `PATTERNSCOPE_SHIVIZ` names a folder that has them, each as `NAME.log`
-/// and `NAME.graph.json`.
+/// Compares the hosts, events and edges of public logs with those that ShiViz's own model derives.
+/// The logs are not part of this project: `PATTERNSCOPE_SHIVIZ` names a folder that has them, each
+/// as `NAME.log` and `NAME.graph.json`.
 #[test]
 fn public_logs_are_drawn_as_shiviz_draws_them() {
     let Some(folder) = env::var_os("PATTERNSCOPE_SHIVIZ") else {

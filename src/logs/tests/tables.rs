@@ -1,4 +1,4 @@
-//! Tables of events, as spreadsheets and searches in logs save them.
+//! Tests tables of events, as spreadsheets and log search tools export them.
 
 use super::find::{log, one};
 use super::{arrows, notes, sound};

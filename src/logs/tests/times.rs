@@ -1,4 +1,4 @@
-//! Timestamps in the formats that logs use.
+//! Tests the parsing of timestamps in the formats that logs use.
 
 use crate::logs::notes::Notes;
 use crate::logs::slices::block_on;

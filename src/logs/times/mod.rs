@@ -5,8 +5,8 @@
 //! 1766274255.123   1766274255123   12ms   1.5 s   23:44:15,123   44:15.1
 //! ```
 //!
-//! The column as a whole settles what one value leaves open: the unit of a number, the order of day
-//! and month, and rollover at midnight or New Year.
+//! A single value is often ambiguous, so the whole column is used to decide the unit of plain
+//! numbers, the order of day and month, and whether the times pass midnight or New Year.
 
 mod stamp;
 
@@ -15,7 +15,7 @@ use super::notes::Notes;
 use super::slices::checkpoint;
 use stamp::{DAY, HOUR, Order, SECOND, Stamp, fraction};
 
-/// Units of a duration, in nanoseconds.
+/// The unit suffixes of a duration, each with its length in nanoseconds.
 const UNITS: [(&str, i64); 8] = [
     ("ns", 1),
     ("us", 1_000),
@@ -28,9 +28,9 @@ const UNITS: [(&str, i64); 8] = [
 ];
 
 enum Value {
-    /// A number without a unit, in billionths.
+    /// A number without a unit, multiplied by 10^9 to keep nine decimal places.
     Number(i128),
-    /// Nanoseconds.
+    /// A number with a unit, such as `12ms`, converted to nanoseconds.
     Duration(i64),
     Stamp(Stamp),
     Unreadable,
@@ -48,14 +48,15 @@ impl Value {
         let Some(number) = number(text) else {
             return Stamp::parse(text).map_or(Value::Unreadable, Value::Stamp);
         };
-        // `20260301154253` is a date, but `20260301` may well be a counter.
+        // Try a number as a date only if it is long enough to include a time of day, as
+        // `20260301154253` is. `20260301` alone may well be a counter.
         let digits = text.bytes().take_while(u8::is_ascii_digit).count();
         let compact = matches!(digits, 14 | 17).then(|| Stamp::parse(text)).flatten();
         compact.filter(|it| it.time.is_some()).map_or(Value::Number(number), Value::Stamp)
     }
 }
 
-/// Parses a decimal number, which may have an exponent, into billionths.
+/// Parses a decimal number, which may have an exponent, and returns it multiplied by 10^9.
 fn number(text: &str) -> Option<i128> {
     let (text, exponent) = match text.split_once(['e', 'E']) {
         Some((text, exponent)) => (text, exponent.parse::<i8>().ok()?),
@@ -77,12 +78,14 @@ fn number(text: &str) -> Option<i128> {
     Some(if text.starts_with('-') { -value } else { value })
 }
 
-/// Converts billionths of a unit to nanoseconds.
+/// Converts a result of `number` to nanoseconds, given that its unit is `unit` nanoseconds long.
+/// Returns `None` on overflow.
 fn scale(number: i128, unit: i64) -> Option<i64> {
     (number.checked_mul(unit.into())? / i128::from(SECOND)).try_into().ok()
 }
 
-/// Returns the unit in which `number` is a Unix time between 2001 and 2096.
+/// Returns the unit (s, ms, µs or ns, as its length in nanoseconds) that makes `number` a Unix time
+/// between 2001 and 2096, if there is one.
 fn epoch_unit(number: i128) -> Option<i64> {
     let is_recent = |ns: i64| (SECOND * SECOND..4 * SECOND * SECOND).contains(&ns);
     [SECOND, 1_000_000, 1_000, 1].into_iter().find(|it| scale(number, *it).is_some_and(is_recent))
@@ -102,7 +105,8 @@ pub(super) enum Shape {
 pub(super) fn shape(text: &str) -> Shape {
     match Value::parse(text) {
         Value::Number(number) if epoch_unit(number).is_some() => Shape::Epoch,
-        // Allows for an unknown zone abbreviation.
+        // A short uppercase remainder is tolerated, because it may be an unknown time zone
+        // abbreviation.
         Value::Stamp(stamp)
             if stamp.rest.len() <= 5 && !stamp.rest.contains(char::is_lowercase) =>
         {
@@ -150,7 +154,8 @@ pub(super) fn format_unix(ns: i64) -> String {
     format!("{date}T{:02}:{:02}:{:02}.{digits}Z", it.hour(), it.minute(), it.second())
 }
 
-/// Converts timestamps, each given with its line, to nanoseconds. Reports what it has to guess.
+/// Converts timestamps, given as (line number, text), to nanoseconds. A timestamp that cannot be
+/// used gives `None`. Every guess is reported in `notes`.
 pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option<i64>> {
     let mut values = Vec::with_capacity(texts.len());
     for (at, (_, text)) in texts.iter().enumerate() {
@@ -163,7 +168,9 @@ pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
     let unit = common_unit(&values, texts, notes);
     let order = date_order(&stamps, texts, notes);
     report_differences(&stamps, texts, notes);
-    // Values of different precision, such as with and without a date, cannot be compared.
+    // Values can be compared only if they are equally complete, so keep only those at the most
+    // common level. The levels are 0 for a plain number or duration, 1 for a time of day, 2 for a
+    // date without a year, and 3 for a full date or a Unix time.
     let precision = |value: &Value| match value {
         Value::Stamp(Stamp { date: Some(date), .. }) => Some(2 + usize::from(date.has_year())),
         Value::Stamp(_) => Some(1),
@@ -201,7 +208,8 @@ pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
     all
 }
 
-/// Returns the unit of the plain numbers, or `None` if each is a Unix time in its own unit.
+/// Returns the unit of the numbers that have none, as its length in nanoseconds. Returns `None` if
+/// there are no such numbers, or if all are Unix times, whose units are then detected one by one.
 fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Option<i64> {
     let numbers = || {
         let all = values.iter().zip(texts);
@@ -220,7 +228,8 @@ fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Op
     if numbers().all(|(number, _)| epoch_unit(number).is_some()) {
         return None;
     }
-    // Spreadsheets count days from 1900. These are the years 2009 to 2050.
+    // Spreadsheets store a date as the number of days since 1900. This range covers the years 2009
+    // to 2050.
     let (one, days) = (i128::from(SECOND), 40_000..55_000);
     let is_serial = numbers().all(|(number, _)| days.contains(&(number / one)))
         && numbers().any(|(number, _)| number % one != 0);
@@ -243,7 +252,8 @@ fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Op
     Some(unit)
 }
 
-/// Chooses the order in which most dates exist and, among those, the log spans the fewest days.
+/// Chooses the order of day, month and year for ambiguous dates. Picks the order that makes the
+/// most dates valid. In a tie, picks the one with which the log spans the fewest days.
 fn date_order(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) -> Order {
     let mut dates: Vec<_> = stamps.iter().filter_map(|(_, stamp)| stamp.date).collect();
     dates.dedup();
@@ -273,7 +283,9 @@ fn date_order(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Not
     order
 }
 
-/// Reports rows whose unparsed parts differ from a plain row's, and rows that lack a zone.
+/// Reports timestamps that may not be comparable with the others. These are the ones whose unparsed
+/// remainder differs from that of a reference timestamp (a fully parsed one, if possible), and the
+/// ones that lack a time zone although others have one.
 fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) {
     let plain = stamps.iter().find(|(_, stamp)| stamp.rest.is_empty());
     let Some((first_at, first)) = plain.or(stamps.first()) else { return };
@@ -296,10 +308,11 @@ fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: 
     }
 }
 
-/// Moves the times after a rollover into the next `period`, and returns their number.
+/// Handles times that wrap around after `period` nanoseconds, as times of day do at midnight. Adds
+/// `period` to each time after the wrap, and returns how many times it changed.
 ///
-/// A rollover shows as times at both ends of the period and none in its middle, or as a sorted file
-/// that jumps back once by more than half a period.
+/// A wrap is assumed in two cases: the times ascend except for one jump back by more than half a
+/// period, or there are times near both ends of the period and none in its middle half.
 fn roll_over(all: &mut [Option<i64>], period: i64) -> usize {
     let known: Vec<i64> = all.iter().flatten().copied().collect();
     let any = |from: i64, to: i64| known.iter().any(|ns| (from..to).contains(ns));

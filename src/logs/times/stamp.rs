@@ -5,10 +5,11 @@ use Token::{Number, Sign, Word};
 pub(super) const SECOND: i64 = 1_000_000_000;
 pub(super) const HOUR: i64 = 3_600 * SECOND;
 pub(super) const DAY: i64 = 24 * HOUR;
-/// Longer texts are not timestamps.
+/// Maximum length of a timestamp, in bytes.
 const LENGTH_MAX: usize = 100;
 
-/// Month names in English, German, French and Spanish. A prefix of three letters also matches.
+/// Month names in English, German, French and Spanish. Any prefix of at least three letters also
+/// matches.
 const MONTHS: [&str; 12] = [
     "january januar janvier enero",
     "february februar février febrero",
@@ -62,7 +63,7 @@ pub(super) struct Date {
     second: i64,
     /// The last number, unless the date has no year.
     third: Option<i64>,
-    /// `None` if only the other rows can reveal the order.
+    /// The order of the three numbers, or `None` if it must be inferred from the log's other dates.
     order: Option<Order>,
 }
 
@@ -71,7 +72,7 @@ impl Date {
         Date { first: month, second: day, third: year, order: Some(Order::MonthDayYear) }
     }
 
-    /// Whether the date itself leaves the order of its numbers open.
+    /// Whether the order of day, month and year is ambiguous, as in `3/4/26`.
     pub(super) fn is_open(self) -> bool {
         self.order.is_none()
     }
@@ -80,8 +81,9 @@ impl Date {
         self.third.is_some()
     }
 
-    /// Returns the days since 1970, or `None` if the date does not exist in this order. A date
-    /// without a year counts from January 1 of a leap year.
+    /// Returns the days since 1970, or `None` if the date does not exist. `fallback` is the order
+    /// to use if the date is ambiguous. For a date without a year, returns the days since January
+    /// 1, assuming a leap year.
     pub(super) fn days(self, fallback: Order) -> Option<i64> {
         let (year, month, day) = match self.order.unwrap_or(fallback) {
             Order::MonthDayYear => (self.third, self.first, self.second),
@@ -106,7 +108,8 @@ pub(super) struct Stamp {
     pub(super) date: Option<Date>,
     /// Nanoseconds since midnight.
     pub(super) time: Option<i64>,
-    /// Whether the time is like `53:39.1`, which spreadsheets make of a time with a fraction.
+    /// Whether the time has only minutes and seconds, as in `53:39.1`. Spreadsheets display a time
+    /// with fractional seconds this way.
     pub(super) lacks_hour: bool,
     /// Nanoseconds ahead of UTC.
     pub(super) offset: Option<i64>,
@@ -121,13 +124,13 @@ enum Token<'t> {
     Sign(char),
 }
 
-/// Replaces a token once it has been used.
+/// The placeholder that overwrites a token once it has been parsed.
 const USED: Token<'static> = Sign(' ');
 
 impl Stamp {
     /// Parses `text`. Returns `None` if it has neither a date nor a time of day.
     pub(super) fn parse(text: &str) -> Option<Stamp> {
-        // Go appends a monotonic clock reading.
+        // Go appends a monotonic clock reading, such as ` m=+0.5`. Cut it off.
         let text = Some(text).filter(|text| text.len() <= LENGTH_MAX)?.split(" m=").next()?;
         let mut tokens = tokenize(text);
         let mut stamp = Stamp { date: numeric_date(&mut tokens), ..Stamp::default() };
@@ -149,7 +152,8 @@ impl Stamp {
         (stamp.date.is_some() || stamp.time.is_some()).then_some(stamp)
     }
 
-    /// Reads the time of day, and returns the index of the token after it.
+    /// Reads the time of day into `self`. Returns the index of the token after it, or `None` if
+    /// there is no time or nothing can follow it.
     fn read_time(&mut self, tokens: &mut [Token<'_>]) -> Option<usize> {
         if let [Number(minute), Sign(':'), Number(second), Sign('.' | ','), Number(digits)] = tokens
         {
@@ -181,7 +185,8 @@ impl Stamp {
         let mut end = start + length;
         match tokens[end..] {
             _ if length == 3 => {}
-            // After a colon, milliseconds are often not padded.
+            // Up to three digits after a colon are a count of milliseconds, which is often not
+            // zero-padded: `10:00:01:5` means 5 ms, not 500 ms.
             [Sign(':'), Number(ms), ..] if ms.len() <= 3 => {
                 (time, end) = (time + value(ms) * 1_000_000, end + 2);
             }
@@ -278,7 +283,7 @@ fn zone(word: &str) -> Option<i64> {
     found.map(|(_, minutes)| minutes * 60 * SECOND)
 }
 
-/// Whether a timestamp can end with `word`.
+/// Whether `word` can follow the digits of a timestamp: AM, PM or a known time zone.
 pub(super) fn is_suffix(word: &str) -> bool {
     is_meridiem(word) || zone(word).is_some()
 }
@@ -306,7 +311,8 @@ fn numeric_date(tokens: &mut [Token<'_>]) -> Option<Date> {
                 let order = match (a.len(), c.len(), s) {
                     (4, 1..=2, _) => Some(Order::YearMonthDay),
                     (1..=2, 4, '.') => Some(Order::DayMonthYear),
-                    // Without a time after it, `15.42.53` is a time itself.
+                    // Three short numbers with dots, such as `15.42.53`, are a date only if a time
+                    // follows. Otherwise they are the time of day.
                     (1..=2, 2, '.') if numbers < 5 => continue,
                     (1..=2, 2 | 4, _) => None,
                     _ => continue,

@@ -45,7 +45,9 @@ pub fn Page(props: &Props) -> Html {
     let chosen_code = use_state(|| None::<bool>);
     let session = &props.session;
     let panel = props.panel();
-    let is_whole = chosen_code.unwrap_or(session.story.is_some() || session.breaks_a_rule());
+    // An exercise is an exception, because it needs the column for its task.
+    let shows_switches = session.story.is_some() || session.breaks_a_rule();
+    let is_whole = chosen_code.unwrap_or(shows_switches && session.exercise.is_none());
     {
         // Close the list of experiments or exercises when the run changes, as it does when the user
         // picks one.

@@ -3,7 +3,7 @@
 //! ```text
 //! alice {"alice":2}            the second event of alice…
 //! bob   {"alice":2, "bob":1}   …is known to bob, so it gets an arrow
-//! carol {"alice":2, "bob":1, "carol":1}      from bob, who is_implied of alice: one arrow, not two
+//! carol {"alice":2, "bob":1, "carol":1}      from bob, who knows of alice: one arrow, not two
 //! ```
 //!
 //! Only direct dependencies get arrows. Above, carol learns of alice's event through bob, so there

@@ -5,8 +5,8 @@
 
 use super::figures::{Words, amount, width};
 use super::{Accuracy, SceneContext, color, cue};
-use crate::draw::Color;
 use crate::draw::text::MIN_SIZE;
+use crate::draw::{Color, Room};
 use crate::patterns::version_vector::Resolve;
 use crate::patterns::version_vector::algorithm::Line;
 use crate::patterns::version_vector::message::{By, Note};
@@ -118,11 +118,12 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
         let ahead = lesson.ids().find(|id| entries(*id).0 > entries(*id).1);
         let behind = lesson.ids().find(|id| entries(*id).0 < entries(*id).1);
         if let (Some(ahead), Some(behind)) = (ahead, behind) {
+            let leads = if ctx.layout.room == Room::Narrow { "ahead in" } else { "has more from" };
             let describe_entry = |dot: Dot, id, sign, end| {
                 let ((left, right), entry) = (entries(id), letter(id));
                 let version = versions.iter().find(|it| it.dot == dot);
                 let words = match version.filter(|_| ctx.shot.has_cue(cue::UNRESOLVED)) {
-                    Some(it) => format!("{} has more from {entry}{end}", number(it.value.stock)),
+                    Some(it) => format!("{} {leads} {entry}{end}", number(it.value.stock)),
                     None => format!("{entry}: {left} {sign} {right}{end}"),
                 };
                 (words, color(id))

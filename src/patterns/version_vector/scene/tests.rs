@@ -85,7 +85,6 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
         ("last-write", "overwritten", "trucks"),
         ("vector", "writes seen", "last-write"),
         ("descends", "newer", "fork"),
-        ("compared", "130 has more from A, 60 has more from B", "sends-record"),
         ("compared", "conflict", "sends-record"),
         ("join", "100 + 20 + 10 − 40 = 90", "compared"),
         ("join", "A also sent its changes: +20, +10", "compared"),
@@ -100,6 +99,12 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
             assert!(words(&part(id, room).items).contains(point), "{id} in {room:?}");
             assert!(!words(&part(before, room).items).contains(point), "{before} in {room:?}");
         }
+    }
+    for room in Room::ALL {
+        let leads = if room == Room::Narrow { "ahead in" } else { "has more from" };
+        let point = format!("130 {leads} A, 60 {leads} B");
+        assert!(words(&part("compared", room).items).contains(&point), "{room:?}");
+        assert!(!words(&part("sends-record", room).items).contains(&point), "{room:?}");
     }
 }
 

@@ -1,5 +1,6 @@
 //! The diagram's viewport. It follows the playhead until the user pans or zooms.
 
+use patternscope::exercise::assignment::{is_assignment, student_of};
 use patternscope::run::Trace;
 use patternscope::session::Session;
 use patternscope::view::{Axis, Target, least_width, panned, share_of, zoomed};
@@ -27,8 +28,11 @@ pub struct Viewport {
 impl Viewport {
     /// Returns the initial viewport.
     pub fn first(session: &Session) -> Viewport {
-        // Events in imported logs come in bursts, so space them evenly instead of by time.
-        let axis = if session.trace.is_recorded() { Axis::Steps } else { Axis::Time };
+        // Events in imported logs come in bursts, and a student's variant may begin after a long
+        // wait. Both are easier to read with the events spaced evenly instead of by time.
+        let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
+        let is_variant = is_assignment(id) || student_of(id).is_some();
+        let axis = if session.trace.is_recorded() || is_variant { Axis::Steps } else { Axis::Time };
         let to = page(&session.trace, axis);
         let run = Rc::as_ptr(&session.trace);
         let (cursor, part) = (session.cursor, None);

@@ -13,7 +13,7 @@ use crate::view::svg::path::Stroke;
 const ONE_WAY_MAX: usize = 4;
 
 /// Width of the flag that marks where this run diverges from another.
-pub const DIFFERS_WIDE: f64 = 104.0;
+pub const DIFFERS_WIDE: f64 = 155.0;
 
 /// Draws the grid lines at round values, their labels, and the axis line (the rail).
 pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {

@@ -1,7 +1,7 @@
 //! Hand-ins of a worksheet.
 
 use crate::{LAB, book, flagged, graded, records, solution, totals};
-use patternscope::exercise::gradebook::{Ids, Repeats};
+use patternscope::exercise::gradebook::{Gradebook, Ids, Repeats};
 use patternscope::link::Link;
 use patternscope::worksheet::{Answer, Item, Kind, Submission, Worksheet};
 use serde_json::{Value, json};
@@ -93,4 +93,72 @@ fn a_file_of_one_student_cannot_name_another() {
         let grader = graded(&sheet().to_file(), &file, Ids::Student(student.to_string()));
         assert_eq!(totals(&grader.expect("a valid file").gradebook(Repeats::Best)), [total]);
     }
+}
+
+/// Grades a list with a column of email addresses and the column `heading`. Each row is the cell in
+/// that column and the ID in the hand-in. Two more students make the addresses the list's IDs.
+fn class(heading: &str, rows: &[(&str, &str)]) -> Gradebook {
+    let mut list = format!("Email,{heading},Link\n");
+    for (at, (cell, id)) in rows.iter().enumerate() {
+        list += &format!("s{at}@example.edu,{cell},{}\n", hand_in(id, [1, 0], "Mine"));
+    }
+    for id in ["y@example.edu", "z@example.edu"] {
+        list += &format!("{id},,{}\n", hand_in(id, [1, 0], ""));
+    }
+    let grader = graded(&sheet().to_file(), &list, Ids::Column("Email".to_string()));
+    let mut book = grader.expect("a valid list").gradebook(Repeats::Best);
+    book.students.truncate(rows.len());
+    book
+}
+
+#[test]
+fn an_id_in_another_cell_of_the_row_counts() {
+    for heading in ["Student number", "Comment"] {
+        let book = class(heading, &[("47", "0047")]);
+        assert_eq!((totals(&book), flagged(&book)), (vec![6.0], vec![]), "{heading}");
+    }
+}
+
+#[test]
+fn an_id_that_is_nobodys_costs_only_the_variants() {
+    let book = class("Comment", &[("", "20261234")]);
+    let grades = &book.students[0].grades;
+    let points: Vec<Option<f64>> = grades.iter().map(|it| it.points).collect();
+    assert_eq!((points, flagged(&book)), (vec![Some(0.0), Some(1.0), Some(1.0), None], vec![0]));
+    assert!(grades[3].answer == "Mine" && !grades[0].link.is_empty(), "{grades:?}");
+}
+
+#[test]
+fn a_copy_earns_nothing_whatever_its_row_says() {
+    let owner = "s1@example.edu";
+    for (heading, rows, expected) in [
+        ("Student number", [("46", "47"), ("47", "47")], [0.0, 6.0]),
+        ("Student number", [(owner, owner), ("47", owner)], [0.0, 6.0]),
+        ("Student number", [("46", "47"), ("47", owner)], [0.0, 6.0]),
+        ("Student number", [("47", "47"), ("47", "47")], [0.0, 0.0]),
+        ("Comment", [("47", "47"), ("", "47")], [0.0, 0.0]),
+        ("Comment", [("", "47"), ("", "47")], [0.0, 0.0]),
+    ] {
+        let book = class(heading, &rows);
+        assert_eq!(totals(&book), expected, "{rows:?}");
+        for student in book.students.iter().filter(|it| it.total() == 0.0) {
+            assert!(!student.flags.is_empty() && student.ungraded() == 0, "{rows:?}");
+            assert_eq!(student.grades[3].answer, "Mine");
+        }
+    }
+}
+
+#[test]
+fn overruled_points_reach_the_files_and_can_be_restored() {
+    let original = class("Comment", &[("", "20261234")]);
+    let mut book = original.clone();
+    book.students[0].grades[0].give(Some(4.0));
+    book.students[0].grades[0].give(Some(3.5));
+    let row = &records(&book.csv())[1];
+    assert_eq!(row[2..7], ["3.5", "1", "1", "", "5.5"]);
+    assert!(row[9].contains("0 to 3.5"), "{row:?}");
+    let results: Value = serde_json::from_str(&book.gradescope(0)).expect("JSON");
+    assert_eq!((&results["score"], results["tests"][0].get("status")), (&json!(5.5), None));
+    book.students[0].grades[0].give(None);
+    assert_eq!(book, original);
 }

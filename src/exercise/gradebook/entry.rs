@@ -1,9 +1,10 @@
 //! Grades one entry (row) of the lecturer's list of hand-ins. An entry can contain links that solve
 //! single exercises, and links that answer a whole worksheet.
 
-use super::{Grade, Grader, Status};
+use super::owners::Standing;
+use super::{Grade, Grader, Ids, Status};
 use crate::exercise::assignment::normalize_id;
-use crate::exercise::hand_in::identity::{Identity, is_same_id};
+use crate::exercise::hand_in::identity::Identity;
 use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
 use crate::lesson::Catalog;
 use crate::lesson::text::capital;
@@ -120,7 +121,8 @@ impl Grader {
             let is_handed_in =
                 task.judge.iter().any(|judge| links.iter().any(|it| judge.accepts(it)));
             if is_handed_in || is_single {
-                let (mut grade, judgment) = task.solve(catalog, hand_in, links, &entry.identity);
+                let (mut grade, judgment) =
+                    task.solve(catalog, hand_in, links, entry.identity.id.as_deref());
                 if !is_handed_in {
                     grade = task.missing();
                 }
@@ -146,29 +148,44 @@ impl Grader {
             return Err("it answers another worksheet, or another version of this one".to_string());
         }
         let claim = normalize_id(&submission.student)?;
-        let listed = entry.identity.id.as_deref();
-        let is_foreign = self.checks_ids && !listed.is_some_and(|id| is_same_id(id, &claim));
-        let refusal = is_foreign.then(|| match listed {
+        let standing = if self.checks_ids {
+            self.owners.standing(&claim, &entry.identity.key)
+        } else {
+            Standing::Own
+        };
+        // With one student's work alone, there is no class to show that an ID is nobody else's.
+        let may_be_copy = match standing {
+            Standing::Own => false,
+            Standing::Unlisted => matches!(self.ids, Ids::Student(_)),
+            Standing::Foreign(_) | Standing::Contested(_) => true,
+        };
+        let refusal = match &entry.identity.id {
             Some(id) => {
                 format!("No points: the hand-in was made for the ID “{claim}”, not for “{id}”.")
             }
             None => "No points: the list has no valid student ID in this row.".to_string(),
-        });
-        if entry.name.is_empty() && !is_foreign {
+        };
+        if entry.name.is_empty() && !may_be_copy {
             entry.name.clone_from(&submission.name);
         }
-        entry.claim = Some(claim);
         for (at, task) in self.tasks.iter_mut().enumerate() {
-            let (grade, judgment) = match (&refusal, &submission.answers[task.number - 1]) {
-                (Some(why), _) => (Grade::new(Status::Wrong, &task.item, hand_in.line, why), None),
-                (None, Answer::Solution(link)) => {
+            let (mut grade, mut judgment) = match &submission.answers[task.number - 1] {
+                Answer::Solution(link) => {
                     let link = catalog.called_by_name((**link).clone());
-                    task.solve(catalog, hand_in, vec![link], &entry.identity)
+                    task.solve(catalog, hand_in, vec![link], Some(&claim))
                 }
-                (None, answer) => (task.answer(answer, hand_in.line), None),
+                answer => (task.answer(answer, hand_in.line), None),
             };
+            let is_other_variant = standing == Standing::Unlisted && task.item.is_per_student();
+            if may_be_copy {
+                (grade, judgment) = (task.refuse(grade, hand_in.line, &refusal), None);
+            } else if is_other_variant && grade.status == Status::Right {
+                let why = format!("{refusal} It solves the variant of “{claim}”.");
+                grade = task.refuse(grade, hand_in.line, &why);
+            }
             entry.attempts.push(Attempt { task: at, submission: Some(index), grade, judgment });
         }
+        entry.claim = Some(claim);
         Ok(())
     }
 }
@@ -179,16 +196,23 @@ impl Task {
         Grade::new(Status::Missing, &self.item, 0, "Nothing was handed in.")
     }
 
+    /// Takes the points from `grade`. The answer and the link stay, so that the lecturer can check
+    /// them and overrule the decision.
+    fn refuse(&self, grade: Grade, line: u32, why: &str) -> Grade {
+        let Grade { answer, link, .. } = grade;
+        Grade { answer, link, ..Grade::new(Status::Wrong, &self.item, line, why) }
+    }
+
     /// Grades a solution to an exercise.
     fn solve(
         &mut self,
         catalog: &Catalog,
         hand_in: &HandIn,
         links: Vec<Link>,
-        student: &Identity,
+        student: Option<&str>,
     ) -> (Grade, Option<Judgment>) {
         let Some(judge) = &mut self.judge else { return (self.missing(), None) };
-        let judgment = judge.grade(catalog, hand_in, links, student.id.as_deref());
+        let judgment = judge.grade(catalog, hand_in, links, student);
         let row = &judgment.row;
         let (status, verdict) = match row.interventions.filter(|_| row.solved) {
             Some(1) => (Status::Right, "Solved with 1 intervention.".to_string()),

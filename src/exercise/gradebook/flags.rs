@@ -1,9 +1,10 @@
 //! Flags hand-ins that the lecturer should look at: altered exercises, another student's ID, and
-//! likely copies. A flag never changes any points.
+//! likely copies. The points are decided before, in `entry`.
 
-use super::Grader;
 use super::copies::{self, Evidence};
 use super::entry::Entry;
+use super::owners::Standing;
+use super::{Grader, Status};
 use crate::exercise::hand_in::identity::significant;
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::Kind;
@@ -34,16 +35,25 @@ impl Grader {
             let mut flags: Vec<String> = altered.collect();
             let mut source = None;
             for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(&entry.claim) {
-                match owners.get(significant(id)) {
-                    Some(owner) if self.entries[*owner].student == entry.student => {}
-                    Some(owner) => {
+                let standing = match owners.get(significant(id)) {
+                    Some(owner) if self.entries[*owner].student == entry.student => Standing::Own,
+                    Some(owner) => Standing::Foreign(*owner),
+                    None => self.owners.standing(id, &entry.identity.key),
+                };
+                match &standing {
+                    Standing::Own => {}
+                    Standing::Contested(other) => flags.push(format!(
+                        "The hand-in was made for the ID “{id}”, which {} also gave.",
+                        self.whose(*other)
+                    )),
+                    Standing::Foreign(owner) => {
                         source = Some(self.list.hand_ins[*owner].line);
                         flags.push(format!(
                             "The hand-in was made for the ID of {}.",
                             self.whose(*owner)
                         ));
                     }
-                    None => flags.push(format!(
+                    Standing::Unlisted => flags.push(format!(
                         "The hand-in was made for the ID “{id}”, which is not in the list."
                     )),
                 }
@@ -91,7 +101,9 @@ impl Grader {
     fn equal_texts(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
         let (mut firsts, mut found) = (SortedMap::new(), Vec::new());
         for (at, Entry { student, attempts, .. }) in self.entries.iter().enumerate() {
-            for attempt in attempts.iter().filter(|it| it.task == task) {
+            // A refused hand-in is flagged already, and must not make its original look copied.
+            let counted = attempts.iter().filter(|it| it.grade.status != Status::Wrong);
+            for attempt in counted.filter(|it| it.task == task) {
                 let text = attempt.grade.answer.to_lowercase();
                 let words = text.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty());
                 let words: Vec<&str> = words.collect();

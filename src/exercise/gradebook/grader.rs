@@ -1,6 +1,7 @@
 //! Runs a grading pass in small steps, so that the page stays responsive.
 
 use super::entry::{Entry, Task, claimed};
+use super::owners::Owners;
 use super::{BYTES_MAX, Plan};
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practice_reason};
 use crate::exercise::hand_in::identity::is_same_id;
@@ -34,6 +35,8 @@ pub enum Ids {
 #[derive(Copy, Clone)]
 enum Phase {
     Reading,
+    /// Finding out whose IDs the worksheet hand-ins were made for.
+    Matching,
     Judging,
     /// Looking for copies among the answers to the task with this index.
     Comparing(usize),
@@ -53,7 +56,8 @@ pub struct Grader {
     /// The index of each student, by `Identity::key`.
     pub(super) students: SortedMap<String, usize>,
     pub(super) warnings: Vec<String>,
-    ids: Ids,
+    pub(super) owners: Owners,
+    pub(super) ids: Ids,
     cast: Vec<Actor>,
     text: String,
     phase: Phase,
@@ -93,6 +97,7 @@ impl Grader {
             entries: Vec::new(),
             students: SortedMap::new(),
             warnings,
+            owners: Owners::default(),
             ids,
             cast: Vec::new(),
             text: String::new(),
@@ -140,6 +145,11 @@ impl Grader {
     pub fn advance(&mut self, catalog: &Catalog) -> Result<bool, String> {
         match self.phase {
             Phase::Reading => self.read(catalog)?,
+            Phase::Matching => {
+                if !self.owners.advance(&self.list) {
+                    self.phase = Phase::Judging;
+                }
+            }
             Phase::Judging if self.entries.len() < self.list.hand_ins.len() => self.judge(catalog),
             Phase::Judging => {
                 self.flag_ids();
@@ -174,7 +184,8 @@ impl Grader {
         if !has_more {
             self.text = String::new();
             self.identify()?;
-            self.phase = Phase::Judging;
+            let needs_owners = self.checks_ids && self.plan.fingerprint.is_some();
+            self.phase = if needs_owners { Phase::Matching } else { Phase::Judging };
         }
         Ok(())
     }

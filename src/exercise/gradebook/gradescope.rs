@@ -49,7 +49,8 @@ impl Gradebook {
 }
 
 fn test<'b>(((number, item), grade): (&'b (usize, Item), &Grade)) -> Test<'b> {
-    let lines = [grade.reason.as_str(), &grade.answer].into_iter().filter(|it| !it.is_empty());
+    let reason = grade.explanation();
+    let lines = [reason.as_str(), &grade.answer].into_iter().filter(|it| !it.is_empty());
     Test {
         name: &item.title,
         number: number.to_string(),
@@ -58,6 +59,8 @@ fn test<'b>(((number, item), grade): (&'b (usize, Item), &Grade)) -> Test<'b> {
         // not show it as failed.
         max_score: grade.points.map(|_| item.points),
         status: match grade.status {
+            // Without a status, Gradescope goes by the score.
+            _ if grade.overruled.is_some() => None,
             Status::Right => Some("passed"),
             Status::Wrong | Status::Missing => Some("failed"),
             Status::Manual => None,

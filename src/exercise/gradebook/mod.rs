@@ -23,6 +23,7 @@ mod entry;
 mod flags;
 mod grader;
 mod gradescope;
+mod owners;
 mod plan;
 mod students;
 mod table;
@@ -49,6 +50,17 @@ pub enum Repeats {
     First,
     /// The last hand-in counts.
     Last,
+}
+
+impl Repeats {
+    /// Returns the rule's name: `best`, `first` or `last`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Repeats::Best => "best",
+            Repeats::First => "first",
+            Repeats::Last => "last",
+        }
+    }
 }
 
 impl FromStr for Repeats {
@@ -101,7 +113,7 @@ pub struct Student {
     pub grades: Vec<Grade>,
     /// Sentences about the student's hand-ins as a whole.
     pub remarks: Vec<String>,
-    /// Sentences about signs of copying or forgery. They are hints, and change no points.
+    /// Sentences about signs of copying or forgery. They are hints, not proof.
     pub flags: Vec<String>,
 }
 
@@ -114,6 +126,11 @@ impl Student {
     /// Returns the number of answers that still need points from the lecturer.
     pub fn ungraded(&self) -> usize {
         self.grades.iter().filter(|grade| grade.points.is_none()).count()
+    }
+
+    /// Whether the student has an answer to any item, or points from the lecturer.
+    pub fn has_work(&self) -> bool {
+        self.grades.iter().any(|it| it.status != Status::Missing || it.overruled.is_some())
     }
 
     /// Returns a label for the student: the name, or else the ID, or else the line number.
@@ -146,6 +163,8 @@ pub struct Grade {
     pub answer: String,
     /// The link that opens the student's run. Empty if there is none.
     pub link: String,
+    /// The grader's own points, if the lecturer has replaced them.
+    pub overruled: Option<f64>,
 }
 
 /// The kind of a [`Grade`].
@@ -169,7 +188,26 @@ impl Grade {
             Status::Manual => (item.points == 0).then_some(0.0),
         };
         let (answer, link) = (String::new(), String::new());
-        Grade { status, points, line, reason: reason.to_string(), answer, link }
+        Grade { status, points, line, reason: reason.to_string(), answer, link, overruled: None }
+    }
+
+    /// Sets the lecturer's points. `None` restores the grader's points, or leaves an answer that is
+    /// graded by hand ungraded.
+    pub fn give(&mut self, points: Option<f64>) {
+        if self.status == Status::Manual {
+            self.points = points;
+            return;
+        }
+        let automatic = self.overruled.or(self.points);
+        self.points = points.or(automatic);
+        self.overruled = automatic.filter(|_| self.points != automatic);
+    }
+
+    /// Returns the reason, followed by the lecturer's change to the points if there is one.
+    pub fn explanation(&self) -> String {
+        let Some((old, new)) = self.overruled.zip(self.points) else { return self.reason.clone() };
+        let (old, new) = (points_text(old), points_text(new));
+        format!("{} The points were changed by hand from {old} to {new}.", self.reason)
     }
 }
 

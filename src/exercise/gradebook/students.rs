@@ -74,11 +74,7 @@ impl Grader {
         };
         let mut remarks = distinct(entries().flat_map(|entry| &entry.remarks));
         if count > 1 {
-            let which = match repeats {
-                Repeats::Best => "best",
-                Repeats::First => "first",
-                Repeats::Last => "last",
-            };
+            let which = repeats.name();
             remarks.push(format!("Of {count} hand-ins, the {which} one counts."));
         }
         let first = &self.list.hand_ins[own[0]];

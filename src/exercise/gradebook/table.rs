@@ -49,9 +49,11 @@ impl Gradebook {
     /// Returns the sentences that explain why `student` lacks points, and any other remarks.
     pub fn reasons(&self, student: &Student) -> Vec<String> {
         let grades = self.items.iter().zip(&student.grades);
-        let lost = grades.filter(|(_, it)| matches!(it.status, Status::Wrong | Status::Missing));
-        let lost: Vec<(usize, &String)> =
-            lost.map(|((number, _), it)| (*number, &it.reason)).collect();
+        let lost = grades.filter(|(_, it)| {
+            matches!(it.status, Status::Wrong | Status::Missing) || it.overruled.is_some()
+        });
+        let lost: Vec<(usize, String)> =
+            lost.map(|((number, _), it)| (*number, it.explanation())).collect();
         let is_one_reason =
             lost.len() == self.items.len() && lost.iter().all(|it| it.1 == lost[0].1);
         let mut all: Vec<String> = if is_one_reason {

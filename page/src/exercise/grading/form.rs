@@ -17,6 +17,9 @@ impl Grading {
         let typed = link.callback(|event: InputEvent| {
             Msg::Tasks(event.target_unchecked_into::<HtmlTextAreaElement>().value())
         });
+        let pasted = link.callback(|event: InputEvent| {
+            Msg::Pasted(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+        });
         let is_busy = matches!(self.state, State::Loading(..) | State::Grading(..));
         let toggle = move |_| if is_busy { Msg::Cancel } else { Msg::Grade };
         html! {
@@ -27,22 +30,26 @@ impl Grading {
                             { "Links to exercises, one per line, or a worksheet" }
                             <textarea rows="4" wrap="off" spellcheck="false" class="mono"
                                 data-test="mark-exercise" placeholder={TASKS_EXAMPLE}
-                                value={self.tasks.clone()} oninput={typed} /></label>
+                                value={self.inputs.tasks.clone()} oninput={typed} /></label>
                         <p class="row">
-                            { chooser(link, "Choose a worksheet's file", "mark-sheet") }</p>
+                            { chooser(link, "Choose a worksheet's file", "mark-sheet") }
+                            <a href="#/worksheet">{ "Build a worksheet" }</a>
+                        </p>
                     </div>
                     <div>
                         <label class="own"><b>{ "2. What students handed in" }</b>
                             { "A CSV export, or one name and link per line" }
                             <textarea rows="4" wrap="off" spellcheck="false" class="mono"
                                 data-test="mark-list" placeholder={LIST_EXAMPLE}
-                                ref={self.pasted.clone()} /></label>
+                                ref={self.pasted.clone()} oninput={pasted} /></label>
                         <p class="row">
                             { chooser(link, "Choose files", "mark-file") }
                             <span class="hint">{ "or drop them on this page" }</span>
                         </p>
                         <ul class="row attached">
-                            { for self.files.iter().enumerate().map(|(at, it)| file(link, at, it)) }
+                            for (at, it) in self.inputs.files.iter().enumerate() {
+                                { file(link, at, it) }
+                            }
                         </ul>
                     </div>
                 </div>
@@ -55,11 +62,39 @@ impl Grading {
                         <ProgressBar label="Grading" share={share(grader.progress())} />
                     }
                 </div>
+                if self.inputs.size() > 0 || !self.marks.0.is_empty() { { self.keeping(link) } }
                 if let Some(error) = &self.error {
                     <p class="notice bad" role="alert" data-test="mark-error">
                         <span>{ error }</span></p>
                 }
             </section>
+        }
+    }
+
+    /// The note on how long the work is kept, and the button that clears it after a question.
+    fn keeping(&self, link: &Scope<Grading>) -> Html {
+        let (class, note) = if self.are_inputs_stored && self.are_marks_stored {
+            ("hint", "This tab keeps the list and your points until you close it.")
+        } else {
+            (
+                "notice warn",
+                "The browser cannot store all of this. You can visit other pages of \
+                the lab, but save the grades before you reload or close this tab.",
+            )
+        };
+        html! {
+            <div class="row run">
+                <button class="button small" data-test="mark-clear"
+                    onclick={link.callback(|_| Msg::ToggleClear)}>
+                    { if self.is_asking_to_clear { "Cancel" } else { "Clear" } }</button>
+                if self.is_asking_to_clear {
+                    <button class="button small" data-test="mark-clear-all"
+                        onclick={link.callback(|_| Msg::Clear)}>
+                        { "Clear the form and all your points" }</button>
+                } else {
+                    <p {class} data-test="mark-kept"><span>{ note }</span></p>
+                }
+            </div>
         }
     }
 

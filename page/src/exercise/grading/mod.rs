@@ -6,6 +6,8 @@
 
 mod answers;
 mod form;
+mod kept;
+mod marks;
 mod results;
 
 use crate::browser::read_file;
@@ -13,9 +15,10 @@ use crate::chunks::when_loaded;
 use crate::context::AppContext;
 use crate::save::save_text;
 use crate::text::capital;
-use answers::Marks;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
+use kept::{Attachment, Inputs};
+use marks::Marks;
 use patternscope::encoding::text_of;
 use patternscope::exercise::gradebook::{BYTES_MAX, Gradebook, Grader, Ids, Plan, Repeats};
 use patternscope::guide::Page;
@@ -39,6 +42,14 @@ pub struct Props {
 pub enum Msg {
     /// The exercises or the worksheet were edited.
     Tasks(String),
+    /// The pasted hand-ins were edited.
+    Pasted(String),
+    /// Show the grades again, after a return to this page.
+    Resume,
+    /// Show or hide the question whether to clear everything.
+    ToggleClear,
+    /// Forget the inputs and the lecturer's points.
+    Clear,
     /// Files were chosen or dropped.
     Files(Vec<File>),
     /// A file was read: its position among the chosen files, its name and its text.
@@ -77,15 +88,6 @@ pub enum Export {
     Gradescope(usize),
 }
 
-/// A file of hand-ins.
-struct Attachment {
-    /// The file's position in the order in which the user chose the files. It keeps them sorted,
-    /// although they finish reading in any order.
-    place: usize,
-    name: String,
-    text: String,
-}
-
 enum State {
     Idle,
     /// These patterns still have to be loaded. They are taken from the end of the list.
@@ -98,14 +100,14 @@ enum State {
 /// The grading page.
 pub struct Grading {
     catalog: Rc<Catalog>,
-    tasks: String,
-    /// The text area for pasted hand-ins. The text can be very long, so it is read from the DOM
-    /// when grading starts instead of being kept in the component's state.
+    inputs: Inputs,
+    /// The text area for pasted hand-ins. The text can be very long, so it is not part of the view,
+    /// which would compare it on every render.
     pasted: NodeRef,
-    files: Vec<Attachment>,
     files_chosen: usize,
-    ids: Ids,
-    repeats: Repeats,
+    are_inputs_stored: bool,
+    are_marks_stored: bool,
+    is_asking_to_clear: bool,
     state: State,
     /// The number of the current grading pass. It increases on every start and cancel, so that late
     /// callbacks from an earlier pass can be ignored.
@@ -123,29 +125,50 @@ impl Component for Grading {
 
     fn create(ctx: &Context<Self>) -> Grading {
         let Props { context, exercise } = ctx.props().clone();
+        let (mut inputs, marks) = (Inputs::restored(), Marks::restored());
+        // The Back button returns to the same address, which must not undo later edits.
+        if !exercise.is_empty() && exercise != inputs.opened_with {
+            (inputs.tasks, inputs.is_graded) = (exercise.clone(), false);
+        }
+        inputs.opened_with = exercise;
         Grading {
             catalog: context.catalog,
-            tasks: exercise,
             pasted: NodeRef::default(),
-            files: Vec::new(),
-            files_chosen: 0,
-            ids: Ids::Detect,
-            repeats: Repeats::default(),
+            files_chosen: inputs.files.last().map_or(0, |file| file.place + 1),
+            are_inputs_stored: inputs.keep(),
+            are_marks_stored: marks.keep(),
+            is_asking_to_clear: false,
+            inputs,
             state: State::Idle,
             pass: 0,
-            marks: Marks::default(),
+            marks,
             listing: Listing::default(),
             error: None,
             saved: String::new(),
         }
     }
 
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        if is_first {
+            self.show_pasted();
+            if self.inputs.is_graded {
+                ctx.link().send_message(Msg::Resume);
+            }
+        }
+    }
+
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let is_frequent = matches!(msg, Msg::Slice | Msg::Mark(..) | Msg::List(_));
         if let Err(why) = self.handle(ctx, msg) {
             self.error = Some(format!("{}.", capital(&why).trim_end_matches('.')));
             if !matches!(self.state, State::Done(..)) {
                 self.state = State::Idle;
             }
+        }
+        let is_graded = !matches!(self.state, State::Idle);
+        if !is_frequent || is_graded != self.inputs.is_graded {
+            self.inputs.is_graded = is_graded;
+            self.are_inputs_stored = self.inputs.keep();
         }
         true
     }
@@ -180,14 +203,18 @@ impl Grading {
     /// Applies `msg`. The error is a message for the user.
     fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> Result<(), String> {
         match msg {
-            Msg::Tasks(text) => self.tasks = text,
+            Msg::Tasks(text) => self.inputs.tasks = text,
+            Msg::Pasted(text) => self.inputs.pasted = text.into(),
+            Msg::Resume => self.start(ctx, self.inputs.ids.clone())?,
+            Msg::ToggleClear => self.is_asking_to_clear = !self.is_asking_to_clear,
+            Msg::Clear => self.clear(),
             Msg::Files(files) => self.read(ctx, files)?,
-            Msg::Read(_, _, text) if Worksheet::is_file(&text) => self.tasks = text,
+            Msg::Read(_, _, text) if Worksheet::is_file(&text) => self.inputs.tasks = text,
             Msg::Read(place, name, text) => {
-                let at = self.files.partition_point(|file| file.place < place);
-                self.files.insert(at, Attachment { place, name, text });
+                let at = self.inputs.files.partition_point(|file| file.place < place);
+                self.inputs.files.insert(at, Attachment { place, name, text: text.into() });
             }
-            Msg::Remove(at) if at < self.files.len() => drop(self.files.remove(at)),
+            Msg::Remove(at) if at < self.inputs.files.len() => drop(self.inputs.files.remove(at)),
             Msg::Grade => self.start(ctx, Ids::Detect)?,
             Msg::IdColumn(heading) if heading.is_empty() => self.start(ctx, Ids::Detect)?,
             Msg::IdColumn(heading) => self.start(ctx, Ids::Column(heading))?,
@@ -201,7 +228,7 @@ impl Grading {
             Msg::Slice => self.slice(ctx)?,
             Msg::Cancel => (self.state, self.pass) = (State::Idle, self.pass + 1),
             Msg::Repeats(repeats) => {
-                self.repeats = repeats;
+                self.inputs.repeats = repeats;
                 if let State::Done(grader, book) = &mut self.state {
                     *book = self.marks.applied_to(grader.gradebook(repeats));
                 }
@@ -210,6 +237,7 @@ impl Grading {
             Msg::Mark(student, item, typed) => {
                 if let State::Done(_, book) = &mut self.state {
                     self.marks.set(book, student, item, typed);
+                    self.are_marks_stored = self.marks.keep();
                 }
             }
             Msg::Save(export) => self.save(export),
@@ -217,9 +245,23 @@ impl Grading {
         Ok(())
     }
 
+    fn show_pasted(&self) {
+        if let Some(field) = self.pasted.cast::<HtmlTextAreaElement>() {
+            field.set_value(&self.inputs.pasted);
+        }
+    }
+
+    fn clear(&mut self) {
+        (self.inputs, self.marks) = (Inputs::default(), Marks::default());
+        (self.state, self.error, self.is_asking_to_clear) = (State::Idle, None, false);
+        self.pass += 1;
+        self.are_marks_stored = self.marks.keep();
+        self.show_pasted();
+    }
+
     fn read(&mut self, ctx: &Context<Self>, files: Vec<File>) -> Result<(), String> {
         self.error = None;
-        let known: usize = self.files.iter().map(|file| file.text.len()).sum();
+        let known: usize = self.inputs.files.iter().map(|file| file.text.len()).sum();
         if known as f64 + files.iter().map(|file| file.size()).sum::<f64>() > BYTES_MAX as f64 {
             return Err(format!("the files are larger than {} MB together", BYTES_MAX >> 20));
         }
@@ -234,13 +276,13 @@ impl Grading {
     }
 
     fn start(&mut self, ctx: &Context<Self>, ids: Ids) -> Result<(), String> {
-        (self.state, self.error, self.ids) = (State::Idle, None, ids);
+        (self.state, self.error, self.inputs.ids) = (State::Idle, None, ids);
         self.pass += 1;
         self.saved.clear();
-        if self.tasks.trim().is_empty() {
+        if self.inputs.tasks.trim().is_empty() {
             return Err("first paste the link of an exercise, or choose a worksheet's file".into());
         }
-        let plan = Plan::parse(&self.tasks)?;
+        let plan = Plan::parse(&self.inputs.tasks)?;
         let patterns = plan.patterns(&self.catalog);
         self.state = State::Loading(plan, patterns);
         self.load(ctx)
@@ -254,10 +296,10 @@ impl Grading {
             when_loaded(pattern, move |is_loaded| link.send_message(Msg::Loaded(pass, is_loaded)));
             return Ok(());
         }
-        let mut grader = Grader::new(&self.catalog, plan.clone(), self.ids.clone())?;
+        let mut grader = Grader::new(&self.catalog, plan.clone(), self.inputs.ids.clone())?;
         let pasted = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
         grader.load(pasted.unwrap_or_default());
-        for file in &self.files {
+        for file in &self.inputs.files {
             grader.load_file(&file.name, &file.text)?;
         }
         self.state = State::Grading(Box::new(grader), None);
@@ -274,7 +316,7 @@ impl Grading {
                 return Ok(());
             }
         }
-        let book = self.marks.applied_to(grader.gradebook(self.repeats));
+        let book = self.marks.applied_to(grader.gradebook(self.inputs.repeats));
         if book.students.is_empty() {
             return Err("there are no hand-ins. Paste them, or choose a file".to_string());
         }

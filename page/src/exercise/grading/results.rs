@@ -1,6 +1,7 @@
 //! The table of grades, with one row per student. A row expands to show why each item (an exercise
 //! or a question) got its points.
 
+use super::marks::Marks;
 use super::{Export, Grading, Msg};
 use crate::widgets::icon::icon;
 use patternscope::exercise::gradebook::{
@@ -76,13 +77,15 @@ pub(super) fn summary(book: &Gradebook) -> String {
         let solved = book.students.iter().filter(|it| it.grades[0].status == Status::Right).count();
         return format!("{solved} of {count} {} solved.", if count == 1 { "is" } else { "are" });
     }
-    let mean = book.students.iter().map(Student::total).sum::<f64>() / count.max(1) as f64;
+    let active = book.students.iter().filter(|it| it.has_work()).count();
+    let mean = book.students.iter().map(Student::total).sum::<f64>() / active.max(1) as f64;
     let students = if count == 1 { "student" } else { "students" };
-    let mut text = format!(
-        "{count} {students}, with {} of {} points on average.",
-        points_text(mean),
-        book.possible()
-    );
+    let average = format!("{} of {} points on average", points_text(mean), book.possible());
+    let mut text = match active {
+        0 => format!("{count} {students}, with nothing to grade."),
+        _ if active == count => format!("{count} {students}, with {average}."),
+        _ => format!("{active} of {count} students handed in answers, with {average}."),
+    };
     match book.students.iter().map(Student::ungraded).sum() {
         0_usize => {}
         1 => text.push_str(" 1 answer still needs your points."),
@@ -140,10 +143,13 @@ impl Grading {
                     </table>
                 </div>
                 { self.listing.pager(link, book) }
-                if book.students.iter().any(|it| !it.flags.is_empty()) {
-                    <p class="hint">{ "A flag is a reason to look, not proof, and it changes no \
-                        points. Either of two similar hand-ins may be the original." }</p>
-                }
+                <p class="hint">
+                    { "Choose a name to see the reasons or to change any points." }
+                    if book.students.iter().any(|it| !it.flags.is_empty()) {
+                        { " A flag is a reason to look, not proof. A wrong ID can cost points, but \
+                            a similarity never does: either hand-in may be the original." }
+                    }
+                </p>
             </section>
         }
     }
@@ -165,7 +171,7 @@ impl Grading {
         let on_rule = link.batch_callback(move |event| value(event).parse().ok().map(Msg::Repeats));
         let rule = |(rule, name): (Repeats, &'static str)| {
             html! {
-                <option value={name} selected={rule == self.repeats}>
+                <option value={name} selected={rule == self.inputs.repeats}>
                     { format!("the {name} counts") }</option>
             }
         };
@@ -189,7 +195,7 @@ impl Grading {
                     <label>{ "Student IDs " }
                         <select data-test="mark-ids"
                             onchange={link.callback(move |it| Msg::IdColumn(value(it)))}>
-                            if book.id_heading.is_none() || self.ids != Ids::Detect {
+                            if book.id_heading.is_none() || self.inputs.ids != Ids::Detect {
                                 <option value=""
                                     selected={book.id_heading.is_none()}>{ "detect" }</option>
                             }
@@ -242,7 +248,7 @@ impl Grading {
                         }
                     </td>
                 </tr>
-                if is_open { { details(link, book, at) } }
+                if is_open { { details(link, &self.marks, book, at) } }
             </>
         }
     }
@@ -251,18 +257,19 @@ impl Grading {
 /// The points for one item, as a link to the student's run if there is one.
 fn points(grade: &Grade, number: usize) -> Html {
     let text = match grade.points {
-        _ if grade.status == Status::Missing => "–".to_string(),
+        _ if grade.status == Status::Missing && grade.overruled.is_none() => "–".to_string(),
         Some(points) => points_text(points),
         None => "?".to_string(),
     };
     let (tone, sign) = match grade.status {
+        _ if grade.overruled.is_some() => ("tone-active", icon("pencil")),
         Status::Right => ("tone-good", icon("check")),
         Status::Wrong => ("tone-bad", icon("cross")),
         Status::Manual => ("tone-active", icon("pencil")),
         Status::Missing => ("soft", Html::default()),
     };
     html! {
-        <td class={classes!("points", tone)} title={grade.reason.clone()}>
+        <td class={classes!("points", tone)} title={grade.explanation()}>
             if grade.link.is_empty() {
                 { sign }{ text }
             } else {
@@ -276,14 +283,15 @@ fn points(grade: &Grade, number: usize) -> Html {
     }
 }
 
-/// The row below a student, with the reason for each item.
-fn details(link: &Scope<Grading>, book: &Gradebook, at: usize) -> Html {
-    let item = |((number, item), grade): (&(usize, Item), &Grade)| {
+/// The row below a student, with the reason for each item and a field to change its points.
+fn details(link: &Scope<Grading>, marks: &Marks, book: &Gradebook, at: usize) -> Html {
+    let item = |(index, (number, item)): (usize, &(usize, Item))| {
+        let grade = &book.students[at].grades[index];
         html! {
             <li>
                 <b>{ format!("{number}. {}", item.title) }</b>
                 <p>
-                    { &grade.reason }
+                    { grade.explanation() }
                     if grade.line > 0 {
                         <span class="soft">{ format!(" Line {}. ", grade.line) }</span>
                     }
@@ -293,13 +301,14 @@ fn details(link: &Scope<Grading>, book: &Gradebook, at: usize) -> Html {
                     }
                 </p>
                 if !grade.answer.is_empty() { <blockquote>{ &grade.answer }</blockquote> }
+                { marks.field(link, book, at, index) }
             </li>
         }
     };
     html! {
         <tr class="details" data-test="mark-details">
             <td colspan={(book.items.len() + 3).to_string()}>
-                <ul>{ for book.items.iter().zip(&book.students[at].grades).map(item) }</ul>
+                <ul>{ for book.items.iter().enumerate().map(item) }</ul>
                 <button class="button small" data-test="save-results"
                     onclick={link.callback(move |_| Msg::Save(Export::Gradescope(at)))}>
                     { "Save results.json for Gradescope" }</button>

@@ -134,3 +134,65 @@ fn a_forged_goal_is_reported_when_the_hand_in_is_opened() {
         page.assert_no_console_errors();
     }
 }
+
+fn visit_the_glossary_and_return(page: &Page) {
+    page.exec("location.hash = '#/glossary'");
+    page.wait_gone("[data-test=marks]");
+    page.back();
+}
+
+#[test]
+fn the_list_and_the_points_outlast_another_page_and_a_reload_until_they_are_cleared() {
+    let list = "Ada #/worksheet?hand-in=1&sheet=1a621b24&id=s1&wrote=They+overlap&end=01";
+    let page = open();
+    paste(&page, "mark-exercise", SHEET);
+    paste(&page, "mark-list", list);
+    page.click("[data-test=mark]");
+    page.type_keys("[data-test=mark-points]", "1.5");
+    page.wait_text("[data-test=mark-news]", "1.5 of 2");
+    for leave in [visit_the_glossary_and_return, Page::reload] {
+        leave(&page);
+        page.wait_text("[data-test=mark-news]", "1.5 of 2");
+        assert_eq!(page.prop("[data-test=mark-list]", "value").as_deref(), Some(list));
+        assert_eq!(page.prop("[data-test=mark-points]", "value").as_deref(), Some("1.5"));
+    }
+    page.click("[data-test=mark-clear]");
+    page.click("[data-test=mark-clear-all]");
+    page.wait_gone("[data-test=grades]");
+    assert_eq!(page.prop("[data-test=mark-list]", "value").as_deref(), Some(""));
+    let stored = "return JSON.stringify([{ ...sessionStorage }, { ...localStorage }])";
+    assert!(!page.exec(stored).to_string().contains("overlap"));
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_list_that_is_too_large_to_store_stays_in_memory_with_a_warning() {
+    let page = open();
+    drop_files(&page, &[("large.csv", &"x".repeat(2_200_000))]);
+    page.wait_for("[data-test=mark-kept].warn");
+    visit_the_glossary_and_return(&page);
+    page.wait_text("[data-test=mark-attached]", "large.csv");
+    page.wait_for("[data-test=mark-kept].warn");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_lecturer_overrules_the_grader_and_the_average_skips_absent_students() {
+    let list = format!(
+        "Name,Email,Link\nAda,ada@example.edu,{STALE}&do=40ms.read.A\nCy,cy@example.edu,\n"
+    );
+    let page = open();
+    paste(&page, "mark-exercise", &format!("{STALE}\nquorum?exercise=lost-write"));
+    drop_files(&page, &[("export.csv", &list)]);
+    page.wait_text("[data-test=mark-attached]", "export.csv");
+    page.click("[data-test=mark]");
+    page.click("[data-test=mark-row] button");
+    page.type_keys("[data-test=mark-details] [data-test=mark-points]", "0.5");
+    page.wait_text("[data-test=mark-news]", "0.5 of 2 points");
+    page.reload();
+    page.wait_text("[data-test=mark-total]", "0.5");
+    catch_files(&page);
+    let saved = save(&page, "save-grades");
+    assert!(saved.contains("ada@example.edu,0.5,0,0.5,2,"), "{saved}");
+    page.assert_no_console_errors();
+}

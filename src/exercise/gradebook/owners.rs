@@ -1,0 +1,112 @@
+//! Decides whose ID a worksheet hand-in was made for.
+//!
+//! A student may enter a student number although the list goes by email addresses, so any cell of
+//! a row can vouch for an ID. But students can also type a classmate's ID into a form. An ID
+//! therefore belongs only to the student who has a stronger [`Tie`] to it than everyone else.
+
+use super::entry::claimed;
+use crate::exercise::assignment::normalize_id;
+use crate::exercise::hand_in::identity::significant;
+use crate::exercise::hand_in::list::List;
+use crate::sim::sorted::SortedMap;
+
+/// The evidence that an ID is a student's own, from the weakest to the strongest.
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Tie {
+    /// A hand-in states it, or it is in a column such as "Comment".
+    Stated,
+    /// It is in a column of names or IDs.
+    Column,
+    /// It is the ID by which the list knows the student.
+    Listed,
+}
+
+/// A student with a tie to an ID.
+struct Holder {
+    /// The student's `Identity::key`.
+    key: String,
+    /// The index of the entry with the student's strongest tie.
+    entry: usize,
+    tie: Tie,
+    /// Whether the list has the ID in one of the student's rows, apart from the links.
+    is_in_row: bool,
+}
+
+/// The relation between a student and the ID in their hand-in.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(super) enum Standing {
+    /// The ID is the student's own.
+    Own,
+    /// The ID is neither in the student's row, nor in any other row or hand-in.
+    Unlisted,
+    /// The ID belongs to the student of the entry with this index.
+    Foreign(usize),
+    /// The student of the entry with this index has an equally strong tie to the ID.
+    Contested(usize),
+}
+
+/// The students with a tie to each ID that a hand-in states.
+#[derive(Default)]
+pub(super) struct Owners {
+    holders: SortedMap<String, Vec<Holder>>,
+    steps: usize,
+}
+
+impl Owners {
+    /// Reads one entry, and returns whether there is more to do. A first pass collects the IDs that
+    /// hand-ins state, so that the second one need not index every cell of the list.
+    pub(super) fn advance(&mut self, list: &List) -> bool {
+        let (step, count) = (self.steps, list.hand_ins.len());
+        if step == 2 * count {
+            return false;
+        }
+        self.steps += 1;
+        let entry = step % count;
+        let hand_in = &list.hand_ins[entry];
+        let claims = hand_in.links.iter().filter_map(|link| claimed(link));
+        if step < count {
+            for id in claims {
+                self.holders.entry(significant(&id).to_string()).or_default();
+            }
+            return true;
+        }
+        let identity = hand_in.identity(&claimed);
+        let holder = |tie, is_in_row| Holder { key: identity.key.clone(), entry, tie, is_in_row };
+        claims.for_each(|id| self.add(&id, holder(Tie::Stated, false)));
+        for (cell, column) in hand_in.cells.iter().zip(&list.columns) {
+            if let Ok(id) = normalize_id(cell) {
+                let tie = if column.is_identifying() { Tie::Column } else { Tie::Stated };
+                self.add(&id, holder(tie, true));
+            }
+        }
+        if let Some(id) = &identity.id {
+            self.add(id, holder(Tie::Listed, true));
+        }
+        true
+    }
+
+    fn add(&mut self, id: &str, new: Holder) {
+        let Some(all) = self.holders.get_mut(significant(id)) else { return };
+        match all.iter_mut().find(|it| it.key == new.key) {
+            Some(old) if new.tie > old.tie => *old = new,
+            Some(old) => old.is_in_row |= new.is_in_row,
+            None => all.push(new),
+        }
+    }
+
+    /// Returns the standing of the student with this `Identity::key` for the normalized `id`.
+    pub(super) fn standing(&self, id: &str, key: &str) -> Standing {
+        let all = self.holders.get(significant(id)).map_or(&[][..], Vec::as_slice);
+        let own = all.iter().find(|it| it.key == key);
+        let tie = own.map(|it| it.tie);
+        // Reversed so that the first rival wins a tie, because `max_by_key` returns the last
+        // maximum.
+        match all.iter().rev().filter(|it| it.key != key).max_by_key(|it| it.tie) {
+            _ if tie == Some(Tie::Listed) => Standing::Own,
+            Some(rival) if Some(rival.tie) > tie => Standing::Foreign(rival.entry),
+            Some(rival) if Some(rival.tie) == tie => Standing::Contested(rival.entry),
+            _ if own.is_some_and(|it| it.is_in_row) => Standing::Own,
+            _ => Standing::Unlisted,
+        }
+    }
+}

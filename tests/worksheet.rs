@@ -233,6 +233,25 @@ fn a_pasted_link_becomes_the_right_kind_of_item() {
     }
 }
 
+#[test]
+fn a_pasted_link_needs_no_title_of_its_own() {
+    let catalog = catalog_with_exercises();
+    for link in ["quorum?note=3.Why", "quorum?n=4", "quorum?goal=break.fresh&may=read.1"] {
+        let item = Item::from_link(&catalog, Link::parse(link)).expect("an item");
+        assert!(item.title.starts_with("Quorum"), "{link} is titled {:?}", item.title);
+    }
+}
+
+#[test]
+fn the_id_label_is_in_the_file_and_the_link_but_not_in_the_fingerprint() {
+    let labeled = Worksheet { id_label: "University email".to_string(), ..sheet() };
+    assert_eq!(Worksheet::from_file(&labeled.to_file()).as_ref(), Ok(&labeled));
+    assert_eq!(Worksheet::from_link(&labeled.to_link()), Ok(labeled.without_keys()));
+    assert_eq!(labeled.fingerprint(), sheet().fingerprint());
+    assert!(Worksheet::from_file(&format!("{FILE}id-label Email")).is_err());
+    assert_eq!(Worksheet { id_label: "x".repeat(121), ..sheet() }.problems().len(), 1);
+}
+
 const OWN: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all&\
                    given=1ms.split.A.B,C~5ms.write.A.latex&goal=break.fresh&may=read.1";
 

@@ -6,6 +6,7 @@
 //! | `chapter`, `run`, `exercise` | Starts an item with this link |
 //! | `choice`, `question` | Starts a multiple-choice or free-text item with this question |
 //! | `title`, `text` | The heading and instructions of the current item, or else of the worksheet |
+//! | `id-label` | The label of the field for the student ID. It precedes the items |
 //! | `option`, `right` | An answer to choose; `right` also marks it as the key |
 //! | `answer` | The model answer to a free-text question |
 //! | `points` | The item's points, 1 if omitted |
@@ -47,10 +48,10 @@ pub(super) fn link_text(link: &Link) -> String {
     link.address().trim_start_matches('/').to_string()
 }
 
-/// Returns the fields of `sheet` in groups: first its title and introduction, then one group for
-/// each item.
+/// Returns the fields of `sheet` in groups: first its own, then one group for each item.
 pub(super) fn groups(sheet: &Worksheet) -> Vec<Vec<Field>> {
-    let heading = optional("title", &sheet.title).chain(optional("text", &sheet.intro)).collect();
+    let heading = optional("title", &sheet.title).chain(optional("text", &sheet.intro));
+    let heading = heading.chain(optional("id-label", &sheet.id_label)).collect();
     std::iter::once(heading).chain(sheet.items.iter().map(item_fields)).collect()
 }
 
@@ -99,6 +100,7 @@ pub(super) fn apply(sheet: &mut Worksheet, name: &str, value: &str) -> Result<()
         (Some(item), _) => apply_to_item(item, name, value),
         (None, "title") => set_once(&mut sheet.title, name, value),
         (None, "text") => set_once(&mut sheet.intro, name, value),
+        (None, "id-label") => set_once(&mut sheet.id_label, name, value),
         (None, _) => Err(misplaced(name)),
     }
 }
@@ -156,6 +158,7 @@ fn misplaced(name: &str) -> String {
     match name {
         "option" | "right" => format!("“{name}” must follow a “choice”"),
         "answer" => "“answer” must follow a “question”".to_string(),
+        "id-label" => "“id-label” must come before the first item".to_string(),
         "points" => "“points” must follow an exercise or a question".to_string(),
         _ => format!("{} is not a field of a worksheet", excerpt(name)),
     }

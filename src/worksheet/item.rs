@@ -80,7 +80,8 @@ impl Item {
     }
 
     /// Creates the chapter, run or exercise item for a pasted link, or returns the link's first
-    /// error. A chapter or exercise supplies the item's title. The pattern's engine must be loaded.
+    /// error. A chapter or built-in exercise supplies the item's title, and any other item is named
+    /// after its pattern. The pattern's engine must be loaded.
     pub fn from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {
         let link = catalog.called_by_name(link);
         let lesson = catalog.get(&link.pattern).ok_or_else(|| match link.pattern.as_str() {
@@ -88,7 +89,7 @@ impl Item {
             _ => "this is not the link of a run or an exercise".to_string(),
         })?;
         let chapter = lesson.storyboard().and_then(|it| Some(it.chapters[it.chapter_of(&link)?]));
-        let item = match (Kind::of_link(link), chapter) {
+        let mut item = match (Kind::of_link(link), chapter) {
             (Kind::Run(link), Some(chapter)) if link.notes.is_empty() && link.at.is_none() => {
                 Item::new(chapter.title, Kind::Chapter(chapter.link(&link.pattern)))
             }
@@ -99,6 +100,14 @@ impl Item {
             }
             (kind, _) => Item::new("", kind),
         };
+        if item.title.is_empty() {
+            let what = match &item.kind {
+                Kind::Exercise(_) => "an exercise",
+                Kind::Run(link) if !link.notes.is_empty() => "a run with notes",
+                _ => "a run",
+            };
+            item.title = format!("{}: {what}", lesson.about().title);
+        }
         let why = item.link().and_then(|link| {
             // Errors in a link are reported when its run starts, so simulating one event is enough.
             let start = || lesson.run_within(&catalog.meant(link.clone()), 1);
@@ -142,6 +151,11 @@ impl Item {
                 &solution.may,
                 &solution.given,
             )
+    }
+
+    /// Whether this is a multiple-choice question that has points but no right option.
+    pub fn lacks_key(&self) -> bool {
+        matches!(self.kind, Kind::Choice { key: None, .. }) && self.points > 0
     }
 
     /// Whether each student gets a variant of this exercise.

@@ -13,7 +13,7 @@ pub const ITEMS_MAX: usize = 40;
 pub const OPTIONS_MAX: usize = 8;
 /// Maximum points of an item.
 pub const POINTS_MAX: u32 = 100;
-/// Maximum number of characters in the title of a worksheet or item, or in a student's name.
+/// Maximum number of characters in a title, in the ID field's label, or in a student's name.
 pub const TITLE_MAX: usize = 120;
 /// Maximum number of characters in an option.
 pub const OPTION_MAX: usize = 300;
@@ -90,6 +90,7 @@ impl Worksheet {
             missing("the title", &self.title),
             too_long("the title", &self.title, TITLE_MAX),
             too_long("the introduction", &self.intro, TEXT_MAX),
+            too_long("the label of the ID field", &self.id_label, TITLE_MAX),
             (count == 0).then(|| "the worksheet has no items".to_string()),
             (count > ITEMS_MAX).then(|| format!("a worksheet can have {ITEMS_MAX} items")),
         ];

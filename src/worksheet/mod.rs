@@ -49,6 +49,8 @@ pub struct Worksheet {
     pub title: String,
     /// The text above the first item. May be empty.
     pub intro: String,
+    /// The label of the field for the student ID, such as "University email". May be empty.
+    pub id_label: String,
     /// The items, in order.
     pub items: Vec<Item>,
 }
@@ -101,8 +103,8 @@ impl Worksheet {
     }
 
     /// Returns the hash by which a hand-in identifies its worksheet. It covers only the title and
-    /// what each item asks, so answer keys, points and instructions can be corrected without
-    /// invalidating hand-ins.
+    /// what each item asks, so answer keys, points, instructions and the ID's label can be
+    /// corrected without invalidating hand-ins.
     pub fn fingerprint(&self) -> String {
         let asked = self.items.iter().flat_map(Item::identity);
         short_hash(std::iter::once(fields::clean(&self.title)).chain(asked))

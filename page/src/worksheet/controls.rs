@@ -4,6 +4,7 @@ use super::storage;
 use crate::browser::window;
 use crate::save::copy;
 use patternscope::lesson::text::capital;
+use patternscope::worksheet::Worksheet;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -11,6 +12,14 @@ use yew::prelude::*;
 /// Turns an error message from the library into a sentence, with a capital letter and a period.
 pub fn sentence(why: &str) -> String {
     format!("{}.", capital(why))
+}
+
+/// Rewrites a message about the student ID to use the lecturer's label for it, if there is one.
+pub fn with_id_label(sheet: &Worksheet, message: &str) -> String {
+    match sheet.id_label.as_str() {
+        "" => message.to_string(),
+        label => message.replacen("the student ID", &format!("the field “{label}”"), 1),
+    }
 }
 
 /// Formats a count with its noun: "1 point", "2 points".
@@ -52,7 +61,7 @@ pub fn on_lines(set: &Callback<String>) -> Callback<InputEvent> {
 
 /// A labeled single-line text field. It has no `maxlength`, because that would silently truncate
 /// pasted text.
-pub fn line(label: &'static str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
+pub fn line(label: &str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
     html! {
         <label class="labeled">{ label }
             <input class="text" type="text" autocomplete="off" data-test={name}

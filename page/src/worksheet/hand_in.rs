@@ -1,7 +1,7 @@
 //! The last section of the student's view. It lists the unanswered items, and lets the student copy
 //! the hand-in (a link that holds all answers) or save it as a file.
 
-use super::controls::{CopyLink, file_name, focus, sentence, url};
+use super::controls::{CopyLink, file_name, focus, sentence, url, with_id_label};
 use super::student::card;
 use crate::save::save_text;
 use patternscope::exercise::assignment::normalize_id;
@@ -46,10 +46,10 @@ pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
         <section class="card hand-in" tabindex="-1" aria-labelledby="hand-in">
             <h2 id="hand-in">{ "Hand in" }</h2>
             { open_items(sheet, work) }
-            { for problems.iter().map(|problem| html! {
-                <p class="notice warn" data-test="problem">
-                    { sentence(&format!("you cannot hand in yet: {problem}")) }</p>
-            }) }
+            <>{ for problems.iter().map(|problem| html! {
+                <p class="notice warn" data-test="problem">{ sentence(&with_id_label(sheet,
+                    &format!("you cannot hand in yet: {problem}"))) }</p>
+            }) }</>
             <CopyLink label="Copy hand-in" url={link} onclick={show_problem}
                 copied="Copied. Send this link to your lecturer, because nothing is sent for you.">
                 <button class="button" data-test="save-hand-in" onclick={save}>

@@ -23,7 +23,7 @@ use js_sys::{Array, Reflect};
 use patternscope::link::Link;
 use patternscope::session::Session;
 use patternscope::split_point;
-use patternscope::worksheet::{Submission, Worksheet};
+use patternscope::worksheet::{NAME, Submission, Worksheet};
 use std::rc::Rc;
 use std::sync::Once;
 use web_sys::CssStyleSheet;
@@ -97,6 +97,13 @@ fn unreadable(why: &str) -> Html {
                 you have saved in this browser are unchanged." }</p>
         </article>
     }
+}
+
+/// Opens the builder, which then adds the run or exercise at `address` to its draft. This only
+/// stores the address, so that the caller's chunk does not include the worksheet code.
+pub fn add_to_draft(address: &str) {
+    storage::Slot::Offered.set(address);
+    let _ = crate::browser::window().location().set_hash(&format!("/{NAME}"));
 }
 
 #[derive(Properties, PartialEq)]

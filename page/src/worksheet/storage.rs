@@ -32,8 +32,10 @@ pub enum Slot<'s> {
     /// The fingerprint of the worksheet that was opened last in any tab.
     Latest,
     /// The fingerprint of this tab's worksheet, and the index of the item that was opened last.
-    /// This is the only slot in `sessionStorage`, which each tab has for itself.
+    /// This slot is in `sessionStorage`, which each tab has for itself.
     Tab,
+    /// A link from the editor that the builder has yet to add. Also in `sessionStorage`.
+    Offered,
 }
 
 impl Slot<'_> {
@@ -46,13 +48,14 @@ impl Slot<'_> {
             Slot::Answers(fingerprint) => ("answers-", fingerprint),
             Slot::Latest => ("latest", ""),
             Slot::Tab => ("tab", ""),
+            Slot::Offered => ("offered", ""),
         };
         format!("patternscope-worksheet-{name}{fingerprint}")
     }
 
     fn storage(self) -> Option<Storage> {
         let storage = match self {
-            Slot::Tab => window().session_storage(),
+            Slot::Tab | Slot::Offered => window().session_storage(),
             _ => window().local_storage(),
         };
         storage.ok().flatten()

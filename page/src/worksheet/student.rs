@@ -1,6 +1,8 @@
 //! The student's view of a worksheet: their ID, the items, their progress and the hand-in.
 
-use super::controls::{counted, focus, line, on_lines, sentence, storage_warning, written};
+use super::controls::{
+    counted, focus, line, on_lines, sentence, storage_warning, with_id_label, written,
+};
 use super::hand_in::HandIn;
 use super::storage::{self, Slot, Watcher};
 use crate::browser::{href, set_title, window};
@@ -164,17 +166,19 @@ impl Student {
     fn identity(&self, ctx: &Context<Self>) -> Html {
         let (work, link) = (&self.work, ctx.link());
         let is_due = self.needs_id || !work.student.trim().is_empty();
+        let sheet = &ctx.props().sheet;
         let error = normalize_id(&work.student).err().filter(|_| is_due);
+        let label = if sheet.id_label.is_empty() { "Student ID" } else { &sheet.id_label };
         html! {
             <section class="card" aria-label="About you">
                 <div class="identity">
-                    { line("Student ID", "student-id", &work.student, &link.callback(Msg::Id)) }
+                    { line(label, "student-id", &work.student, &link.callback(Msg::Id)) }
                     { line("Name", "student-name", &work.name, &link.callback(Msg::Name)) }
                 </div>
                 <p class="status error" role="alert" data-test="id-error">
-                    { error.as_deref().map(sentence) }</p>
+                    { error.map(|why| sentence(&with_id_label(sheet, &why))) }</p>
                 <p class="hint">
-                    if ctx.props().sheet.items.iter().any(Item::is_per_student) {
+                    if sheet.items.iter().any(Item::is_per_student) {
                         { "Your exercises depend on your ID, so check it before you start. " }
                     }
                     { "Your work stays in this browser until you hand it in." }
@@ -188,13 +192,19 @@ impl Student {
         let heading = format!("item-{}", at + 1);
         let answer = ctx.link().callback(move |answer| Msg::Answer(at, answer));
         let given = &self.work.answers[at];
+        // The page cannot judge an answer to a question, so it must not look like a right one.
+        let (class, state) = match (is_done, item.link()) {
+            (false, _) => (None, html! {}),
+            (true, None) => (Some("is-answered"), html! { "Answered" }),
+            (true, Some(_)) => (Some("is-done"), html! { <>{ icon("check") }{ "Done" }</> }),
+        };
         html! {
-            <li class={classes!("card", "item", is_done.then_some("is-done"))} tabindex="-1"
+            <li class={classes!("card", "item", class)} tabindex="-1"
                 data-item={(at + 1).to_string()}>
                 <span class="number">{ at + 1 }</span>
                 <div class="body">
                     <p class="eyebrow">{ describe(item) }
-                        if is_done { <span class="state">{ icon("check") }{ "Done" }</span> }
+                        if is_done { <span class="state" data-test="state">{ state }</span> }
                     </p>
                     <h2 id={heading.clone()} class="written" dir="auto">{ &item.title }</h2>
                     { written(&item.text) }
@@ -243,7 +253,7 @@ impl Student {
                 } else {
                     <button class="button" data-test="need-id"
                         onclick={ctx.link().callback(|_: MouseEvent| Msg::NeedId)}>
-                        { "Enter your student ID first" }</button>
+                        { with_id_label(sheet, "Fill in the student ID first") }</button>
                 }
                 if !is_exercise {
                     <label class="tick">

@@ -1,4 +1,5 @@
-//! The bottom of the home page: four featured pages, and links to the rest of the guide.
+//! The bottom of the home page: three featured pages, those for teachers, and links
+//! to the rest of the guide.
 
 use crate::exercise::declared;
 use crate::guide::read::sections;
@@ -16,7 +17,7 @@ struct Feature {
     test_id: &'static str,
 }
 
-fn features(catalog: &Catalog) -> [Feature; 4] {
+fn features(catalog: &Catalog) -> [Feature; 3] {
     let problems: usize = sections(WHICH).iter().map(|section| section.items.len()).sum();
     let closings = CLOSINGS.iter().flat_map(|(_, text)| sections(text));
     let questions = closings.filter(|section| section.kind == "ask").count();
@@ -44,21 +45,16 @@ fn features(catalog: &Catalog) -> [Feature; 4] {
             icon: "M-6 9V-8H8L4-3.5 8 1H-6",
             test_id: "all-exercises",
         },
-        Feature {
-            page: Page::Mark,
-            title: "For teachers",
-            text: "Paste the links that your students hand in, and get them marked.".to_string(),
-            icon: "M-9-8H9V4H-9zM-4 9l4-5 4 5M-5 0l3-4 3 3 4-4",
-            test_id: "for-teachers",
-        },
     ]
 }
 
 /// Renders the links to all pages of the guide: first the featured pages, then the rest.
 pub(super) fn links(catalog: &Catalog) -> Markup {
     let features = features(catalog);
-    let others =
-        Page::all().into_iter().filter(|page| features.iter().all(|feature| feature.page != *page));
+    let is_featured = |page: &Page| {
+        matches!(*page, Page::WORKSHEET | Page::Mark) || features.iter().any(|it| it.page == *page)
+    };
+    let others = Page::all().into_iter().filter(|page| !is_featured(page));
     html! {
         nav.ways aria-label="More to do" {
             @for feature in &features {
@@ -68,9 +64,27 @@ pub(super) fn links(catalog: &Catalog) -> Markup {
                     span { (feature.text) }
                 }
             }
+            (for_teachers())
         }
         nav.more-pages aria-label="More to read" {
             @for page in others { a href={ "#/" (page.name()) } { (page.title()) } }
+        }
+    }
+}
+
+/// Renders the feature for teachers, which leads to two pages.
+fn for_teachers() -> Markup {
+    html! {
+        div data-test="for-teachers" {
+            svg viewBox="-20 -20 40 40" aria-hidden="true" {
+                path d="M-9-8H9V4H-9zM-4 9l4-5 4 5M-5 0l3-4 3 3 4-4" {}
+            }
+            strong { "For teachers" }
+            span {
+                a href={ "#/" (Page::WORKSHEET.name()) } { (Page::WORKSHEET.title()) }
+                " for your class, then "
+                a href={ "#/" (Page::Mark.name()) } { "mark the hand-ins" } "."
+            }
         }
     }
 }

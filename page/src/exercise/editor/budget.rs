@@ -70,7 +70,7 @@ fn row(form: &Form, index: usize, row: &BudgetRow) -> Html {
         }
     });
     html! {
-        <li>
+        <li key={index}>
             <div class="row">
                 <Select label={format!("Allowed intervention {number}")} test="budget-verb"
                     options={budget_verbs(session)} chosen={row.verb.clone()} choose={on_verb} />

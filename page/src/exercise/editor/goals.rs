@@ -77,7 +77,7 @@ fn row(form: &Form, index: usize, row: &GoalRow) -> Html {
     let subjects: Vec<_> = subjects.map(|(name, title)| (name, title.to_string())).collect();
     let goal = row.goal(trace);
     html! {
-        <li>
+        <li key={index}>
             <div class="row">
                 <Select label={format!("Kind of goal {number}")} test="goal-kind" options={kinds}
                     chosen={row.kind.word().to_string()} choose={on_kind} />

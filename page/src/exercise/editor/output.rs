@@ -3,6 +3,7 @@
 use super::controls::focus;
 use crate::browser::{href, window};
 use crate::save::copy;
+use crate::worksheet::add_to_draft;
 use patternscope::lesson::text::many;
 use patternscope::link::Link;
 use patternscope::session::draft::{Review, Solvability};
@@ -50,12 +51,16 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
             copy(&url, Callback::from(notify));
         }
     };
+    let address = link.address();
     let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     let status = copied.as_ref().filter(|(own, _)| *own == url);
     let status = status.map_or_else(|| summary(review, link), |(_, status)| status.to_string());
     html! {
         <div class="made">
-            <p class="hint" role="status" data-test="make-status">{ status }</p>
+            <p class="hint"><span role="status" data-test="make-status">{ status }</span>{ " " }
+                <button class="inline" data-test="add-to-worksheet"
+                    onclick={move |_: MouseEvent| add_to_draft(&address)}>
+                    { "Add to my worksheet" }</button></p>
             if url.len() > LONG {
                 <p class="problem">{ format!("The link has {} characters, and some programs cut \
                     links after {LONG}.", url.len()) }</p>

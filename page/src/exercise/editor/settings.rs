@@ -35,7 +35,8 @@ fn chip(form: &Form, param: &Param) -> Html {
         None => draft.unlock(name, now.clone()),
     });
     html! {
-        <button class="chip" aria-pressed={form.draft.starting_value(name).is_some().to_string()}
+        <button key={name} class="chip"
+            aria-pressed={form.draft.starting_value(name).is_some().to_string()}
             data-test={format!("may-set-{name}")} {onclick}>{ param.label }</button>
     }
 }

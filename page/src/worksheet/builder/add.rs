@@ -1,10 +1,12 @@
 //! The builder's panel for adding an item: a pattern's chapter or built-in exercise, a pasted link,
 //! or a new question.
 
+use crate::browser::href;
 use crate::chunks::when_loaded;
 use crate::context::AppContext;
 use crate::widgets::icon::icon;
 use crate::worksheet::controls::{line, sentence};
+use crate::worksheet::storage::Slot;
 use patternscope::exercise::assignment::{is_practice_only, variant_count};
 use patternscope::exercise::{Exercise, declared};
 use patternscope::guide::home::entries;
@@ -51,8 +53,14 @@ impl Component for Add {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Add {
-        let (pattern, typed, error) = Default::default();
+    fn create(ctx: &Context<Self>) -> Add {
+        let (pattern, error) = Default::default();
+        // A link from the editor is treated as if it were pasted, so it gets the same checks.
+        let typed = Slot::Offered.get().unwrap_or_default();
+        Slot::Offered.set("");
+        if !typed.is_empty() && !ctx.props().is_full {
+            ctx.link().send_message(Msg::Submit);
+        }
         Add { listing: catalog_with_exercises(), pattern, chapters: None, typed, error }
     }
 
@@ -96,6 +104,7 @@ impl Component for Add {
         let question = |label, name, kind| button(ctx, label, name, Item::new("", kind));
         let options = vec![String::new(); 2];
         let chosen = self.listing.listed().iter().find(|it| it.about.name == self.pattern);
+        let run = Link::of(chosen.map_or(EXAMPLE_PATTERN, |it| it.about.name));
         html! {
             <section class="card" aria-labelledby="add">
                 <h2 id="add">{ "Add an item" }</h2>
@@ -112,8 +121,10 @@ impl Component for Add {
                         <button class="button" data-test="add-link">{ "Add link" }</button>
                     </form>
                     <p class="status error" role="alert" data-test="add-error">{ &self.error }</p>
-                    <p class="hint">{ "To write notes or an exercise, open a run and choose Share. \
-                        This draft is kept while you are away." }</p>
+                    <p class="hint">{ "To write notes or an exercise, " }
+                        <a href={href(&run)} data-test="open-run">{ "open a run" }</a>
+                        { ", choose Share, and then “Prepare this run for others”. From there, \
+                            “Add to my worksheet” brings you back to this draft." }</p>
                     <p class="actions">
                         { question("Multiple-choice question", "add-choice",
                             Kind::Choice { options, key: None }) }
@@ -126,6 +137,8 @@ impl Component for Add {
     }
 }
 
+/// The pattern that "open a run" leads to until the lecturer chooses one.
+const EXAMPLE_PATTERN: &str = "quorum";
 const NOT_LOADED: &str = "The pattern could not be loaded. Check your connection and try again.";
 
 fn button(ctx: &Context<Add>, label: &str, name: &'static str, item: Item) -> Html {

@@ -46,6 +46,7 @@ pub fn HandOut(Props { sheet, problems, is_checked, handed_out, notify }: &Props
                 { for listed.map(|it| html! {
                     <p class="error">{ sentence(&it.to_string()) }</p>
                 }) }
+                if *is_checked { { missing_keys(sheet) } }
             </div>
             if handed_out.as_ref().is_some_and(|it| *it != sheet.fingerprint()) {
                 <p class="notice warn" data-test="changed">{ "The title or the items differ from \
@@ -76,5 +77,20 @@ pub fn HandOut(Props { sheet, problems, is_checked, handed_out, notify }: &Props
             <p class="status" role="status" data-test="saved">{ &*saved }</p>
             <p class="hint">{ "The file holds the answers, and grading needs it." }</p>
         </section>
+    }
+}
+
+/// A warning about the questions that have no right option. They do not block the link, because the
+/// lecturer can still mark the options after sending it out.
+fn missing_keys(sheet: &Worksheet) -> Html {
+    let numbered = (1..).zip(&sheet.items).filter(|(_, item)| item.lacks_key());
+    let numbers: Vec<String> = numbered.map(|(number, _): (usize, _)| number.to_string()).collect();
+    let noun = if numbers.len() == 1 { "item" } else { "items" };
+    html! {
+        if !numbers.is_empty() {
+            <p class="notice warn" data-test="no-keys">
+                { format!("No option is marked as right in {noun} {}. The link works, but mark \
+                    one before you save your file for grading.", numbers.join(", ")) }</p>
+        }
     }
 }

@@ -73,9 +73,8 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
     let is_due = |problem: &&Problem| {
         problem.item == Some(at) && (builder.is_checked || !is_open || !problem.is_omission())
     };
-    let lacks_key = matches!(item.kind, Kind::Choice { key: None, .. }) && item.points > 0;
     html! {
-        <li class={classes!("card", "item", is_open.then_some("is-open"))}
+        <li key={at} class={classes!("card", "item", is_open.then_some("is-open"))}
             data-item={(at + 1).to_string()}>
             <div class="summary">
                 <button class="toggle" aria-expanded={is_open.to_string()} data-test="toggle"
@@ -84,6 +83,9 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
                     <span class="about">
                         <span class="eyebrow">{ describe(item) }
                             if let Some(listed) = listed { { " · " }{ listed.about.title } }
+                            if item.is_per_student() {
+                                <span data-test="has-variants">{ " · A variant per student" }</span>
+                            }
                         </span>
                         <bdi>{ if item.title.is_empty() { "Untitled" } else { &item.title } }</bdi>
                     </span>
@@ -94,10 +96,12 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
                 { button("remove", "Remove #", "cross", Some(Msg::Remove)) }
             </div>
             if is_open { { form(&Editor { at, item, send }, listed) } }
-            { for problems.iter().filter(is_due).map(|problem| html! {
+            // Yew pairs unkeyed siblings from the end. Without this fragment, a change in the
+            // number of problems would re-create the form, and its field would lose the focus.
+            <>{ for problems.iter().filter(is_due).map(|problem| html! {
                 <p class="error" data-test="item-problem">{ sentence(&problem.why) }</p>
-            }) }
-            if lacks_key && !is_open {
+            }) }</>
+            if item.lacks_key() && (builder.is_checked || !is_open) {
                 <p class="error" data-test="no-key">
                     { "No option is marked as right, so this question cannot be graded." }</p>
             }
@@ -186,7 +190,7 @@ fn choices(editor: &Editor<'_>, options: &[String], key: Option<usize>) -> Html 
             focus(&selector(item, "option"));
         });
         html! {
-            <div class="option-row">
+            <div key={at} class="option-row">
                 <input type="radio" name="key" checked={key == Some(at)} data-test="key"
                     aria-label={format!("Option {} is right", at + 1)}
                     onchange={editor.on_options(move |_, key, _: Event| *key = Some(at))} />
@@ -207,7 +211,7 @@ fn choices(editor: &Editor<'_>, options: &[String], key: Option<usize>) -> Html 
     html! {
         <fieldset class="stack">
             <legend>{ "Options (mark the right one)" }</legend>
-            { for options.iter().enumerate().map(option) }
+            <>{ for options.iter().enumerate().map(option) }</>
             <button class="button small" data-test="add-option" onclick={add}
                 disabled={options.len() >= OPTIONS_MAX}>{ icon("plus") }{ "Add an option" }</button>
         </fieldset>

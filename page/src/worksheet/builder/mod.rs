@@ -14,12 +14,13 @@ use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::worksheet::limits::ITEMS_MAX;
-use patternscope::worksheet::{Item, Problem, Worksheet};
+use patternscope::worksheet::{Item, Kind, Problem, Worksheet};
 use yew::prelude::*;
 
 pub enum Msg {
     Title(String),
     Intro(String),
+    IdLabel(String),
     Add(Item),
     Edit(usize, Item),
     /// Expand this item's form, or collapse it.
@@ -79,6 +80,7 @@ impl Component for Builder {
         match msg {
             Msg::Title(text) => self.sheet.title = text,
             Msg::Intro(text) => self.sheet.intro = text,
+            Msg::IdLabel(text) => self.sheet.id_label = text,
             Msg::Add(item) => self.add(item),
             Msg::Edit(at, item) => self.sheet.items[at] = item,
             Msg::Toggle(at) => self.expanded = (self.expanded != Some(at)).then_some(at),
@@ -123,6 +125,10 @@ impl Component for Builder {
                             { line("Title", "title", &sheet.title, &link.callback(Msg::Title)) }
                             { lines("Introduction (optional)", "intro", &sheet.intro,
                                 &link.callback(Msg::Intro)) }
+                            { line("Ask students for (optional)", "id-label", &sheet.id_label,
+                                &link.callback(Msg::IdLabel)) }
+                            <p class="hint">{ "Name the ID that your class list uses, such as \
+                                “University email”. Otherwise the field says “Student ID”." }</p>
                         </section>
                         <section class="stack" aria-labelledby="items">
                             { self.list_heading(&send) }
@@ -180,9 +186,11 @@ impl Builder {
             return;
         }
         self.status = format!("Added item {}.", at + 1);
-        // Only an item without a title needs its form opened. A chapter or built-in exercise is
-        // already complete, so the focus stays on its button, ready for adding the next one.
-        self.expanded = item.title.is_empty().then_some(at);
+        // A chapter or built-in exercise is already complete, so the focus stays on its button,
+        // ready for adding the next one. Any other item has no title, or only a generic one.
+        let is_complete = matches!(item.kind, Kind::Chapter(_))
+            || item.link().is_some_and(|link| link.exercise.is_some());
+        self.expanded = (!is_complete).then_some(at);
         self.focus = self.expanded.map(|at| item::selector(at, "item-title"));
         self.sheet.items.push(item);
     }

@@ -63,7 +63,8 @@ fn build() -> (String, String) {
     page.click(&item(2, &named("move-up")));
     paste(&page, "item-link", &format!("https://lab.example.edu/#/{OWN_EXERCISE}&do=40ms.read.B"));
     page.click(&named("add-link"));
-    page.type_keys(&item(3, &named("item-title")), "A stale read");
+    page.wait_for(&item(3, &named("item-title")));
+    paste(&page, "item-title", "A stale read");
     select(&page, &item(3, &named("points")), "4");
     page.click(&named("add-choice"));
     page.type_keys(&item(4, &named("item-title")), "What is a majority of 5?");
@@ -258,6 +259,97 @@ fn items_are_reordered_by_keyboard_without_losing_the_focus() {
     page.wait_text(&item(2, "bdi"), &first);
     page.press(Key::Enter);
     page.wait_text(&item(3, "bdi"), &first);
+}
+
+/// Clicks the field, and sends each key to whichever element has the focus at that moment.
+fn type_key_by_key(page: &Page, css: &str, text: &str) {
+    page.click(css);
+    text.chars().for_each(|key| page.press(key));
+    assert_eq!(page.prop(css, "value").as_deref(), Some(text), "{css} lost the focus");
+}
+
+#[test]
+fn a_field_keeps_the_focus_while_its_errors_come_and_go() {
+    let page = open_builder();
+    page.click(&named("add-choice"));
+    page.click(&named("copy-link"));
+    page.wait_count(&named("item-problem"), 3);
+    type_key_by_key(&page, &named("title"), "quiz");
+    type_key_by_key(&page, &named("item-title"), "how many");
+    type_key_by_key(&page, ".option-row:nth-of-type(1) .text", "t");
+    // This option equals the first one after one key.
+    type_key_by_key(&page, ".option-row:nth-of-type(2) .text", "two");
+    page.click(&named("preview"));
+    page.click(&named("copy-link"));
+    page.wait_text(&named("id-error"), "empty");
+    type_key_by_key(&page, &named("student-id"), "s12");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_lecturer_labels_the_id_and_is_warned_of_a_question_without_a_right_option() {
+    let page = Page::open("#/");
+    page.wait_for("[data-test=for-teachers] [href='#/mark-hand-ins']");
+    page.click("[data-test=for-teachers] [href='#/worksheet']");
+    page.wait_for(&named("builder"));
+    let file = "worksheet 1\ntitle A\nchoice How many?\noption Two\noption Three\n\
+        exercise quorum?exercise=stale-read.assigned\ntitle B";
+    choose_file(&page, "sheet-file", file);
+    page.wait_for(&item(2, &named("has-variants")));
+    page.type_keys(&named("id-label"), "University email");
+    let link = copy_link(&page);
+    page.wait_text(&named("no-keys"), "item 1");
+    page.visit(&link);
+    page.wait_text(".identity", "University email");
+    page.wait_text(&named("need-id"), "University email");
+    page.click_text("Two");
+    page.wait_text(&item(1, &named("state")), "Answered");
+    assert_eq!(page.count(".is-done"), 0);
+}
+
+#[test]
+fn a_run_with_notes_goes_from_the_editor_into_the_draft_once() {
+    let page = open_builder();
+    page.type_keys(&named("title"), "Week 3");
+    page.click(&named("open-run"));
+    page.click(&named("share"));
+    page.click(&named("prepare"));
+    type_key_by_key(&page, &named("make-note"), "look");
+    page.click(&named("add-note"));
+    page.click(&named("add-to-worksheet"));
+    page.wait_text(&item(1, "bdi"), "Quorum");
+    page.reload();
+    let link = copy_link(&page);
+    assert!(link.contains("Week+3") && link.contains("look"), "{link}");
+    assert_eq!(page.count("[data-item]"), 1);
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn an_exercise_shows_its_task_on_a_phone_and_start_again_on_a_laptop() {
+    let assert_visible = |page: &Page, name: &str| {
+        page.wait_for(&named(name));
+        let is_inside = format!(
+            "(it => it.getBoundingClientRect().bottom
+                <= it.closest('.column').getBoundingClientRect().bottom)
+            (document.querySelector('[data-test={name}]'))"
+        );
+        page.wait_until(&format!("all of {name} in the column"), &is_inside);
+    };
+    let page = Page::open_sized("#/quorum?exercise=stale-read.id.s1", 390, 750);
+    assert_visible(&page, "task");
+    page.visit("#/worksheet");
+    page.wait_for(&named("builder"));
+    let file = "worksheet 1\ntitle A\nexercise quorum?exercise=stale-read.assigned\ntitle B";
+    choose_file(&page, "sheet-file", file);
+    page.click(&named("preview"));
+    page.type_keys(&named("student-id"), "s1");
+    page.click(&named("open-item"));
+    page.wait_for(&named("worksheet-bar"));
+    assert_visible(&page, "task");
+    page.set_viewport(1440, 790);
+    page.click(&named("give-hint"));
+    assert_visible(&page, "start-again");
 }
 
 #[test]

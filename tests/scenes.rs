@@ -293,7 +293,7 @@ const SHOWN_AT_PARTS: &[(&str, &[&str])] = &[
     ("quorums-overlap", &["3 + 3 > 5", "must overlap"]),
     ("read-repairs", &["v2, repaired", "Read repair", "late reply: v1"]),
     ("choose-quorums", &["W = 3, R = 3", "W = 5, R = 1", "W = 1, R = 1"]),
-    ("not-undone", &["Failed write", "Was it saved?", "2 of 3"]),
+    ("not-undone", &["Failed write", "Was it saved?", "Has 2 ACKs", "Needed 3"]),
     ("finds-allergy", &["Allergic to penicillin!"]),
     ("disappears-again", &["now no allergies?", "First read", "Next read"]),
     ("write-back-first", &["Replay with write-back", "2. Write-back"]),

@@ -104,7 +104,8 @@ impl Component for Add {
         let question = |label, name, kind| button(ctx, label, name, Item::new("", kind));
         let options = vec![String::new(); 2];
         let chosen = self.listing.listed().iter().find(|it| it.about.name == self.pattern);
-        let run = Link::of(chosen.map_or(EXAMPLE_PATTERN, |it| it.about.name));
+        let example = chosen.or(self.listing.listed().first());
+        let run = Link::of(example.map_or("", |it| it.about.name));
         html! {
             <section class="card" aria-labelledby="add">
                 <h2 id="add">{ "Add an item" }</h2>
@@ -137,8 +138,6 @@ impl Component for Add {
     }
 }
 
-/// The pattern that "open a run" leads to until the lecturer chooses one.
-const EXAMPLE_PATTERN: &str = "quorum";
 const NOT_LOADED: &str = "The pattern could not be loaded. Check your connection and try again.";
 
 fn button(ctx: &Context<Add>, label: &str, name: &'static str, item: Item) -> Html {

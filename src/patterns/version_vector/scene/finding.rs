@@ -118,7 +118,7 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
         let ahead = lesson.ids().find(|id| entries(*id).0 > entries(*id).1);
         let behind = lesson.ids().find(|id| entries(*id).0 < entries(*id).1);
         if let (Some(ahead), Some(behind)) = (ahead, behind) {
-            let leads = if ctx.layout.room == Room::Narrow { "ahead in" } else { "has more from" };
+            let leads = if ctx.layout.room == Room::Wide { "has more from" } else { "ahead in" };
             let describe_entry = |dot: Dot, id, sign, end| {
                 let ((left, right), entry) = (entries(id), letter(id));
                 let version = versions.iter().find(|it| it.dot == dot);

@@ -101,7 +101,7 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
         }
     }
     for room in Room::ALL {
-        let leads = if room == Room::Narrow { "ahead in" } else { "has more from" };
+        let leads = if room == Room::Wide { "has more from" } else { "ahead in" };
         let point = format!("130 {leads} A, 60 {leads} B");
         assert!(words(&part("compared", room).items).contains(&point), "{room:?}");
         assert!(!words(&part("sends-record", room).items).contains(&point), "{room:?}");

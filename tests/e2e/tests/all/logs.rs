@@ -171,7 +171,7 @@ fn the_page_is_for_everybody() {
         page.set_color_scheme(scheme);
         assert_eq!(page.axe(), Vec::<String>::new(), "{size:?}");
         page.click("[data-test=log-example]");
-        page.wait_text("[data-test=remark]", "their clocks differ");
+        page.wait_text("[data-test=remark]", "clocks may differ");
         assert_eq!(page.axe(), Vec::<String>::new(), "{size:?}");
         page.wait_until(
             "nothing beside the page",

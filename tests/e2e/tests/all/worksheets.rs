@@ -317,7 +317,7 @@ fn a_run_with_notes_goes_from_the_editor_into_the_draft_once() {
     type_key_by_key(&page, &named("make-note"), "look");
     page.click(&named("add-note"));
     page.click(&named("add-to-worksheet"));
-    page.wait_text(&item(1, "bdi"), "Quorum");
+    page.wait_text(&item(1, "bdi"), "a run with notes");
     page.reload();
     let link = copy_link(&page);
     assert!(link.contains("Week+3") && link.contains("look"), "{link}");

@@ -1,4 +1,5 @@
-//! Tests that pushing work down to the sources never costs more than fetching whole tables.
+//! Tests that pushing work down to the sources costs no more than fetching whole tables, within a
+//! tolerance.
 
 use patternscope::lesson::AnyLesson;
 use patternscope::link::Link;

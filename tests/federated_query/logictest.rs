@@ -180,7 +180,8 @@ fn select1_has_the_published_digests() {
     );
 }
 
-/// Repeats a query with a real EXISTS operator, which must not duplicate rows.
+/// Repeats one query of the previous test with a real EXISTS operator, which must not duplicate
+/// rows.
 #[test]
 fn exists_is_a_count_that_is_not_zero() {
     let tables = t1();

@@ -54,7 +54,7 @@ fn value(kind: Type, draw: &mut Draw) -> Value {
     }
 }
 
-/// Generates the three tables, with up to `most` rows each.
+/// Generates the three tables, with up to `max_rows` rows each.
 pub fn tables(draw: &mut Draw, most: u64) -> Snapshot {
     let mut all = Snapshot::new();
     for name in TABLES {

@@ -1,4 +1,4 @@
-//! Randomized fault tests. For any query, strategy and faults, every answer must equal the
+//! Tests the pattern with random queries, strategies and faults. Every answer must equal the
 //! centralized answer on the versions that were read, and must report any missing data.
 
 use crate::random::Draw;

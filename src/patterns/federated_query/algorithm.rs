@@ -213,9 +213,9 @@ pub(super) fn broken(it: &Federation) -> Lines {
     })
 }
 
-/// Returns the lines that are switched off. These are the deliberately broken rules. They also
-/// include `reject-old` if the settings require neither a freshness bound nor a common moment,
-/// because a source then has no reason to reject a sub-query.
+/// Returns the lines that are switched off: the deliberately broken rules, and possibly
+/// `reject-old`. That line is off if the settings require neither a freshness bound nor a common
+/// moment, because a source then has no reason to reject a sub-query.
 pub(super) fn switched_off(it: &Federation) -> Lines {
     let has_bound = it.freshness.is_some() || it.cut == Moment::Common;
     broken(it).with(if has_bound { Lines::NONE } else { Line::RejectOld.into() })

@@ -1,5 +1,5 @@
-//! The result of a federated query: its rows, where they came from (their provenance), and warnings
-//! about missing or stale data.
+//! Defines the result of a federated query. A result holds its rows, their provenance (where they
+//! came from), and warnings about missing or stale data.
 
 use super::engine::Got;
 use super::relation::{Name, Relation};
@@ -71,7 +71,7 @@ pub struct Answer {
 }
 
 impl Read {
-    /// Returns the provenance of the rows that sub-query `branch` received.
+    /// Returns the provenance of the rows in a sub-query's reply.
     pub(super) fn of(branch: u8, source: u8, got: &Got) -> Read {
         let Got { from, version, since, as_of, came, .. } = *got;
         let rows = got.rows.rows().len() as u64;
@@ -80,8 +80,8 @@ impl Read {
 }
 
 impl Moments {
-    /// Returns whether the validity intervals in `stood` share a moment. Each interval is a pair
-    /// (start, end). They share a moment if the latest start is no later than the earliest end.
+    /// Checks whether these validity intervals share a moment. Each interval is a pair (start,
+    /// end). They share a moment if the latest start is no later than the earliest end.
     pub fn of(stood: &[(LocalTime, LocalTime)]) -> Moments {
         let begins = stood.iter().map(|(since, _)| since).max();
         let ends = stood.iter().map(|(_, as_of)| as_of).min();

@@ -1,6 +1,5 @@
-//! The query engine's cache of sub-query results, and its record of each source's recent latencies.
-//! The engine uses the latencies to decide when a sub-query is slow enough to repeat it at another
-//! replica (a hedged request).
+//! Caches sub-query results in the query engine, and records each source's recent latencies. The
+//! latencies tell the engine when to hedge, that is, to repeat a slow sub-query at another replica.
 //!
 //! A cache key consists of the source, the version of its data, and the SQL of the sub-query.
 

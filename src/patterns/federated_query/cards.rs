@@ -228,8 +228,8 @@ fn price<'f>(it: &'f Federation, feed: u8, source: &Source) -> Option<(&'f str, 
     Some((symbol, money(it.price(feed, symbol, &source.ticks)?)))
 }
 
-/// Returns the age of a replica's data. The current time is taken to be that of the run's latest
-/// note.
+/// Returns the age of a replica's data. The time of the run's latest note serves as the current
+/// time.
 fn age(world: &Cluster, id: NodeId, replica: &Source) -> Span {
     world.slot(id).clock.local(world.history().now.0).since(replica.as_of)
 }

@@ -1,6 +1,6 @@
-//! The test oracle for federated queries. It evaluates the query again in a single database, and
-//! compares the results. For each source, that database holds the version of the data that the
-//! query engine read.
+//! Checks a federated query's result against a single database, which serves as the test oracle.
+//! That database holds each source's data in the version that the query engine read. The query is
+//! evaluated again there, and the two results are compared.
 
 use super::Federation;
 use super::answer::Answer;

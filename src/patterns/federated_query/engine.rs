@@ -43,7 +43,7 @@ pub struct Engine {
     pub copies: SortedMap<(u8, Name), Got>,
     /// Total number of rows copied so far.
     pub copied: u64,
-    /// For each finished query, by number, a bit mask in which bit `i` is set if sub-query `i`
+    /// A bit mask for each finished query, by query number. Bit `i` is set if sub-query `i`
     /// returned rows.
     pub over: SortedMap<u32, u32>,
     /// The most recently finished query, which the page's plan tree shows.

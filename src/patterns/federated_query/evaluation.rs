@@ -1,10 +1,10 @@
 //! Evaluates query plans in resumable steps, and caches their progress and results.
 //!
-//! The cache exists because the same plan is often evaluated again: when the page replays the run
-//! to show another moment, and when it shows the output of a plan's operators. The steps exist so
-//! that a large query can be evaluated [in slices](in_slices), which keeps the page responsive.
-//! Progress and results depend only on the plan and its tables, so the cache never changes a
-//! result.
+//! The same plan is often evaluated again, for example when the page replays the run or shows an
+//! operator's output. The cache avoids that work. It never changes a result, because progress and
+//! results depend only on the plan and its tables.
+//!
+//! A large query is evaluated [in slices](in_slices), which keeps the page responsive.
 
 use super::plan::{Cursor, Plan, Progress};
 use super::relation::{Error, Relation, Row, Schema, Snapshot};

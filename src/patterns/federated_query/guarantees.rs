@@ -111,8 +111,8 @@ fn proven(it: &Federation) -> CheckResult {
 
 // Checks of a result.
 
-/// Checks that every row comes from a sub-query. Also checks that every sub-query read a version
-/// that its source really had, and that this version was current at the reported moment.
+/// Checks that every row comes from a sub-query. Also checks the version that each sub-query read:
+/// the source must really have had it, and it must have been current at the reported moment.
 fn traced(it: &Federation, world: &Cluster, result: &Answer) -> CheckResult {
     let history = world.history();
     for read in &result.reads {

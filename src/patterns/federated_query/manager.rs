@@ -125,8 +125,8 @@ impl Federation {
         }
     }
 
-    /// Sends a sell order to the feed that node `at` belongs to. The order is for the most valuable
-    /// holding in the last result, among those that this feed has a price for.
+    /// Sends a sell order to the feed that node `at` belongs to. Of the holdings in the last result
+    /// that this feed has a price for, it sells the most valuable one.
     fn sell(&self, node: &mut Manager, at: NodeId, io: &mut Context<'_, Self>) {
         let source = self.source_of(at);
         let holding = |answer: &Rc<Answer>| Some((self.largest(answer, source)?, answer.clone()));
@@ -140,8 +140,8 @@ impl Federation {
         io.send(self.replica(source, 0), Message::Sell { number, symbol, shares, seen });
     }
 
-    /// Returns the most valuable holding in `answer` that feed `source` has a price for, as its
-    /// symbol, its number of shares, and the price in cents that `answer` shows.
+    /// Finds the most valuable holding in `answer` that feed `source` has a price for. Returns its
+    /// symbol, its number of shares, and its price in `answer`, in cents.
     fn largest(&self, answer: &Answer, source: u8) -> Option<(Rc<str>, i64, i64)> {
         let schema = answer.rows.schema();
         let find = |name| schema.find(name).ok();

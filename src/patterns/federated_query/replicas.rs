@@ -1,7 +1,8 @@
-//! Chooses the replica to which the query engine sends a sub-query. If the replica times out, or
-//! rejects the sub-query because its data is too old, the engine tries the next one. If a replica
-//! is merely slow, the engine can send the same sub-query to a second replica without giving up on
-//! the first (a hedged request).
+//! Chooses the replica for a sub-query, and fails over to the next one. The query engine fails over
+//! if a replica times out, or rejects the sub-query because its data is too old.
+//!
+//! If a replica is merely slow, the engine can hedge: it sends the sub-query to a second replica
+//! too, without giving up on the first.
 
 use super::algorithm::Line;
 use super::engine::{Attempt, Engine, Stage};

@@ -1,5 +1,5 @@
-//! Builds a `Federation` (this pattern's main type) from its settings: generates the tables and the
-//! catalog, plans the query, and determines which sources are relevant to it.
+//! Builds a `Federation`, this pattern's main type, from its settings. It generates the tables and
+//! the catalog, plans the query, and determines which sources are relevant to the query.
 
 use super::algorithm::Line;
 use super::data::{Data, Generator, SECTORS, Setup};

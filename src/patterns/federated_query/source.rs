@@ -1,5 +1,5 @@
-//! The nodes of the data sources that the engine queries. A source consists of one primary and its
-//! replicas. The primary produces updates and sends them to the replicas.
+//! Implements the nodes of the data sources that the engine queries. A source consists of one
+//! primary and its replicas. The primary produces updates and sends them to the replicas.
 //!
 //! Each node serves one sub-query at a time. It reads its data at the moment when it starts to
 //! serve that sub-query.

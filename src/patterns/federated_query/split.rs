@@ -1,5 +1,6 @@
-//! A planned query in the form that the engine executes: the sub-queries (called *parts*), their
-//! dependencies, and the final step that combines their rows. This module does three conversions:
+//! Holds a planned query in the form that the engine executes. That form consists of the
+//! sub-queries (called *parts*), their dependencies, and a final step that combines their rows.
+//! This module does three conversions:
 //!
 //! 1. `Split::new` turns a physical plan (`Federated`) into a `Split`, which lists the parts, their
 //!    dependencies and the pruned sources.
@@ -129,8 +130,8 @@ impl Split {
         Split { plan, parts, asked, pruned, lineage: None }
     }
 
-    /// Returns the request for the part at index `at`. For a bind join, it fills in the keys, which
-    /// it computes from `rows`: the replies of the parts that this one depends on.
+    /// Returns the request for the part at index `at`. For a bind join, it computes the keys from
+    /// `rows` and fills them in. `rows` holds the replies of the parts that this one depends on.
     pub fn bound(&self, at: u8, rows: &[Option<&Relation>], protocol: &Federation) -> Rc<Request> {
         let part = &self.parts[at as usize];
         let Some(sub) = self.plan.parts.get(at as usize) else { return part.query.clone() };

@@ -1,6 +1,6 @@
-//! The story that is told alongside a run. It consists of short captions, called story parts. This
-//! file has the condition that triggers each part, the scripted interventions, and the questions
-//! that ask the learner to predict what happens next.
+//! Defines the story that accompanies a run. The story consists of short captions, called story
+//! parts. This file has each part's trigger, the scripted interventions, and the questions that ask
+//! the learner to predict what happens next.
 //!
 //! A story part is triggered by what happens in the run, not by the script, so the story can
 //! narrate any run. The wording is in `text`.
@@ -536,9 +536,9 @@ fn has_several(now: &Now) -> bool {
     now.protocol.split.parts.len() > 2 && now.protocol.cache.is_none()
 }
 
-/// Returns the correct option for the question of whether the query is faster than running its
-/// sub-queries one after another. "Yes" requires a saving of more than 5%. Returns `None` until the
-/// result arrives, because the result's caption explains the answer.
+/// Returns the correct answer to the question "is the query faster than running its sub-queries one
+/// after another?". "Yes" requires a saving of more than 5%. Returns `None` until the result
+/// arrives, because the result's caption explains the answer.
 fn is_faster(now: &Now) -> Option<usize> {
     const YES: usize = 0;
     const NO: usize = 1;

@@ -202,9 +202,8 @@ impl<'w> View<'w> {
         got.map(|got| got.as_of).min().filter(|_| self.closed(place))
     }
 
-    /// Returns the output of all operators in the same plan as the operator at `place`. That plan
-    /// is either the engine's final step or one sub-query. Returns `None` if the operator at
-    /// `place` has no output yet.
+    /// Returns the output of all operators in the same plan as `op`. That plan is either the
+    /// engine's final step or one sub-query. Returns `None` if `op` has no output yet.
     fn rows(&self, place: &Place) -> Option<Operators> {
         match place.node.site {
             Site::Engine => self.closed(place).then(|| self.engine.clone()),

@@ -1,5 +1,5 @@
-//! Estimates how many rows a query plan returns (its cardinality), and defines the units in which
-//! its cost is measured.
+//! Estimates the cardinality of a query plan, which is the number of rows that it returns. Also
+//! defines the units of a plan's cost.
 //!
 //! A *part* is one sub-query to a source. Its time is estimated as:
 //!

@@ -1,6 +1,6 @@
-//! Creates the numbered sub-queries (*parts*) of a federated plan. A part is the piece of the plan
-//! that one source will run, together with the replicas that may serve it. The rest of the plan
-//! runs in the query engine, and reads each part's result as a table, such as `part_0`.
+//! Creates the numbered sub-queries of a federated plan, called *parts*. A part holds the piece of
+//! the plan that one source will run, and lists the replicas that may serve it. The rest of the
+//! plan runs in the query engine. It reads each part's result as a table, such as `part_0`.
 
 use super::catalog::{Replica, SourceId};
 use super::cost::Estimate;

@@ -58,13 +58,12 @@ pub(super) struct Branch {
     pub(super) source: SourceId,
     pub(super) fragments: Vec<(Name, u32)>,
     pub(super) abilities: Abilities,
-    /// The partitioning column's label in the output of `plan`, and the range that its values lie
-    /// in.
+    /// The label of the partitioning column in the output of `plan`, and the range of that column's
+    /// values.
     pub(super) range: Option<(Name, Range)>,
     pub(super) plan: Plan,
     pub(super) bind: Option<Bind>,
-    /// A deferred projection. The source cannot drop columns, so the engine applies it to the
-    /// reply.
+    /// A projection that the engine applies to the reply, because the source cannot drop columns.
     pub(super) kept: Option<Rc<[Named]>>,
 }
 
@@ -76,7 +75,6 @@ impl Placer<'_> {
         }
     }
 
-    /// Returns whether pushdown is on.
     fn pushes(&self) -> bool {
         self.options.pushdown == Switch::On
     }

@@ -1,9 +1,10 @@
 //! A hash table that assigns consecutive numbers to keys, for joins, grouping and DISTINCT.
 //!
-//! A key is a tuple of values, and keys are numbered from 0 in order of insertion. This table
-//! treats two NULLs as equal, whereas a SQL join does not, so a join must first filter out keys
-//! that contain NULL. The table uses open addressing with a load factor of at most 1/2, and the
-//! hash is the same on every platform.
+//! A key is a tuple of values, and keys are numbered from 0 in order of insertion. The table uses
+//! open addressing with a load factor of at most 1/2. The hash is the same on every platform.
+//!
+//! This table treats two NULLs as equal, but a SQL join does not. A join must therefore first
+//! filter out keys that contain NULL.
 
 use super::value::Value;
 

@@ -1,5 +1,5 @@
-//! Draws the inset (a small chart in the scene) that has a latency bar for each sub-query. Dashed
-//! bars show how long the same sub-queries would take one after another.
+//! Draws a latency bar for each sub-query in the inset, a small chart in the scene. Dashed bars
+//! show how long the same sub-queries would take one after another.
 
 use super::shapes::{fitted, plain};
 use super::work::{Outcome, Request, Work};

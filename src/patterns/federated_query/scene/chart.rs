@@ -1,5 +1,5 @@
-//! Draws the inset (a small chart in the scene) that compares a stock's live price with a copy of
-//! that price. The copy is held by a replica or by the central database.
+//! Draws a chart that compares a stock's live price with a copy of that price. A replica or the
+//! central database holds the copy. The chart appears in the scene's inset.
 
 use super::figures::{price, seconds};
 use super::shapes::plain;

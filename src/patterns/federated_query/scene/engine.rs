@@ -1,6 +1,6 @@
 //! Draws the query engine, with a simplified query plan inside it. The plan has one box for each
-//! data source, which shows either the scan of that source or the central copy of its tables. A
-//! further box joins or unions their rows, and a last box computes the result.
+//! data source. That box shows either the scan of the source or the central copy of its tables.
+//! Another box joins or unions the rows, and a last box computes the result.
 
 use super::shapes::{self, Line, Paint};
 use super::{SceneContext, figures, sources};

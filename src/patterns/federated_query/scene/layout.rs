@@ -1,5 +1,5 @@
-//! Positions of everything in the scene. They depend only on the settings and the canvas size
-//! (`Room`): wide, presenting or narrow.
+//! Computes the positions of everything in the scene. They depend only on the settings and the
+//! canvas size (`Room`): wide, presenting or narrow.
 //!
 //! The data sources are arranged in rows on the right. In the narrow layout, which is for phones,
 //! they are arranged in columns at the bottom.
@@ -165,8 +165,8 @@ impl Layout {
         }
     }
 
-    /// Returns the frame of a tag (a small label, such as the freshness bound) in the engine, or
-    /// `None` if there is no room. `place` counts from 0 at the bottom.
+    /// Returns the frame of a small label in the engine, such as the freshness bound, or `None` if
+    /// there is no room. `index` counts from 0 at the bottom.
     pub(super) fn tag(&self, place: u8) -> Option<Rect> {
         if self.is_narrow() {
             return (place == 0).then(|| self.engine.part(4.0, 36.0, 94.0, 21.0));

@@ -11,7 +11,7 @@ use crate::patterns::federated_query::text::short;
 
 const COLOR: Color = Color::Id(3);
 
-/// The manager's words and expression.
+/// The manager's speech bubble and facial expression.
 pub(super) struct Speech {
     words: String,
     /// A one-line summary of a sale, or of her laptop's outage, for layouts without a speech

@@ -1,6 +1,6 @@
-//! Draws the scene: the portfolio manager and her screen, the engine with its plan, the sources
-//! with their replicas, and a small chart called the inset. The inset shows either the latency of
-//! each sub-query, or a live price next to an older copy of it.
+//! Draws the scene of a federated query. It shows the portfolio manager and her screen, the engine
+//! with its plan, and the sources with their replicas. A small chart, the inset, shows either the
+//! latency of each sub-query, or a live price next to an older copy of it.
 
 mod bars;
 mod chart;
@@ -55,8 +55,8 @@ struct SceneContext<'s> {
     shot: &'s Shot<'s, Federation>,
     layout: Layout,
     flights: Vec<(Flight, Sent<'s, Federation>)>,
-    /// The query that the scene shows. This is the running query, if there is one. A finished query
-    /// stays here until the manager sends the next one.
+    /// The timeline of the query that the scene shows. This is the running query, if there is one.
+    /// A finished query stays here until the manager sends the next one.
     work: Option<Work<'s>>,
 }
 

@@ -1,4 +1,4 @@
-//! The pattern's picture on the home page. It shows a stock price on the portfolio manager's
+//! Draws the pattern's picture on the home page. It shows a stock price on the portfolio manager's
 //! screen, beside the price at which her shares were actually sold.
 
 use super::figures::{price, seconds};

@@ -7,8 +7,7 @@ use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 /// Minimum height of a line of text.
 const LINE: f64 = 15.0;
 
-/// Returns the first of `wordings` that fits into the width `room`, as bold text centered on
-/// `center`.
+/// Returns the first of `wordings` that fits into `max_width`, as bold text centered on `center`.
 pub(super) fn fitted<S: AsRef<str>>(center: Point, wordings: &[S], room: f64, ink: Color) -> Shape {
     Shape::label(center, text::first_fitting(wordings, MIN_SIZE, room), MIN_SIZE).fill(ink)
 }

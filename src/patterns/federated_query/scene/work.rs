@@ -10,7 +10,7 @@ use crate::patterns::federated_query::engine::Branch;
 use crate::patterns::federated_query::message::{Note, SubId, Why};
 use crate::sim::{NodeId, Span, Status};
 
-/// The state of a request.
+/// The state of an attempt.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
     Running,
@@ -28,10 +28,10 @@ pub(super) struct Request {
     pub(super) to: NodeId,
     pub(super) why: Why,
     pub(super) start: Span,
-    /// The end time, or the current time while the request is running.
+    /// The end time, or the current time while the attempt is running.
     pub(super) end: Span,
     pub(super) outcome: Outcome,
-    /// Whether the receiver has rejected the request. The engine may not know that yet.
+    /// Whether the receiver has rejected the attempt. The engine may not know that yet.
     is_rejected: bool,
 }
 
@@ -123,7 +123,7 @@ impl<'s> Work<'s> {
         self.requests.iter().all(|it| it.why == Why::First && is_fine(it))
     }
 
-    /// Returns the sum of all request latencies.
+    /// Returns the sum of the latencies of all attempts.
     pub(super) fn total(&self) -> Span {
         Span(self.requests.iter().map(|it| it.took().0).sum())
     }

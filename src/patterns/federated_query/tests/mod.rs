@@ -42,7 +42,7 @@ fn results(query: &str) -> Vec<(Time, Rc<Answer>)> {
     all.filter_map(result).collect()
 }
 
-/// Returns the nodes that emitted a note for which `is` holds.
+/// Returns the nodes that emitted a note for which `predicate` holds.
 fn emitters(query: &str, is: fn(&Note) -> bool) -> Vec<NodeId> {
     let all = notes::<Federation>(query).into_iter();
     all.filter(|(.., note)| is(note)).map(|(_, who, _)| who).collect()

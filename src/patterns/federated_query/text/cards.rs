@@ -143,7 +143,8 @@ pub fn percent(speed: i32) -> String {
     format!("{speed}%")
 }
 
-/// Returns the picture of a source's data. `old` is the data's age, or `None` if it is up to date.
+/// Returns the picture of a source's data. `age_behind` is the data's age, or `None` if it is up to
+/// date.
 pub fn picture(value: String, old: Option<Span>) -> Picture {
     let about = match old {
         None => "up to date".to_string(),

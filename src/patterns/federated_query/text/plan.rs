@@ -1,5 +1,5 @@
-//! Text for the plan tree, which displays the query plan: explanations of the planner's decisions,
-//! and descriptions of the plan's operators.
+//! Provides the text for the plan tree, which displays the query plan. The text explains the
+//! planner's decisions and describes the plan's operators.
 
 use super::{are, money};
 use crate::lesson::Switch;
@@ -148,8 +148,8 @@ pub fn hash_join([left, right]: &[Vec<Name>; 2], cost: &Estimate) -> String {
     )
 }
 
-/// Compares the estimated costs of three plans: full pushdown (`all`), fetching whole tables
-/// (`whole`), and the chosen plan (`some`).
+/// Compares the estimated costs of three plans: full pushdown (`maximal`), fetching whole tables
+/// (`no_pushdown`), and the `chosen` plan.
 pub fn compared(all: &Estimate, whole: &Estimate, some: &Estimate) -> String {
     format!(
         "If sources did all that they can, the query would take about {}. Whole tables would take \
@@ -172,8 +172,7 @@ pub fn one_replica(source: &Name) -> String {
     format!("{source} has one replica.")
 }
 
-/// Explains that `replica` was chosen because it is the fastest eligible one. `fit` is the number
-/// of eligible replicas.
+/// Explains that `replica` was chosen because it is the fastest of the `eligible` replicas.
 pub fn soonest(
     source: &Name,
     replica: u32,

@@ -1,5 +1,5 @@
-//! Text for the story that is told alongside a run: the titles and captions of its parts, and the
-//! questions that ask the learner to predict what happens next.
+//! Provides the text for the story that accompanies a run. It has the titles and captions of the
+//! story's parts, and the questions that ask the learner to predict what happens next.
 
 use super::{are, bytes, money, short};
 use crate::lesson::{Phrase, phrase};
@@ -89,7 +89,7 @@ pub fn content(table: &str) -> &'static str {
     }
 }
 
-/// The data that the engine holds before a query.
+/// How much of the query's data is in the engine's central copy before the query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Has {
     /// No data, because the engine keeps no central copy.

@@ -1,5 +1,5 @@
-//! The detail view of one operator in the query plan. It shows the operator's SQL, its status and
-//! its output rows. Each row comes with the sources and the age of its data.
+//! Builds the detail view of one operator in the query plan. It shows the operator's SQL, its
+//! status and its output rows. Each row comes with its sources and the age of its data.
 
 use super::{Place, View, memo};
 use crate::lesson::Switch;

@@ -1,6 +1,5 @@
-//! Memoization for the tree view of the query plan. The page redraws the tree at every event, and
-//! most of it is unchanged. Each cached value depends only on its key, so the cache never changes a
-//! result.
+//! Memoizes the tree view of the query plan. The page redraws the tree at every event, and most of
+//! it is unchanged. Each cached value depends only on its key, so the cache never changes a result.
 
 use super::{Place, place};
 use crate::lesson::figure;
@@ -110,8 +109,8 @@ pub(super) fn handed_on(split: &Rc<Split>, inputs: Vec<Vec<Relation>>) -> Operat
     })
 }
 
-/// Returns the output of the operators that produced a source's reply. On a cache miss, `work`
-/// computes it.
+/// Returns the output of the operators that produced a source's reply. On a cache miss, it calls
+/// `compute`.
 pub(super) fn source_outputs(answer: &Relation, work: impl FnOnce() -> Vec<Vec<Row>>) -> Operators {
     let find =
         |all: &Vec<SourceOutputs>| all.iter().find(|it| it.0.is(answer)).map(|it| it.1.clone());

@@ -1,5 +1,5 @@
-//! Predicate pushdown: moves filters as far down the plan, toward the table scans, as is possible
-//! without changing the result.
+//! Pushes predicates down: moves each filter as close to the table scans as it can go without
+//! changing the result.
 //!
 //! Whether a filter can move below an operator depends on the operator:
 //!

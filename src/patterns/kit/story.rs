@@ -1,6 +1,8 @@
-//! Provides constructors for a pattern's story, which narrates a run in short parts. Also provides
-//! one for the entries of its script, which lists the scheduled commands and faults. Parts are
-//! declared by id, and their wording comes from the pattern's [`Phrases`](crate::lesson::Phrases).
+//! Constructors for a pattern's story and script. The story narrates a run in short parts. The
+//! script lists the scheduled commands and faults.
+//!
+//! Parts are declared by id, and their wording comes from the pattern's
+//! [`Phrases`](crate::lesson::Phrases).
 
 use crate::lesson::{Beat, Cue, Moment, Prediction};
 use crate::sim::{Intervention, NodeId, Protocol, Span, Time};

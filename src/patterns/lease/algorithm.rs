@@ -1,6 +1,6 @@
-//! Defines the ids of the pseudocode lines, and the rules, which are the lines that the user can
-//! switch off. When the protocol performs the action that a line describes, it reports that line's
-//! id. The pseudocode itself is in `pseudocode.rs`.
+//! Defines the ids of the lease pattern's pseudocode lines, and its rules. A rule is a line that
+//! the user can switch off. The protocol reports a line's id whenever it executes that line. The
+//! pseudocode itself is in `pseudocode.rs`.
 
 use super::guarantees::{
     CRASHING, FORGETS, FRESH, HIGHEST, HOLDER, LATE, ONE, PAUSED, PROMPT, SLOW, TOKENS, counted,

@@ -1,6 +1,6 @@
 //! Prepares node state for display. Each node gets a badge (a short summary) and a detailed card in
-//! the inspector. The node that holds the lease and the coordinators that grant it also get a bar
-//! in the diagram. The bar shows how long the lease lasts.
+//! the inspector. The holder and the coordinators also get a bar in the diagram, which shows how
+//! long the lease lasts.
 
 use super::algorithm::Line;
 use super::client::{Client, Holding, Leaving};

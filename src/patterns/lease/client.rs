@@ -1,6 +1,5 @@
-//! The lease client: a node that serves the stock price to traders. Only the client that holds the
-//! lease may set the price. This module covers how a client acquires, renews and gives up the
-//! lease.
+//! The lease client: acquires, renews and releases the lease. A client is a node that serves the
+//! stock price to traders. Only the client that holds the lease may set the price.
 //!
 //! The client sends `Acquire` to the coordinator, the server that grants the lease. It receives a
 //! `Grant` with a fencing token, a number that grows with each new lease. It may then use the lease

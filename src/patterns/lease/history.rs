@@ -1,6 +1,6 @@
 //! Records the history that the guarantees are checked against: lease holders, tokens, prices,
-//! trades and clock rates. The history is built from faults and from what the nodes report (their
-//! notes). All timestamps are in the simulator's true time, and are not readings of a node's clock.
+//! trades and clock rates. It is built from faults and from the notes that nodes report. All
+//! timestamps are in the simulator's true time, not on a node's clock.
 
 use super::message::{Loss, Note, SHARES, Tenure};
 use super::roles::FIRST_PRICE;

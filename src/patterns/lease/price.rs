@@ -1,4 +1,5 @@
-//! How a client (a node that serves the stock price to traders) updates and reads the price.
+//! Handles updates and reads of the stock price at a client. A client is a node that serves the
+//! price to traders.
 //!
 //! Only the node that holds the lease may update the price. The node checks its lease, works for a
 //! while, and then sends the write to the store, together with the lease's fencing token. The node

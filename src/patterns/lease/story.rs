@@ -1,6 +1,5 @@
-//! The story that is told alongside a run. It consists of short captions, called story parts. This
-//! file has the condition that triggers each part, the scripted interventions, and the questions
-//! that the story asks the learner.
+//! The story that is told alongside a run, as short captions called story parts. This file defines
+//! the trigger of each part, the scripted interventions, and the questions for the learner.
 //!
 //! A story part is triggered only by what happens in the run, not by the script, so it can narrate
 //! any run. The wording is in `text.rs`.

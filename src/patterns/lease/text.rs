@@ -593,7 +593,8 @@ pub(super) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>
     }
 }
 
-/// Narrates a takeover. `shows` is true if the store receives the new token and checks tokens.
+/// Narrates a takeover. `sends_token` is true if the store receives the new token and checks
+/// tokens.
 pub(super) fn takeover(who: NodeId, token: u32, shows: bool) -> String {
     let first = match shows {
         true => "It sends the token to the store and asks for the current price.",
@@ -647,7 +648,7 @@ pub(super) fn late_write_rejected((who, token, to): Write, highest: u32) -> Stri
 }
 
 /// Narrates that the store accepts a late write. If a higher token had already reached the store,
-/// `ignores` is the token policy that let the write through anyway. Otherwise it is `None`.
+/// `policy` is the token policy that let the write through anyway. Otherwise it is `None`.
 pub(super) fn late_write_accepted(
     (who, token, to): Write,
     (holder, later): Holder,

@@ -67,8 +67,8 @@ pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static
 }
 
 /// Returns how long a holder can really use a lease, which Gray and Cheriton call the effective
-/// term. It is the server's term (`lease`), minus the grant's propagation delay (`way`), the
-/// processing time on each of the two sides (`work`) and the clock uncertainty (`uncertain`).
+/// term. Three things are subtracted from the server's term, `lease`: the grant's `propagation`
+/// delay, the processing time `work` on each of the two sides, and the clock `uncertainty`.
 ///
 /// In this pattern, a holder counts from before its request, because it cannot know when the server
 /// granted the lease. It therefore also loses the travel time of the request. In return, it needs

@@ -1,5 +1,4 @@
-//! The trader, a client in the lease scenario. It asks a node for the price of a stock and buys at
-//! the quoted price.
+//! The trader: asks a node for the price of a stock, and buys at the quoted price.
 
 use super::Lease;
 use super::message::{Command, Message, Note, Timer};

@@ -1,6 +1,6 @@
 //! Names the lines of the pseudocode, so that the engine can report which lines a step ran. Also
 //! defines the rules, which are the lines that the user can switch off. The pseudocode's text is in
-//! `listing.rs`.
+//! `pseudocode.rs`.
 
 use super::checks::{
     DISTURBS, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, leased, small, timers,

@@ -356,7 +356,7 @@ fn cells(server: &Server, labels: Labels) -> Vec<Cell> {
     log_cells(log, kept, labels)
 }
 
-/// Returns the cells of `log`. `kept` says whether the entry at an index is durable.
+/// Returns the cells of `log`. `is_durable` says whether the entry at an index is durable.
 fn log_cells(log: &Log, kept: impl Fn(u32) -> bool, labels: Labels) -> Vec<Cell> {
     let base = log.base().index;
     let keep = |index| if kept(index) { Durability::Durable } else { Durability::Volatile };

@@ -18,8 +18,8 @@ use super::text::check;
 use crate::lesson::{Bounds, Check, Timers};
 use crate::patterns::kit::tables::{breaks, holds};
 
-/// Returns bounds in which at most `most` timers fire. Messages arrive in any order or not at all,
-/// and no node crashes.
+/// Returns bounds in which at most `max_timers` timers fire. Messages arrive in any order or not at
+/// all, and no node crashes.
 pub(super) const fn timers(most: u8) -> Bounds {
     Bounds { timers: Timers::AtMost(most), ..Bounds::CALM }
 }

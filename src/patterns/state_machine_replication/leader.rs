@@ -1,5 +1,5 @@
-//! Leader logic: the transition to leader (`become_leader`), heartbeats, log replication and
-//! advancing commitIndex (Ongaro 2014, 3.5, 3.6).
+//! Leader logic: becoming leader, heartbeats, log replication and advancing commitIndex (Ongaro
+//! 2014, 3.5, 3.6).
 //!
 //! Elections are in `election.rs`. So is CheckQuorum, which makes a leader step down when it no
 //! longer hears from a majority.

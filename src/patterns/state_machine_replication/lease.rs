@@ -105,9 +105,9 @@ impl Lease {
     }
 }
 
-/// Returns the lease duration: the minimum election timeout `election`, reduced by `slower` percent
+/// Returns the lease duration: the minimum election timeout `election`, reduced by `drift_percent`
 /// to allow for clock drift. Ongaro's thesis divides the timeout by a drift bound b ≥ 1 instead, so
-/// `slower` / 100 corresponds to 1 − 1/b.
+/// `drift_percent` / 100 corresponds to 1 − 1/b.
 ///
 /// ```
 /// use patternscope::patterns::state_machine_replication::lease::lasts;

@@ -141,7 +141,7 @@ impl Log {
         self.entries.get(at as usize)
     }
 
-    /// Returns at most `most` entries starting at `from`, or none if `from` is out of range.
+    /// Returns at most `max_count` entries starting at `from`, or none if `from` is out of range.
     pub fn slice(&self, from: u32, most: u32) -> &[Entry] {
         let Some(at) = from.checked_sub(self.base.index + 1) else { return &[] };
         let rest = self.entries.get(at as usize..).unwrap_or_default();

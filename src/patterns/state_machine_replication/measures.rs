@@ -174,12 +174,12 @@ fn elections(raft: &Raft) -> Vec<Theory> {
         return Vec::new();
     }
     let split = split_vote(nodes, alive, heard / range);
-    // `round` is the mean time until the first of the `alive` nodes times out. `won` is how long a
-    // candidate then needs to win: two delays and two fsyncs.
+    // `round` is the mean time until the first of the `alive` nodes times out. `win_time` is how
+    // long a candidate then needs to win: two delays and two fsyncs.
     //
-    // `again` is the time lost to split votes. It assumes that the next timeouts start roughly when
-    // the candidates campaigned. That approximation is too coarse when split votes are frequent, so
-    // no election time is predicted then.
+    // `split_time` is the time lost to split votes. It assumes that the next timeouts start roughly
+    // when the candidates campaigned. That approximation is too coarse when split votes are
+    // frequent, so no election time is predicted then.
     let round = raft.election.as_ms() + range / f64::from(alive + 1);
     let won = 2.0 * heard;
     let before = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;

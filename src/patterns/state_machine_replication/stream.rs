@@ -1,6 +1,5 @@
-//! Implements the event stream, a node that forwards the factory machine's status changes
-//! (transitions) to subscribers. Also implements its two subscribers, the database and the
-//! operators.
+//! Implements the event stream and its two subscribers, the database and the operators. The stream
+//! is a node that forwards the factory machine's status changes (transitions) to its subscribers.
 //!
 //! Leaders publish the transitions with sequence numbers, so the stream stores each once and in
 //! order, even across leader changes. The stream sends a subscriber one event at a time and waits

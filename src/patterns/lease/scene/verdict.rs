@@ -1,6 +1,6 @@
 //! Writes two texts for the scene: a one-line verdict, and a summary for screen readers. The
 //! verdict names a current problem, such as a trade at an outdated price. If there is no problem,
-//! it gives the safety margin: how long before the lease expires its holder stops using it.
+//! it gives the safety margin. That is the time between the holder's stop and the lease's expiry.
 
 use super::labels::{amount, seconds};
 use super::{SceneContext, coordinator};

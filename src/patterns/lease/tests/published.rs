@@ -11,7 +11,7 @@ use crate::sim::{LocalTime, NodeId, Span};
 
 const LEASE: Span = Span::seconds(10);
 
-/// Returns a coordinator's lease table that reserves the lease for `holder` from time 0.
+/// Returns a coordinator's record that reserves the lease for `holder` from time 0.
 fn kept(holder: NodeId, token: Option<u32>) -> Table {
     Table::Kept(Kept { holder, request: 1, token, window: Window::kept(LocalTime(0), LEASE) })
 }

@@ -76,7 +76,7 @@ pub(super) fn body(at: Point, scale: f64, plant: &Plant) -> Item {
         .children(effect.map(|shapes| Item::new(condition.word(), bounds).shapes(shapes)))
 }
 
-/// Returns the pictogram of a state of the machine.
+/// Returns the icon for a state of the machine.
 pub(super) fn sign(condition: Condition, at: Point, scale: f64) -> [Shape; 2] {
     let color = condition.color();
     let part = |d: &'static str| Shape::path(at, d).scaled(scale);
@@ -139,7 +139,7 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     item.children((is_open && !ctx.is_down(id)).then_some(waiting))
 }
 
-/// Returns the pictogram of the quantity that a sensor measured last.
+/// Returns the icon for the quantity that a sensor measured last.
 fn probe(asked: Option<Ask>) -> &'static str {
     match asked {
         Some(Ask::Reading(Sensed::Vibration, _)) => "M-10 0h3l3-8 5 16 4-12 2 4h3",

@@ -1,5 +1,6 @@
-//! Draws the three participants that observe the cluster, called listeners here. The event stream
-//! carries the factory machine's status changes. The database and the operator subscribe to it.
+//! Draws the three participants that observe the cluster: the event stream, the database and the
+//! operator. The stream carries the factory machine's status changes, and the other two subscribe
+//! to it.
 
 use super::plant::{Condition, News};
 use super::{GUIDED, SceneContext, factory};
@@ -14,8 +15,8 @@ use crate::sim::NodeId;
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
 const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 36 10 36 0";
 
-/// Returns whether a listener is drawn. Outside the story's chapters, it always is. Chapters hide
-/// the listeners, except that the chapter without replication shows a listener once it has sent a
+/// Returns whether an observer is drawn. Outside the story's chapters, it always is. Chapters hide
+/// the observers, except that the chapter without replication shows an observer once it has sent a
 /// request.
 pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     !ctx.shot.has_cue(GUIDED) || (!ctx.is_replicated() && ctx.plant.asked[id.index()].is_some())
@@ -41,7 +42,7 @@ fn event_color(event: Event) -> Color {
     }
 }
 
-/// Returns the name under a listener, or a word such as "crashed" if it is not running.
+/// Returns the name under an observer, or a word such as "crashed" if it is not running.
 fn caption(ctx: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
     match things::outage(ctx.shot.status(id)) {
         Some((word, color, _)) => Shape::text(at, word, MIN_SIZE).bold().fill(color),
@@ -50,7 +51,7 @@ fn caption(ctx: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
     .anchor(Anchor::Middle)
 }
 
-/// Returns the box of a listener at `center`, and the baseline of its name.
+/// Returns the box of an observer at `center`, and the baseline of its name.
 fn frame(ctx: &SceneContext<'_>, center: Point, width: f64) -> (Rect, Point) {
     let (above, below) = if ctx.layout.is_narrow() { (13.0, 25.0) } else { (20.0, 37.0) };
     let frame = Rect::new(center.x - width / 2.0, center.y - above, width, above + below + 4.0);

@@ -1,5 +1,5 @@
-//! Draws the connections between participants: those in use, those that are cut, and the jagged
-//! line (the crack) that marks a partition.
+//! Draws the connections between participants, both those in use and those that are cut. Also draws
+//! the jagged line that marks a partition.
 
 use super::tally::Count;
 use super::{BACKGROUND, SceneContext, cue, listeners};
@@ -17,8 +17,8 @@ pub(super) struct Crack {
 }
 
 impl Crack {
-    /// Returns the crack, if the nodes are split into two groups that a single line across the ring
-    /// can separate.
+    /// Returns the partition line, if the nodes are split into two groups that a single line across
+    /// the ring can separate.
     pub fn of(ctx: &SceneContext<'_>) -> Option<Crack> {
         let (raft, world, nodes) = (ctx.raft, ctx.shot.world, &ctx.layout.nodes);
         let is_past = ctx.shot.has_cue(cue::RECAP);
@@ -46,7 +46,7 @@ impl Crack {
         (b.x - a.x) * (point.y - a.y) < (b.y - a.y) * (point.x - a.x)
     }
 
-    /// Returns the fraction of a track's length at which it meets the crack.
+    /// Returns the fraction of a track's length at which it meets the partition line.
     pub fn crossing(&self, track: &Track) -> Option<f64> {
         let side = self.is_left(track.at(0.0));
         let mut shares = (1..=48).map(|step| f64::from(step) / 48.0);
@@ -117,8 +117,8 @@ impl Crack {
     }
 }
 
-/// Returns the y coordinate at which the crack continues from `end` to the left edge of the scene,
-/// so that it also separates a sensor.
+/// Returns the y coordinate at which the partition line continues from `end` to the left edge of
+/// the scene, so that it also separates a sensor.
 ///
 /// This applies only if there are two sensors. The sensor on the same side as `end` must be cut off
 /// from the leftmost node.
@@ -171,7 +171,7 @@ pub(super) fn add_tracks(
         }
     }
     if let Some(crack) = crack {
-        // Insert the crack first, so that the crosses on the tracks are drawn over it.
+        // Insert the partition line first, so that the crosses on the tracks are drawn over it.
         scene.items.insert(0, crack.item(ctx));
         if !ctx.layout.is_narrow() {
             crack.add_labels(ctx, scene);

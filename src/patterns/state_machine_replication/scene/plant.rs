@@ -1,7 +1,6 @@
-//! Works out what the scene shows of the physical factory machine, such as whether it is
-//! overheating. The engine models only the nodes' copies of the machine's state, not the machine
-//! itself. This module also works out what the clients (sensors and operator) have last sent and
-//! received.
+//! Derives the state of the physical factory machine for the scene, such as whether it is
+//! overheating. The engine does not model the machine itself, only the nodes' copies of its state.
+//! This module also derives what the sensors and the operator last sent and received.
 //!
 //! A request takes effect on the machine as soon as any node applies it. The machine overheats from
 //! the moment a sensor sends an alert until that alert takes effect.

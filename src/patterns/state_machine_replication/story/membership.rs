@@ -1,7 +1,9 @@
-//! Story parts (short texts that narrate a run) about membership changes. One part appears when a
-//! new node starts to copy the log, which it must do before it may vote. The other two appear when
-//! a leader appends a new set of voters that adds or removes a node. That set takes effect before
-//! it is committed.
+//! Story parts about membership changes. A story part is a short text that narrates one kind of
+//! event.
+//!
+//! One part appears when a new node starts to copy the log, which it must do before it may vote.
+//! The other two appear when a leader appends a set of voters that adds or removes a node. That set
+//! takes effect before it is committed.
 
 use super::Now;
 use crate::lesson::Beat;

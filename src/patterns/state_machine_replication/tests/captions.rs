@@ -1,6 +1,6 @@
 //! Checks that captions and story texts are true. Most tests are regression cases. The last one
-//! checks the texts at each step of nemesis runs. These are random runs with partitions, pauses and
-//! membership changes (see `nemesis.rs`), here with several rules switched off.
+//! checks the texts at each step of random runs with partitions, pauses and membership changes, and
+//! with several rules switched off. The fault injector in `nemesis.rs` generates those runs.
 
 use super::narration::{GRAMMAR_ERRORS, PREMISES, Premise, one_of_each_kind};
 use super::nemesis::NemesisRun;

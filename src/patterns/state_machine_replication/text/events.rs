@@ -1,5 +1,5 @@
-//! Text that describes a run's events to the learner. It covers messages, timers, commands and
-//! announcements. An announcement (a `Note`) is something that a node reports during a step.
+//! Text that describes a run's events to the learner: messages, timers, commands and notes. A
+//! `Note` is something that a node reports during a step.
 
 use super::{entries, letter, letters, names, node, nodes};
 use crate::patterns::kit::words::{listed, many};

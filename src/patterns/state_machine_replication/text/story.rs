@@ -996,7 +996,7 @@ fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, votes: bool) -> Str
     }
 }
 
-/// Narrates the crash of `who`. `led` is the term that it was leading, if any, and `has` is what
+/// Narrates the crash of `who`. `led` is the term that it was leading, if any, and `disk` is what
 /// its disk holds. `votes` is false without replication, where nodes have no terms or votes.
 pub fn crash(
     (who, led): (NodeId, Option<u32>),

@@ -1,23 +1,28 @@
-//! Checks that the engine's handlers refine Lamport's TwoPhase.tla.
+//! Checks that the two-phase commit engine refines Lamport's TwoPhase.tla: the specification must
+//! allow every step that the engine's handlers take.
 //!
 //! ```text
-//!  engine: Desk, Banks, messages ──handlers──▶ engine
+//!  engine: nodes and messages ────handlers───▶ engine
 //!     │ rmState, tmState, tmPrepared, msgs       │
 //!     ▼                                          ▼
 //!  TwoPhase ─────────────one action─────────▶ TwoPhase     (or a stuttering step)
 //! ```
 //!
-//! TwoPhase has a reliable set of messages that only grows, resource managers that prepare and
-//! abort spontaneously, a transaction manager that may abort at any time before it commits, and no
-//! failures.
+//! In TwoPhase, the participants are called resource managers, and the coordinator is the
+//! transaction manager. Resource managers prepare and abort spontaneously. The transaction manager
+//! may abort at any time before it commits. Messages form a reliable set that only grows, and there
+//! are no failures.
 //!
-//! Here every fsync is instant except that of the coordinator's COMMIT record, because TwoPhase
-//! also has a state between the last vote and the commit. The transaction manager's abort
-//! corresponds to the coordinator's vote timeout. Once all votes are in, it corresponds to the
-//! coordinator losing its not yet durable COMMIT record, reading an empty log, and presuming abort.
+//! In these tests, every fsync is instant except that of the coordinator's COMMIT record. That one
+//! takes a step, because TwoPhase also has a state between the last vote and the commit.
 //!
-//! TLC finds 288 distinct states at depth 11 for three resource managers, and 34 at depth 7 for
-//! TCommit, which TwoPhase implements.
+//! The transaction manager's abort maps to one of two things in the engine. While votes are
+//! missing, it is the coordinator's vote timeout. Once all votes are in, the coordinator loses its
+//! COMMIT record before it is durable, reads an empty log, and presumes abort.
+//!
+//! For three resource managers, the model checker TLC finds 288 distinct states at depth 11. For
+//! TCommit, the more abstract specification that TwoPhase implements, it finds 34 states at depth
+//! 7.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod spec;

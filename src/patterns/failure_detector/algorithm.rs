@@ -1,5 +1,5 @@
 //! The ids of the failure detector's pseudocode lines, and its rules: the lines that a learner can
-//! switch off. `listing.rs` has the text of the pseudocode.
+//! switch off. `pseudocode.rs` has the text of the pseudocode.
 //!
 //! The pattern has two detectors, a heartbeat monitor and the SWIM protocol, each with its own
 //! pseudocode. They share one enum of lines, because links use the same parameter, `off`, to switch

@@ -98,9 +98,9 @@ pub(super) fn tick(event: &Event<FailureDetector>) -> Option<usize> {
     }
 }
 
-/// Returns whether `event` can make chart line `line` jump. This is true for a heartbeat from the
-/// line's service, and for a timer or command of the monitor. It is false for all other messages,
-/// timers and commands. To be safe, it is true for every other kind of event.
+/// Returns whether `event` can make chart line `line` jump. Among messages, only a heartbeat from
+/// the line's service can. Among timers and commands, only those of the monitor can. To be safe,
+/// this returns true for every other kind of event.
 pub(super) fn jumps(line: usize, event: &Event<FailureDetector>) -> bool {
     match event {
         Event::Deliver { from, message: Message::Heartbeat { .. }, .. } => {
@@ -142,8 +142,9 @@ pub(super) fn distribution(
     })
 }
 
-/// Samples the model's probability density for gaps from 0 to `most` seconds. Each point is (gap in
-/// seconds, density per second). The timeout models have no density, so they return no points.
+/// Samples the model's probability density for gaps from 0 to `axis_max` seconds. Each point is
+/// (gap in seconds, density per second). The timeout models have no density, so they return no
+/// points.
 fn fit(detector: &FailureDetector, gaps: &Gaps, most: f64) -> Vec<(f64, f64)> {
     let (mean, sigma) = (detector.mean_us(gaps) / 1e6, detector.sigma_us(gaps) / 1e6);
     let density = |x: f64| match detector.model {

@@ -2,10 +2,10 @@
 //! responds is the dispatcher. Three other nodes do the work: the gateway routes client traffic,
 //! the standby is a spare machine, and the orchestrator starts processes.
 //!
-//! The dispatcher opens a *case* (an incident) for the service and sends *orders* (commands). It
-//! orders the gateway to route the service's traffic to the standby, which is a failover. It orders
-//! the orchestrator to replace the service's process with a new one, called a new instance. Later
-//! it orders the gateway to route the traffic back to the service, which is a failback.
+//! The dispatcher opens an incident for the service and sends *orders* (commands). It orders the
+//! gateway to route the service's traffic to the standby, which is a failover. It orders the
+//! orchestrator to replace the service's process with a new one, called a new instance. Later it
+//! orders the gateway to route the traffic back to the service, which is a failback.
 //!
 //! The three procedures use these messages:
 //!
@@ -19,7 +19,7 @@
 //! Every order names a desired state, and is retried until that state is reached. Stale orders are
 //! ignored. Message loss, duplication and delay therefore change the timing but not the outcome.
 //!
-//! The dispatcher's cases, the gateway's routes and the orchestrator's desired state survive a
+//! The dispatcher's incidents, the gateway's routes and the orchestrator's desired state survive a
 //! crash. A real system would need fsyncs to keep them. Those fsyncs are not modeled: they take no
 //! time and do not count as costs.
 
@@ -72,9 +72,9 @@ impl FailureDetector {
         Span(self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 
-    /// Opens a case for `service`, whose instance `life` is suspected, and sends the orders for the
-    /// configured action. Does nothing if the action is only to alert, or if the service is already
-    /// being replaced.
+    /// Opens an incident for `service`, whose instance `life` is suspected, and sends the orders
+    /// for the configured action. Does nothing if the action is only to alert, or if the service is
+    /// already being replaced.
     pub(super) fn on_suspicion(
         &self,
         monitor: &mut Monitor,
@@ -96,7 +96,7 @@ impl FailureDetector {
     }
 
     /// Handles a heartbeat from instance `life`. If that instance is newer than the suspected one,
-    /// orders a failback, or simply closes the case if there was no failover.
+    /// orders a failback. If there was no failover to undo, closes the incident instead.
     pub(super) fn fail_back_if_replaced(
         &self,
         monitor: &mut Monitor,
@@ -173,7 +173,7 @@ impl FailureDetector {
         }
     }
 
-    /// Restarts the retry timers of the open cases after a pause or a crash.
+    /// Restarts the retry timers of the open incidents after a pause or a crash.
     pub(super) fn resume_cases(&self, monitor: &Monitor, io: &mut Context<'_, Self>) {
         for service in monitor.cases.keys() {
             self.arm_retry(*service, io);

@@ -179,9 +179,9 @@ fn breach(world: &Cluster, which: fn(&Breach) -> bool) -> CheckResult {
     breach.map_or(Ok(()), |breach| Err(broken::breach(breach)))
 }
 
-/// Checks the gateway's route for each service. If the monitor has no open case (incident) for the
-/// service, the traffic must go to the service itself. If it has a case whose last order the
-/// gateway has confirmed, the route must match that order. All other routes pass.
+/// Checks the gateway's route for each service. If the service has no open incident, its traffic
+/// must go to the service itself. If the gateway has confirmed the incident's last order, the route
+/// must match that order. All other routes pass.
 fn latest(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let (Some(monitor), Node::Gateway(gateway)) = (monitor(world), world.node(GATEWAY)) else {
         return Ok(());

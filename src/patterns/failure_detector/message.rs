@@ -1,6 +1,7 @@
-//! Defines the messages, timers, commands and notes of the heartbeat-based detector: the services,
-//! their monitor, and the nodes that carry out a failover or restart. A note is something that a
-//! node reports during a step. The text that learners see for these types is in `text/`.
+//! Defines the messages, timers, commands and notes of the heartbeat-based detector. Its nodes are
+//! the services, their monitor, and the nodes that carry out a failover or restart. A note is
+//! something that a node reports during a step. The text that learners see for these types is in
+//! `text/`.
 
 use super::gaps::Gaps;
 use super::swim;

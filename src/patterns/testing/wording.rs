@@ -1,4 +1,4 @@
-//! Test helpers for checking which variant of a text is shown, without hard-coding its wording or
+//! Test helpers that check which variant of a text is shown, without hard-coding its wording or
 //! values. Given two variants, a helper returns the passage that they share or the passage in which
 //! they differ. The test then looks for that passage in the text that is shown.
 

@@ -89,7 +89,7 @@ pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
     lesson.off.with(mistake)
 }
 
-/// Returns the first disabled line among `came`, the lines that a step reached. The step would have
+/// Returns the first disabled line among the lines that a step has `reached`. The step would have
 /// executed that line if it were enabled.
 pub(super) fn missed(lesson: &TwoPhaseCommit, came: Lines) -> Option<Line> {
     let off = switched_off(lesson);

@@ -142,8 +142,8 @@ fn account_with_transit(bank: &Bank, amount: i64) -> Picture {
     Picture::Money { amount: money(bank.balance), change, is_locked: false }
 }
 
-/// Returns an inspector row, marked as volatile if `loses` is set (a crash would lose the value),
-/// and as durable otherwise.
+/// Returns an inspector row, marked as volatile if a crash would lose the value, and as durable
+/// otherwise.
 fn row(name: &str, value: String, loses: bool) -> Row {
     match loses {
         true => Row::volatile(name, value),
@@ -291,7 +291,7 @@ fn stage_cells(log: &Log) -> Vec<Cell> {
     all
 }
 
-/// Returns the last `most` records. Those that a crash would lose are marked volatile.
+/// Returns the last `limit` records. Those that a crash would lose are marked volatile.
 fn cells(log: &Log, most: usize) -> Vec<Cell> {
     let skip = log.lines().len().saturating_sub(most);
     let lines = log.lines().skip(skip).map(|(number, line, durable)| {

@@ -1,5 +1,5 @@
-//! Keeps bug fixes from making old links look broken. It detects the simulation steps that a fix
-//! has changed since an earlier release (commit 158ba08).
+//! Detects the simulation steps that a bug fix has changed since an earlier release (commit
+//! 158ba08). This keeps such fixes from making old links look broken.
 //!
 //! A shared link contains a digest (a hash) of its run, and the page compares that digest with the
 //! run that it computes. If the two first differ at a changed step, the page reports that the link

@@ -1,6 +1,6 @@
-//! The guarantees that a commit protocol should give. This file defines how each one is checked in
-//! a run, under which settings it is promised, and the model checks that test it in every order of
-//! events.
+//! Defines the guarantees that a commit protocol should give. For each guarantee, this file says
+//! how it is checked in a run and under which settings it is promised. It also lists the model
+//! checks, which test the guarantees in every order of events.
 //!
 //! Agreement, unanimity, non-triviality, stability and termination are the conditions AC1 to AC5 of
 //! Bernstein, Hadzilacos and Goodman (1987, chapter 7). The tests in `tests/runs/checker` run

@@ -124,9 +124,9 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let n = f64::from(n);
     let (messages, forced, commit) = match lesson.variant {
         Variant::None => (2.0 * n, n, None),
-        // Each of the `given` nodes that receive money gets two requests (credit and release) and
-        // forces two records. Steps run sequentially, so the latency uses the mean delay, not the
-        // maximum.
+        // Each of the `recipients` (the nodes that receive money) gets two requests, credit and
+        // release, and forces two records. Steps run sequentially, so the latency uses the mean
+        // delay, not the maximum.
         Variant::Saga => {
             let given = (n - 1.0).min(lesson.amount as f64);
             let commit = n * (2.0 * delay + force) + 2.0 * force;

@@ -77,12 +77,14 @@ pub enum Timer {
     Deadline(Tx),
     /// Coordinator: resends the last request to the nodes that have not replied.
     Resend(Tx),
-    /// Participant in doubt: sends or repeats its decision request.
+    /// Participant in doubt: sends or repeats its decision request. In three-phase commit, a
+    /// restarted coordinator uses the same timer to ask the participants again.
     Ask(Tx),
     /// Three-phase: the coordinator has been silent for too long, so this participant takes over. A
     /// backup coordinator uses the same timer to wait for its turn to take over.
     Silence(Tx),
-    /// Three-phase: a participant that took over stops waiting for the replies of its peers.
+    /// Three-phase: a participant that took over stops waiting for the replies of its peers. The
+    /// coordinator uses the same timer to stop waiting for READY.
     Tally(Tx),
     /// Saga: the timeout for a step's reply.
     Step(Tx),
@@ -158,7 +160,8 @@ pub enum Note {
     Preparing { tx: Tx, locks: bool },
     /// A participant votes.
     Voted { tx: Tx, vote: Vote },
-    /// The coordinator has decided, and the decision is durable if the protocol requires that.
+    /// The coordinator has decided, and the decision is durable if the protocol requires that. A
+    /// backup coordinator also reports this when it reaches or learns a decision.
     Verdict { tx: Tx, decision: Decision, why: Why },
     /// A participant applies a decision, which leaves it with `balance`.
     Applied { tx: Tx, decision: Decision, why: Why, balance: i64 },
@@ -172,7 +175,8 @@ pub enum Note {
     Blocked { tx: Tx },
     /// Three-phase: a participant has precommitted.
     Precommitted { tx: Tx },
-    /// Three-phase: a participant takes over from the coordinator.
+    /// A node takes over from the coordinator: a participant in three-phase commit, or a backup
+    /// coordinator.
     TakesOver { tx: Tx },
     /// The coordinator closes the transaction, because it waits for no further reply.
     Ended { tx: Tx, decision: Decision },

@@ -124,7 +124,7 @@ pub(super) fn binds(lesson: &TwoPhaseCommit) -> bool {
 
 // Queries about the current step.
 
-/// Returns the first result of `say` that is not `None`, over the notes of this step.
+/// Returns the first result of `pick` that is not `None`, over the notes of this step.
 pub(super) fn find_note<'m, T>(
     now: &Now<'m>,
     say: impl Fn(NodeId, &'m Note) -> Option<T>,
@@ -398,8 +398,10 @@ fn carried_out(now: &Now) -> Option<String> {
 }
 
 /// Returns the participants that have yet to apply the committed transfer `tx`. Their locks keep an
-/// audit from seeing half of the transfer. If one of them does not hold the lock for `tx` or could
-/// still abort, the story cannot promise this protection, and the result is empty.
+/// audit from seeing half of the transfer.
+///
+/// The result is empty if one of them does not hold the lock for `tx`, or could still abort. The
+/// story cannot promise that protection then.
 fn locked_until_applied(now: &Now, tx: Tx) -> Vec<NodeId> {
     let is_final = now.protocol.variant != Variant::ThreePhase && binds(now.protocol);
     let transfer = deed(now, tx).filter(|deed| is_final && deed.task == Task::Transfer);

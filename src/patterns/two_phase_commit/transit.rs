@@ -14,9 +14,12 @@ use crate::sim::{NodeId, Status, World};
 type Flights<'f> = &'f [Envelope<TwoPhaseCommit>];
 
 /// Returns the transaction of `message` and the balance change that its delivery would cause at
-/// `to`. Only the missing half of a transfer that is already under way counts: a credit that is not
-/// applied yet, a compensation of a completed step, or a PREPARE for a transfer that another node
-/// has committed. Returns `None` for any other message.
+/// `to`.
+///
+/// A message counts only if it is the missing half of a transfer that is already under way. There
+/// are three such messages: a credit that is not applied yet, a compensation of a completed step,
+/// and a PREPARE for a transfer that another node has committed. Returns `None` for any other
+/// message.
 fn payload(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,

@@ -24,7 +24,8 @@ const ODDS_PHI_MAX: f64 = 9.5;
 type Conclusion = (Vec<String>, Color);
 
 /// Returns the inset for the service in `row`. In the narrow layout, the inset is a single line. If
-/// `brief` (a remark from the story) is given, that line shows it instead of the service.
+/// `brief` (a short explanation from the story) is given, that line shows it instead of the
+/// service.
 pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> Item {
     let (frame, service) = (fleet.layout.inset, name(row.id));
     let plot = frame.part(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);

@@ -10,7 +10,7 @@ use crate::sim::NodeId;
 
 /// The height of a brief inset, which has only a title and a concluding sentence, but no plot.
 pub(super) const BRIEF: f64 = 56.0;
-/// The height that the remark panel needs for its title and three lines of text.
+/// The height that the explanation panel needs for its title and three lines of text.
 const REMARK_HEIGHT: f64 = 85.0;
 /// The width of the orchestrator, which has room for its name and its state.
 const ORCHESTRATOR_WIDTH: f64 = 184.0;
@@ -134,8 +134,8 @@ impl Layout {
         self.room == Room::Narrow
     }
 
-    /// Returns the area for the remark panel, in the free corner below the gateway. Returns `None`
-    /// if that corner is too small or the layout is narrow.
+    /// Returns the area for the explanation panel, in the free corner below the gateway. Returns
+    /// `None` if that corner is too small or the layout is narrow.
     pub(super) fn remark(&self) -> Option<Rect> {
         let (x, y) = (self.monitor.y, self.gateway.bottom() + 6.0);
         let frame = Rect::new(x, y, self.orchestrator.x - 6.0 - x, self.inset.bottom() - y);

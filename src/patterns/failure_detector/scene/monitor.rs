@@ -101,7 +101,7 @@ fn periods(fleet: &Fleet<'_>, age: Span) -> f64 {
     age.0 as f64 / fleet.detector.heartbeat.0 as f64
 }
 
-/// Returns a heart for each heartbeat whose age does not exceed `most` periods. A heart starts at
+/// Returns a heart for each heartbeat whose age does not exceed `max_periods`. A heart starts at
 /// the point `now` and moves by `step` per period.
 fn hearts(fleet: &Fleet<'_>, view: &View<'_>, now: Point, step: Point, most: f64) -> Vec<Item> {
     let scale = (fleet.layout.pitch / 24.0).min(1.0);

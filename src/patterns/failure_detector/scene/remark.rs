@@ -1,6 +1,6 @@
-//! Draws a remark: a panel with a short explanation or comparison, placed below the gateway in the
-//! scene. A chapter of the story requests a remark with a cue, which is an instruction to the scene
-//! (see the `cue` module).
+//! Draws a panel with a short explanation or comparison, below the gateway in the scene. A chapter
+//! of the story requests the panel with a cue, which is an instruction to the scene (see the `cue`
+//! module).
 
 use super::fleet::Fleet;
 use super::inset::{OTHER_THRESHOLDS, bar};
@@ -40,7 +40,7 @@ enum Bullet {
     Sign(Sign, Color),
 }
 
-/// Returns the remark that the cues ask for, about the service in the inset.
+/// Returns the explanation that the cues ask for, about the service in the inset.
 pub(super) fn cued(fleet: &Fleet<'_>, subject: &Row<'_>) -> Option<Remark> {
     let (detector, view) = (fleet.detector, subject.view.as_ref()?);
     let has = |cue: &str| fleet.shot.has_cue(cue);
@@ -134,8 +134,8 @@ fn verdicts(fleet: &Fleet<'_>) -> Body {
     Body::Lines(fleet.rows.iter().filter_map(verdict).take(3).collect())
 }
 
-/// Returns a remark that compares how long a crashed service's clients actually waited with how
-/// long they would wait under a higher threshold.
+/// Returns an explanation that compares two waits for a crashed service's clients: the actual one,
+/// and the one that a higher threshold would cause.
 fn cost_of_waiting(fleet: &Fleet<'_>) -> Option<Remark> {
     let row = fleet.rows.iter().find(|row| fleet.shot.status(row.id) == Status::Down)?;
     let (gaps, own) = (&row.view.as_ref()?.watch.gaps, fleet.detector.threshold());
@@ -209,7 +209,7 @@ impl Bullet {
     }
 }
 
-/// Returns one row of the remedies remark, starting at `start`: a chip for the sender, an arrow
+/// Returns one row of the remedies panel, starting at `start`: a chip for the sender, an arrow
 /// labeled with its message, and a chip for the outcome.
 fn remedy(start: Point, width: f64, [sender, message, outcome]: [&str; 3], sign: Sign) -> Item {
     let (left, right) = (things::chip_width(sender, None), things::chip_width(outcome, Some(sign)));

@@ -20,7 +20,7 @@ use crate::sim::{NodeId, Span};
 use std::rc::Rc;
 
 impl Handler<'_, '_> {
-    /// Applies first-hand evidence that `who` is alive in incarnation `of`.
+    /// Applies first-hand evidence that `who` is alive in the given incarnation.
     pub(super) fn mark_alive(&mut self, who: NodeId, of: Incarnation) {
         let standing = Standing::alive(of);
         self.apply_update(News { about: who, standing, by: who }, Source::Itself);
@@ -70,7 +70,7 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Returns whether the update `is` clears the suspicion `known`, although both have the same
+    /// Returns whether `update` clears the suspicion `known`, although both have the same
     /// incarnation. An alive update does so only if the `later-wins` rule is switched off.
     fn clears_suspicion(&mut self, is: Standing, known: Option<Standing>) -> bool {
         let same =
@@ -94,7 +94,7 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Writes `news` to the membership list and queues it for gossip.
+    /// Writes `update` to the membership list and queues it for gossip.
     pub(super) fn accept_update(&mut self, news: News, source: Source) {
         let News { about, standing, by } = news;
         let was = Rc::make_mut(&mut self.member.roster).insert(about, standing);

@@ -44,7 +44,7 @@ impl Gossip {
 
     /// Returns the updates to piggyback on the next message, and counts them as transmitted. The
     /// list starts with the argument `first`, if it is given. The queued updates follow, ordered by
-    /// ascending transmit count and then by member id. An update leaves the queue after `most`
+    /// ascending transmit count and then by member id. An update leaves the queue after `limit`
     /// transmissions.
     pub fn ride(&mut self, first: Option<News>, most: u32) -> Vec<News> {
         self.queue.retain(|_, (transmits, _)| *transmits < most);

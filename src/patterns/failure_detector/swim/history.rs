@@ -6,8 +6,8 @@ use super::standing::{Incarnation, Standing, State};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, Span, Time};
 
-/// The first violation of each guarantee. Where a tuple starts with two node ids, they are the
-/// member that violated the guarantee and the member that it was wrong about.
+/// The first violation of each guarantee. Some tuples start with two node ids. The first is the
+/// member that violated the guarantee, and the second is the member that it was wrong about.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Offences {
     /// One member listed a peer with an incarnation that the peer had not reached. The last two

@@ -1,5 +1,5 @@
-//! The states in which one SWIM member can list another (alive, suspect, dead or left), and the
-//! order that decides which of two updates about a member wins.
+//! The status of a SWIM member in another member's list: alive, suspect, dead or left. This file
+//! also defines the order that decides which of two updates about a member wins.
 //!
 //! Each update carries the *incarnation number* of the member that it describes. That member, the
 //! update's *owner*, increments the number to refute a suspicion. A member that restarts or was
@@ -16,9 +16,11 @@
 //! `suspect` and `dead`, but only the owner may issue `alive`.
 //!
 //! The order is total, so merging takes the maximum. It therefore does no harm if updates are
-//! duplicated, delayed or reordered. Up to a member's death, the order is that of the SWIM paper
-//! (Das, Gupta and Motivala 2002, section 4.2): alive(i) overrides alive(j) and suspect(j) for i >
-//! j; suspect(i) overrides alive(j) for i ≥ j and suspect(j) for i > j; dead overrides everything.
+//! duplicated, delayed or reordered.
+//!
+//! Up to a member's death, the order is that of the SWIM paper (Das, Gupta and Motivala 2002,
+//! section 4.2). There, alive(i) overrides alive(j) and suspect(j) for i > j. Likewise, suspect(i)
+//! overrides alive(j) for i ≥ j, and suspect(j) for i > j. Dead overrides everything.
 //!
 //! Because dead overrides everything, a member that was declared dead cannot return under the same
 //! identity. The paper gives it a new name. Here it keeps its name and starts a new instance, whose

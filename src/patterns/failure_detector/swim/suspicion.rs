@@ -2,18 +2,18 @@
 //! timeout starts long and shrinks as other members confirm the suspicion. The idea comes from
 //! Lifeguard, an extension of SWIM.
 //!
-//! Below, m is the suspicion multiplier (the `suspicion` setting), n is the group size, C is the
-//! number of confirmations so far, and K is the number of confirmations that reduces the timeout to
-//! its minimum. `least` and `most` are the minimum and maximum timeouts, and `period` is the
-//! protocol period.
+//! Below, m is the suspicion multiplier (the `suspicion` setting), n is the group size, and
+//! `period` is the protocol period. C is the number of confirmations so far. K is the number of
+//! confirmations that reduces the timeout to its minimum. `min` and `max` are the minimum and
+//! maximum timeouts.
 //!
 //! ```text
-//! least   = m · max(1, log10 n) · period
-//! most    = 6 · least
-//! timeout = most − (most − least) · ln(C + 1) / ln(K + 1)
+//! min     = m · max(1, log10 n) · period
+//! max     = 6 · min
+//! timeout = max − (max − min) · ln(C + 1) / ln(K + 1)
 //! ```
 //!
-//! The timeout is thus `most` with no confirmations, and reaches `least` with K of them. The first
+//! The timeout is thus `max` with no confirmations, and reaches `min` with K of them. The first
 //! confirmation shortens it the most.
 //!
 //! The formula is Lifeguard's (Dadgar, Phillips and Currey 2017). The constants are those of

@@ -1,5 +1,5 @@
-//! Closed-form results for SWIM: the time from a member's crash until it is first probed, and the
-//! false positive rate (Das, Gupta and Motivala 2002, section 3.1).
+//! Closed-form results for SWIM (Das, Gupta and Motivala 2002, section 3.1). They give the time
+//! from a member's crash until it is first probed, and the false positive rate.
 //!
 //! In a group of n, each of the n − 1 surviving members picks one probe target per period, either
 //! at random or in round-robin order. E is the expected time until the crashed member is picked, in

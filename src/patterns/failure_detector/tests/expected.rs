@@ -1,5 +1,5 @@
-//! Tests that the monitor detects a failed service even if it has not received a single heartbeat
-//! from that service since its own start.
+//! Tests the detection of a service whose first heartbeat never arrives. The monitor must detect
+//! the failure even if it has had no heartbeat from that service since the monitor started.
 
 use super::{assert_no_violations, breaks, count, holds, metric, promised, run, when};
 use crate::patterns::failure_detector::FailureDetector;

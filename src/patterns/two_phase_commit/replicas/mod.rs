@@ -46,8 +46,9 @@ pub struct Backup {
     pub boot: Boot,
     /// The write-ahead log.
     pub log: Log,
-    /// The proposer state of each unresolved transaction: one whose decision a participant has
-    /// requested, but which this backup cannot answer yet. This state is only in memory.
+    /// The proposer state of each unresolved transaction. A transaction is unresolved if a
+    /// participant has requested its decision and this backup cannot answer yet. This state is only
+    /// in memory.
     pub leads: SortedMap<Tx, Lead>,
 }
 

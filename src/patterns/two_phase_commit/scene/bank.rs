@@ -16,7 +16,7 @@ pub(super) fn color(id: NodeId) -> Color {
     Color::Id(id.0 - 1)
 }
 
-/// Returns `full`, the formatted `amount`, if it fits into the width `room`. Otherwise rounds it to
+/// Returns `full`, the formatted `amount`, if it fits into `max_width`. Otherwise rounds it to
 /// thousands or millions, such as "$12k", and keeps its sign and a trailing "?".
 pub(super) fn amount_within(full: String, amount: i64, room: f64) -> String {
     let sign: String = full.chars().take_while(|c| *c != '$').collect();
@@ -53,8 +53,8 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
     waits.then(|| (plain(&["another waits", "queue"]), Color::Warn, Sign::Wait))
 }
 
-/// Returns a label for the net balance change that is prepared but undecided, such as "+$1,000?".
-/// In a saga, the label shows the pending credits instead. `room` is the label's maximum width.
+/// Returns a label of at most `max_width` for the net balance change that is prepared but
+/// undecided, such as "+$1,000?". In a saga, the label shows the pending credits instead.
 fn open_change(ctx: &SceneContext<'_>, bank: &Bank, room: f64) -> Option<String> {
     let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
     let pending: i64 = ctx.lesson.pending(bank).values().sum();

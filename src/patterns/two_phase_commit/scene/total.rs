@@ -8,8 +8,8 @@ use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::two_phase_commit::guarantees::{opening, view};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
 
-/// The width available for the text of `verdict` in the presenting room. The wide room has more,
-/// and the narrow room shows only the sum.
+/// The width available for `total_text` in the presenting room. The wide room has more, and the
+/// narrow room shows only the sum.
 const VERDICT_WIDTH: f64 = 228.0;
 
 /// One segment of the stacked bar that shows where the money is.

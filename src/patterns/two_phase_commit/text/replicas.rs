@@ -12,7 +12,8 @@ pub fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
     )
 }
 
-/// Narrates the commit point. `binds` is whether all rules that make a decision final are enabled.
+/// Narrates the commit point. `is_final` is whether all rules that make a decision final are
+/// enabled.
 pub fn commit_point(tx: &str, binds: bool) -> String {
     let then = match binds {
         true => "Any coordinator that takes over finds it, so no single crash can change that.",

@@ -8,7 +8,7 @@ use crate::patterns::two_phase_commit::record::money;
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::NodeId;
 
-/// Narrates the first debit. `is_alone` is whether the coordinator is down.
+/// Narrates the first debit.
 pub fn step(who: NodeId, tx: &str, amount: i64, is_alone: bool) -> String {
     let then = match is_alone {
         true => " The coordinator is down, so it sends no further step for now.",

@@ -530,7 +530,7 @@ pub fn lock_free(who: NodeId, tx: &str, waited: Span) -> String {
     )
 }
 
-/// Narrates a restart. `says` lists the records in the node's log, oldest first.
+/// Narrates a restart. `records` lists the records in the node's log, oldest first.
 pub fn restart(who: NodeId, says: &[String]) -> String {
     const SHOWN: usize = 6;
     let who = capital(&node(who));
@@ -550,8 +550,8 @@ pub fn restart(who: NodeId, says: &[String]) -> String {
 pub const RESTARTS_UNREAD: &str =
     "The coordinator restarts, but it does not read its log. It begins with an empty one.";
 
-/// Narrates that a participant applies a decision. `hides` lists the other participants that have
-/// yet to apply the transfer, and whose accounts stay locked until they do.
+/// Narrates that a participant applies a decision. `still_locked` lists the other participants that
+/// have yet to apply the transfer. Their accounts stay locked until they do.
 pub fn carried_out(
     who: NodeId,
     tx: &str,

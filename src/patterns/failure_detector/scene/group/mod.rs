@@ -99,8 +99,8 @@ fn swim_note(note: &message::Note) -> Option<&Note> {
     }
 }
 
-/// Adds a chip at the first of `places` where it fits into the scene and covers nothing. If there
-/// is no such place, the chip is omitted.
+/// Adds a chip at the first of the `candidates` where it fits into the scene and covers nothing. If
+/// there is no such position, the chip is omitted.
 fn add_chip(scene: &mut Scene, key: &str, places: &[Point], (words, color, sign): Chip<'_>) {
     let is_free = |chip: &Item| {
         let solid = scene.items.iter().filter(|item| !item.is_backdrop).map(|item| item.bounds);

@@ -1,5 +1,5 @@
-//! Defines the story's three chapters. In the first, a customer is charged twice. In the second,
-//! the service recognizes a retry. In the third, a parcel is never shipped.
+//! Defines the story's three chapters: a customer is charged twice, the service recognizes a retry,
+//! and a parcel is never shipped.
 
 use super::scene::{
     ANA_COLOR, BACKOFF, CHOICES, EXPIRY, LOOKUP, ONLY_CHARGES, REMEDY, STORAGE, TRANSACTION,

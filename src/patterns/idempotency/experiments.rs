@@ -1,5 +1,5 @@
-//! Defines the experiments, which are prepared runs. Each demonstrates either one of the numbered
-//! claims about the pattern, or the effect of switching off one rule of the algorithm.
+//! Defines the experiments, which are prepared runs. Each one demonstrates a numbered claim about
+//! the pattern, or shows what breaks when one rule is switched off.
 
 use crate::lesson::{Phrase, Preset, phrase};
 use crate::patterns::kit::tables::Experiments;

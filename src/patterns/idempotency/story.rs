@@ -1,6 +1,6 @@
-//! Defines the default script, which lists the commands and faults that happen in a run without any
-//! action by the learner. Also defines the story parts: the captions that narrate a run when the
-//! learner is not following a chapter.
+//! Defines the default script and the story parts. The script lists the commands and faults that
+//! happen without any action by the learner. The story parts are captions that narrate a run
+//! outside a chapter.
 
 use super::message::{Answer, Message, Note, Pay};
 use super::phone::PAYS_AFTER;
@@ -52,7 +52,7 @@ pub(super) const PARTS: &[Phrase] = &[
 
 type Now<'m> = Moment<'m, Idempotency>;
 
-/// Returns `text` if a note of this step matches `is_it`.
+/// Returns `text` if a note of this step matches `predicate`.
 fn on(now: &Now<'_>, is_it: impl Fn(&Note) -> bool, text: &str) -> Option<String> {
     now.notes().any(|(_, note)| is_it(note)).then(|| text.to_string())
 }

@@ -1,6 +1,5 @@
-//! Prepares the state of each clinic (node) for display, as a badge (a short summary) and a
-//! detailed card. The cards appear in the inspector panel and in the view that arranges all nodes
-//! in a ring.
+//! Prepares the state of each clinic (node) for display, as a short badge and a detailed card.
+//! Cards appear in the inspector and in the ring view.
 //!
 //! Also defines the outlines that are drawn around the clinics of a quorum.
 

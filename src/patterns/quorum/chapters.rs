@@ -1,5 +1,6 @@
-//! The three chapters of the quorum story. They show a stale read, then how overlapping quorums
-//! prevent it, and then a read that returns older data than the read before it.
+//! Defines the three chapters of the quorum story. The first shows a stale read. The second shows
+//! how overlapping quorums prevent it. In the third, a read returns older data than the read before
+//! it.
 
 use super::scene::{
     CHOICES, NO_OVERLAP, NO_QUORUMS, NO_REPAIR, REPAIR, SETUP, TWO_WRITERS, WRITE_BACK,

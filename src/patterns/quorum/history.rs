@@ -180,7 +180,7 @@ impl History {
         }
     }
 
-    /// Returns the versions confirmed before the logical time `place`.
+    /// Returns the versions confirmed before the logical time `position`.
     pub fn saved_before(&self, place: u32) -> impl Iterator<Item = Version> {
         let saved = self.saved.iter();
         saved.take_while(move |(_, saved)| *saved < place).map(|(version, _)| *version)
@@ -205,9 +205,9 @@ impl History {
         self.writers.iter().map(|entry| &**entry)
     }
 
-    /// Returns the versions that a read missed. The read began at logical time `place` and returned
-    /// `copy`. A write counts as missed if both conditions hold: it was confirmed before the read
-    /// began, and it is later than the write that the read returned.
+    /// Returns the versions that a read missed. The read began at logical time `position` and
+    /// returned `copy`. A write counts as missed if both conditions hold: it was confirmed before
+    /// the read began, and it is later than the write that the read returned.
     ///
     /// "Later" follows real time where possible: a write is later than another if it began after
     /// the other was confirmed. Only concurrent writes are compared by version.

@@ -3,8 +3,8 @@
 //!
 //! Every clinic can also coordinate requests (`coordinator.rs`), and its own copy is one of the N
 //! replicas. It accesses that copy by sending itself a message, because the model counts disk time
-//! as part of a message's delay. This matches the model of Probabilistically Bounded Staleness
-//! (Bailis and others 2012), which samples the delays of all N replicas from the same distribution.
+//! as part of a message's delay. This matches Probabilistically Bounded Staleness (Bailis and
+//! others 2012), which samples all N replicas' delays from the same distribution.
 
 use super::algorithm::{Line, switched_off};
 use super::coordinator::Op;

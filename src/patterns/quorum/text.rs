@@ -373,9 +373,9 @@ pub(super) fn write(who: NodeId, value: &str, version: Version, to: u16, acks: u
     )
 }
 
-/// Narrates a confirmed write. The coordinator `who` has counted `acks` acknowledgments, and `lack`
-/// clinics do not have the version yet. If the write is still in flight to any of those clinics,
-/// `late` names one of them.
+/// Narrates a confirmed write. The coordinator `node` has counted `acks` acknowledgments, and
+/// `lacking` clinics do not have the version yet. If the write is still in flight to any of those
+/// clinics, `late` names one of them.
 pub(super) fn confirmed(
     who: NodeId,
     version: Version,
@@ -568,7 +568,7 @@ fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
 /// A write's value and version.
 pub(super) type VersionedValue<'w> = (&'w str, Version);
 
-/// Narrates a lost update: of two concurrent writes, `kept` has replaced `lost` at `have` of the
+/// Narrates a lost update: of two concurrent writes, `kept` has replaced `lost` at `holders` of the
 /// `n` clinics.
 ///
 /// `read` is set if one writer had read the other's value before writing. It holds that writer's
@@ -664,7 +664,7 @@ pub(super) fn no_command(verb: &str) -> String {
 /// Returns the flag for a completed request, such as "W = 3". `quorum` is the letter R or W, and
 /// `size` is its value.
 ///
-/// `came` is the number of replies. It can be less than `size` if the rule to wait for the full
+/// `received` is the number of replies. It can be less than `size` if the rule to wait for the full
 /// quorum is off. The flag then shows both numbers, such as "0 of 3".
 pub(super) fn enough(quorum: char, came: u16, size: u16) -> String {
     if came == size { format!("{quorum} = {size}") } else { too_few(came, size) }
@@ -763,8 +763,8 @@ pub(super) fn message_title(message: &Message) -> String {
     }
 }
 
-/// Describes how a clinic handles a message that it sent to itself. `mine` is the clinic's copy
-/// afterward. `is_newer` is true if `mine` is newer than the version that the message refers to.
+/// Describes how a clinic handles a message that it sent to itself. `local` is the clinic's copy
+/// afterward. `is_newer` is true if `local` is newer than the version that the message refers to.
 pub(super) fn own_message(
     quorum: &Quorum,
     who: NodeId,

@@ -1,6 +1,6 @@
-//! Prepares a server's state for display, in three forms. A card shows the state in detail. A badge
-//! is a short label with the server's version vector. A bar in the diagram shows how long the
-//! server holds back a user's comment while it waits for earlier comments.
+//! Prepares a server's state for display as a card, a badge and diagram bars. The card shows the
+//! state in detail. The badge is a short label with the server's version vector. A bar shows how
+//! long a comment is held back while the server waits for earlier comments.
 
 use super::crdt::GCounter;
 use super::guarantees::expected_likes;

@@ -1,6 +1,5 @@
-//! The pattern's guarantees, such as that no like is lost. This file defines how each one is
-//! checked in a run, under which settings it is promised, and the model checks that test it in
-//! every order of events.
+//! Defines the pattern's guarantees, such as "no like is lost". Each has a check for a single run,
+//! the settings under which it is promised, and model checks that cover every order of events.
 
 use super::crdt::Dot;
 use super::feed::{Feed, Post};

@@ -36,7 +36,7 @@ pub struct History {
 }
 
 impl History {
-    /// Records a note that `who` emitted at `now`.
+    /// Records a note that `node` emitted at `now`.
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
         match note {
             Note::Liked(Counted { user, slot, clock, change, events, .. }) => {

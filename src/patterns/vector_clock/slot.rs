@@ -125,8 +125,8 @@ impl PostClock {
         }
     }
 
-    /// Formats each count and joins the results with `put`. The count of a later incarnation is
-    /// prefixed with its slot name and the separator `colon`.
+    /// Formats each count and combines the results with `join`. The count of a later incarnation is
+    /// prefixed with its slot name and `separator`.
     fn format_entries(&self, colon: &str, put: impl Fn(&[String]) -> String) -> String {
         let entry = |(slot, count): (Slot, u64)| match slot.life {
             0 => count.to_string(),

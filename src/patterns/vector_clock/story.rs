@@ -1,6 +1,6 @@
-//! Defines the default story, in which users like a post at different servers. This file has the
-//! story's script (the likes and syncs that it schedules), the conditions that trigger each part of
-//! the narration, and the answers to its prediction questions.
+//! Defines the default story, in which users like a post at different servers. The script schedules
+//! the likes and syncs. The rest of the file triggers each part of the narration and answers its
+//! prediction questions.
 //!
 //! Each part is a function that returns its text if it applies to the current step. A part depends
 //! only on the events of the run, so it can narrate any run. The wording is in `text.rs`.
@@ -184,8 +184,8 @@ fn first_sent<'m>(now: &Now<'m>) -> Option<(NodeId, &'m PostClock)> {
     })
 }
 
-/// Returns the answer index for the like count `shown`: 0 if it is below `right`, 1 if equal, and 2
-/// if above.
+/// Returns the answer index for the like count `shown`: 0 if it is below `expected`, 1 if equal,
+/// and 2 if above.
 fn count_answer(shown: i128, right: i128) -> usize {
     match shown.cmp(&right) {
         std::cmp::Ordering::Less => 0,

@@ -345,8 +345,8 @@ pub(super) fn sends(
 /// Explains the event clock (the vector clock that counts all events). `sent` is the message's
 /// event clock, and `now` is the event clock of the receiver `to` after the arrival.
 ///
-/// `met` is an optional comparison of the version vectors. The text starts with it, because only
-/// the version vectors show which copy is newer.
+/// `comparison` optionally compares the version vectors. The text starts with it, because only the
+/// version vectors show which copy is newer.
 pub(super) fn clock(sent: &[u64], to: NodeId, now: &[u64], met: Option<&Comparison>) -> String {
     let newer = met.map_or(String::new(), |Comparison { found, mine, theirs, .. }| match found {
         Found::Concurrent => {

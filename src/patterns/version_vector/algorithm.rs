@@ -3,7 +3,7 @@
 //!
 //! Each versioning scheme and each conflict resolution rule has its own lines. A line that does not
 //! apply under the current settings is left out of the listing and cannot be switched off. The text
-//! of the lines is in `listing.rs`.
+//! of the lines is in `pseudocode.rs`.
 
 use super::guarantees::{CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS, prunes};
 use super::text;

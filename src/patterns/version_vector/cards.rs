@@ -1,6 +1,6 @@
-//! Prepares the state of the nodes (warehouses and their clients, the clerks) for display. Each
-//! node gets a badge, which is a short summary, and a card for the main view and the inspector. A
-//! warehouse also gets a bar in the diagram for each period in which it holds conflicting versions.
+//! Prepares the state of warehouses and clerks (their clients) for display. Each node gets a short
+//! badge, and a card for the main view and the inspector. A warehouse also gets a bar in the
+//! diagram while it holds conflicting versions.
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};
@@ -133,8 +133,8 @@ fn warehouse_card(
     Card { line, tone, rows, cells: stage, picture, ..Card::default() }
 }
 
-/// Returns the row for one version of a record that holds `among` versions in total. If there are
-/// several and each has its own vector, the row also shows that vector as cells.
+/// Returns the row for one version of a record that holds `total` versions. If there are several
+/// and each has its own vector, the row also shows that vector as cells.
 fn version_row(record: &Record, version: &Version, among: usize) -> Row {
     let tag = record.tag(version.dot);
     let row =

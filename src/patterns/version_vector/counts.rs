@@ -1,6 +1,6 @@
-//! Implements stock counts, in which a person counts the items on the shelves. The pattern's
-//! guarantees assume that a count gives the true stock at that moment, so this module also keeps
-//! the facts about each count that are needed to check them.
+//! Implements stock counts, in which a person counts the items on the shelves. The guarantees
+//! assume that a count gives the true stock at that moment. This module also keeps the facts that
+//! they need about each count.
 //!
 //! A warehouse stores a stock count as a movement (a change in stock), like a delivery or a
 //! shipment. The movement's size is the counted stock minus the stock in the warehouse's own

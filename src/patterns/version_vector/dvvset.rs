@@ -192,7 +192,7 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
         self.anonymous.remove(0)
     }
 
-    /// Returns a set with the same causal history and with `turn` applied to every value.
+    /// Returns a set with the same causal history and with `transform` applied to every value.
     pub fn map<W>(&self, turn: impl Fn(&V) -> W) -> DvvSet<I, W> {
         let entry = |entry: &Entry<I, V>| Entry {
             id: entry.id,

@@ -57,7 +57,7 @@ pub(super) fn all() -> Vec<Property<VersionVectors>> {
 
 /// Returns the reason why `guarantee` does not apply to this run, if there is one. A physical stock
 /// count that missed an earlier write cannot be merged correctly under any settings (see
-/// `counts.rs`).
+/// `stock_counts.rs`).
 ///
 /// `COUNTED` does not apply if any stock count missed a write. For `STOCK`, only the run's last
 /// stock count matters, because a count that has seen every write repairs the stock.
@@ -143,7 +143,7 @@ pub(super) fn have_same_versions(lesson: &VersionVectors, world: &World<VersionV
     all.all(|kind| Some(kind) == first)
 }
 
-/// Whether `who` has seen every acknowledged write.
+/// Whether `node` has seen every acknowledged write.
 pub(super) fn knows_all(world: &World<VersionVectors>, who: NodeId) -> bool {
     let (history, heard) = (world.history(), world.history().heard(who));
     let mut all = history.acknowledged();

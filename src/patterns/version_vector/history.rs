@@ -124,7 +124,7 @@ impl History {
         pasts.flatten().copied().collect()
     }
 
-    /// Adds `news` and their pasts to the writes that `who` has seen. Then checks its record,
+    /// Adds `received` and their pasts to the writes that `who` has seen. Then checks its record,
     /// `held`, for lost updates, false conflicts and a vector that went backward.
     fn check_record(&mut self, who: NodeId, news: &[Dot], held: &Held) {
         let news = self.union(news);

@@ -343,8 +343,8 @@ const ABOUT: About = About {
     ],
 };
 
-/// Returns the command argument for the number of items in a movement. `usual` is the value that
-/// the command's form suggests.
+/// Returns the command argument for the number of items in a movement. The command's form offers
+/// `suggested` as the default.
 const fn items(usual: i64) -> ArgSpec {
     ArgSpec { label: text::ITEMS, kind: ArgKind::Number(1, 1_000, usual) }
 }
@@ -352,8 +352,8 @@ const fn items(usual: i64) -> ArgSpec {
 const THROUGH: ArgSpec = ArgSpec { label: text::WAREHOUSE, kind: ArgKind::Node("warehouse") };
 const VERSION: ArgSpec = ArgSpec { label: text::VERSION, kind: ArgKind::Row(text::VERSION, "A.2") };
 
-/// Returns the command argument for the result of a stock count. `usual` is the value that the
-/// command's form suggests.
+/// Returns the command argument for the result of a stock count. The command's form offers
+/// `suggested` as the default.
 const fn counted(usual: i64) -> ArgSpec {
     ArgSpec { label: text::COUNTED, kind: ArgKind::Number(0, 10_000, usual) }
 }

@@ -6,8 +6,8 @@
 //! - With `last-writer-wins`, it holds only the version with the later timestamp.
 //! - With `version-vector`, it holds both versions as *siblings*, each with its own vector: 130
 //!   with `[2, 0, 0]`, and 60 with `[0, 1, 0]`.
-//! - With `dotted`, it holds both siblings under one vector, and each has a *dot*: `A:2` for 130,
-//!   and `B:1` for 60. `A:2` is the id of the second write that warehouse A accepted (coordinated).
+//! - With `dotted`, it holds both siblings under one vector, and each has a *dot*: `A.2` for 130,
+//!   and `B.1` for 60. `A.2` is the id of the second write that warehouse A accepted (coordinated).
 
 use super::Scheme;
 use super::dvvset::DvvSet;

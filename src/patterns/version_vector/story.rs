@@ -1,6 +1,6 @@
-//! Defines the default story, in which two warehouses write concurrently. This file has the story's
-//! script (the writes and syncs that it schedules), the conditions that trigger each part of the
-//! narration, and the answers to its prediction questions.
+//! Defines the default story, in which two warehouses write concurrently. The script schedules the
+//! writes and syncs. The rest of the file triggers each part of the narration and answers its
+//! prediction questions.
 //!
 //! Each part is a function that returns its text if it applies to the current step. A part depends
 //! only on the events of the run, so it can narrate any run. The wording is in `text/story.rs`.
@@ -111,7 +111,7 @@ fn writes(now: &Now) -> usize {
     now.world.history().acknowledged().count()
 }
 
-/// Whether `who` has just made a write that is not among the first `WRITES` writes. Those first
+/// Whether `node` has just made a write that is not among the first `WRITES` writes. Those first
 /// writes cause the conflict.
 fn wrote_after_conflict(now: &Now, who: NodeId) -> bool {
     booked(now).is_some_and(|(at, _)| at == who) && writes(now) > WRITES

@@ -391,7 +391,7 @@ impl VersionVectors {
         Held { dots, vector, shows: self.shows(it, me) }
     }
 
-    /// Returns the same summary as `held`. If the record has siblings, also highlights the
+    /// Returns the same result as `summary`. If the record has siblings, also highlights the
     /// pseudocode lines that resolve them.
     pub(super) fn held_with_highlight(&self, it: &Warehouse, io: &mut Context<'_, Self>) -> Held {
         let held = self.held(it, io.me());

@@ -181,8 +181,7 @@ impl VersionVectors {
     }
 
     /// Prunes the vectors if pruning is enabled. Returns a note if any entries were removed.
-    /// `counted` is the warehouse that has just written, if any. Its entry is marked as updated
-    /// now.
+    /// `writer` is the warehouse that has just written, if any. Its entry is marked as updated now.
     pub(super) fn prune_vectors(
         &self,
         it: &mut Warehouse,

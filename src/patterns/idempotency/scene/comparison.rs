@@ -1,6 +1,5 @@
-//! Draws the small tables that illustrate individual parts of the story, such as a comparison of
-//! "at most once" with "at least once". A table appears in the scene's detail panel, in place of
-//! the usual totals of requests, charges and parcels.
+//! Draws the small tables that illustrate parts of the story, such as "at most once" versus "at
+//! least once". A table replaces the usual totals in the scene's detail panel.
 
 use super::{BACKOFF, CHOICES, EXPIRY, LOOKUP, REMEDY, STORAGE, TWO_WRITES, UNKNOWNS, View, inset};
 use crate::draw::text::MIN_SIZE;

@@ -9,7 +9,7 @@ use crate::patterns::idempotency::message::{Answer, Message, Request};
 use crate::patterns::idempotency::protocol::SERVICE;
 use crate::run::trace::{Ending, StretchKind};
 
-/// One request and what has come of it so far.
+/// One request and its replies so far.
 pub(super) struct Exchange {
     /// The request's index in the trace.
     pub id: u32,

@@ -1,7 +1,7 @@
-//! Draws the scene's detail panel, called the inset. It normally shows the tally: the numbers of
-//! requests, charges and parcels for the latest purchase of Ana, the main customer. If there are
-//! other customers, it shows a chart of all requests over time instead. A chapter can replace
-//! either with an explanatory table.
+//! Draws the inset, which is the scene's detail panel. It normally shows the tally: the requests,
+//! charges and parcels of Ana's latest purchase. Ana is the main customer. If there are other
+//! customers, it shows a chart of all requests over time instead. A chapter can replace either with
+//! a table.
 
 use super::{View, comparison, props};
 use crate::draw::text::MIN_SIZE;

@@ -159,7 +159,7 @@ fn heading(view: &View<'_>, lane: usize, exchange: &Exchange) -> Item {
     Item::of_text(format!("lane-{lane}: {words}"), text.bold().fill(Color::Soft))
 }
 
-/// Draws what became of a request and its reply, on the tracks that have nothing in flight.
+/// Draws the outcome of a request and of its reply, on the tracks that have nothing in flight.
 fn add_outcome(view: &View<'_>, scene: &mut Scene, lane: usize, exchange: &Exchange) {
     let outcome = |id: &u32| match view.shot.trace.letters[*id as usize].ending {
         Ending::Arrived(event) if event <= view.shot.event => Some((*id, Progress::Arrived)),

@@ -1,4 +1,5 @@
-//! Small things that several parts of the scene draw: bills, keys, parcels and labeled boxes.
+//! Draws the icons and labeled boxes that several parts of the scene share. The icons are bills,
+//! keys and parcels.
 
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
@@ -42,7 +43,7 @@ pub(super) fn excess(index: u32, expected: u32) -> Color {
     if index < expected { Color::Ink } else { Color::Bad }
 }
 
-/// The picture before the words of an [`Entry`].
+/// The icon in front of an [`Entry`]'s label.
 #[derive(Copy, Clone)]
 pub(super) enum Icon {
     Blank,
@@ -53,7 +54,7 @@ pub(super) enum Icon {
     Dial(f64),
 }
 
-/// A box with an icon and a few words, such as a row of the database.
+/// A box with an icon and a short label, such as a row of the database.
 pub(super) struct Entry {
     icon: Icon,
     /// The wordings to choose from, longest first. Each may have two lines.
@@ -78,7 +79,7 @@ impl Entry {
         Entry { dash: Dash::Dashed, ..self }
     }
 
-    /// Draws the entry in `frame`. The item's key includes the words, so a change is animated.
+    /// Draws the entry in `frame`. The item's key includes the label, so a change is animated.
     pub fn item(&self, name: &str, frame: Rect) -> Item {
         let icon_width = match self.icon {
             Icon::Blank => 0.0,

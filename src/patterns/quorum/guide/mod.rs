@@ -1,7 +1,5 @@
-//! Declares the pattern's entry in the catalog of patterns and in the guide (the home page and
-//! other explanatory pages). The entry holds the name and aliases that select the pattern in a URL.
-//! It also holds the pattern's position in the suggested learning order, and its texts for the
-//! guide.
+//! Declares this pattern's entry in the catalog and the guide. The entry holds the pattern's URL
+//! name and aliases, its position in the learning order, and its guide texts.
 
 use crate::patterns::registry::Profile;
 

@@ -42,8 +42,8 @@ pub(super) fn contents(copy: &Copy) -> String {
     format!("{}, {}", capitalized(&allergies(copy)), version(copy))
 }
 
-/// Returns the first wording that fits in the width `room`, or an empty string. Users can enter any
-/// text as an allergy, so even the shortest wording may be too long.
+/// Returns the first wording that fits in `max_width`, or an empty string. Users can enter any text
+/// as an allergy, so even the shortest wording may be too long.
 pub(super) fn fitting(wordings: &[String], room: f64) -> String {
     wordings.iter().find(|words| text::width(words, MIN_SIZE) <= room).cloned().unwrap_or_default()
 }

@@ -1,6 +1,6 @@
-//! Draws the inset, a panel below the row of clinics that shows which clinics are in which quorum.
-//! It has one row for the write quorum and one for each read quorum, with a cell below each clinic.
-//! If a clinic is in both the write quorum and a read quorum, a frame is drawn around it.
+//! Draws the inset, a panel below the clinics that shows the members of each quorum. It has one row
+//! for the write quorum and one for each read quorum, with a cell below each clinic. A frame marks
+//! each clinic that is in both the write quorum and a read quorum.
 
 use super::chart::{self, fitting};
 use super::clinic::is_current;

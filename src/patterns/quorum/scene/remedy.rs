@@ -1,6 +1,6 @@
 //! Shows what write-back would have changed in a run that does not use it. With write-back, a read
 //! stores its result at the clinics before it answers. The last two reads are redrawn as if the
-//! earlier one had done that.
+//! earlier read had written back.
 
 use super::chart::short_version;
 use super::requests::{Requests, State};

@@ -1,6 +1,8 @@
-//! Draws a completed read repair, in which a read's coordinator sent the newest copy to the clinics
-//! that replied with an older one. An arrow leads to each repaired clinic. Also looks up replies
-//! that came too late to count toward the quorum, so that they can be shown.
+//! Draws a completed read repair, with an arrow from the read's coordinator to each repaired
+//! clinic. Read repair sends the newest copy to the clinics that replied with an older one.
+//!
+//! Also looks up the replies that came too late to count toward the quorum, so that the scene can
+//! show them.
 
 use super::requests::Request;
 use super::{READ, REPAIR, SceneContext};

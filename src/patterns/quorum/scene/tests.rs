@@ -1,6 +1,5 @@
-//! Tests individual scenes of the quorum chapters. The tests cover the panel that states a
-//! chapter's rules, the reads that are redrawn as if write-back were on, and the label on a write
-//! that is still in flight. They also check the example runs that the chapters link to.
+//! Tests individual scenes of the quorum chapters, and the example runs that the chapters link to.
+//! The scenes cover the rules panel, the write-back example, and the label on a slow write.
 
 use crate::draw::{Form, Item, Room, Scene};
 use crate::lesson::Direction;

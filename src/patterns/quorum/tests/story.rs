@@ -1,7 +1,7 @@
-//! Tests that the story (the narration of a run) is accurate. In random runs, an oracle (`Facts`)
-//! works out independently what happened, using only the messages and the clinics' copies of the
-//! record. From this, it builds the texts that are true at each step. Every text that the story
-//! shows must be one of them.
+//! Tests that the story (the narration of a run) is accurate in random runs. `Oracle` works out
+//! independently what happened, using only the messages and the clinics' copies of the record. It
+//! then builds the texts that are true at each step. Every text that the story shows must be one of
+//! them.
 
 use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson, Moment};
@@ -38,7 +38,7 @@ struct Facts {
     had: Vec<(NodeId, NodeId, Copy)>,
     /// For each request, the copy in the latest reply from each clinic.
     heard: BTreeMap<OpId, BTreeMap<NodeId, Copy>>,
-    /// Versions that a fallback node (a stand-in) has acknowledged in place of a replica.
+    /// Versions that a fallback node has acknowledged in place of a replica.
     hinted: BTreeSet<Version>,
     copies: Vec<Copy>,
     /// Every completed read, as (coordinator, returned version, index of the step that completed

@@ -1,5 +1,5 @@
-//! Chooses what a message displays as it travels between two servers in the scene. This is called
-//! its `Cargo`: a label and, for a copy of the post, the entries of the copy's version vector.
+//! Builds the `Cargo` of each message, which is what the message displays as it travels between two
+//! servers. It is a label and, for a copy of the post, the entries of the copy's version vector.
 
 use super::cells::number;
 use super::{SceneContext, color};

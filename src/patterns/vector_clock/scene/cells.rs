@@ -107,8 +107,8 @@ impl Columns {
     }
 }
 
-/// Formats `count` so that it fits the width `room` at the smallest font size, abbreviating it as
-/// in "12k" or "3e9" if necessary. With `merge=add`, repeated merges can produce numbers of any
+/// Formats `count` so that it fits in `max_width` at the smallest font size, abbreviating it as in
+/// "12k" or "3e9" if necessary. With `merge=add`, repeated merges can produce numbers of any
 /// length.
 pub(super) fn number(count: i128, room: f64) -> String {
     let (sign, size) = (if count < 0 { "−" } else { "" }, count.unsigned_abs());
@@ -124,7 +124,7 @@ pub(super) fn number(count: i128, room: f64) -> String {
 }
 
 /// Returns a like count with its unit, such as "2 likes", or just the number if that is all that
-/// fits the width `room`.
+/// fits in `max_width`.
 pub(super) fn likes_within(count: i128, room: f64) -> String {
     let number = number(count, room);
     let unit = if count == 1 { "like" } else { "likes" };

@@ -1,5 +1,5 @@
-//! Draws the comments that users have written under the post, as one server has them. Some are
-//! visible to users. The server holds back the others until an earlier comment arrives.
+//! Draws one server's view of the comments under the post. Some comments are visible to users. The
+//! server holds back the others until an earlier comment arrives.
 
 use super::{INSET, SceneContext, color};
 use crate::draw::text::{MIN_SIZE, first_fitting};

@@ -1,6 +1,6 @@
-//! Draws the panel (the inset) that shows how a server compares a received version vector with its
-//! own, entry by entry. This file draws the upper half of the panel. `merge.rs` draws the lower
-//! half, which shows the result of the merge.
+//! Draws a server's comparison of a received version vector with its own, entry by entry. This is
+//! the upper half of the inset panel. `merge.rs` draws the lower half, which shows the result of
+//! the merge.
 
 use super::cells::{Columns, caption, rule, slots};
 use super::{Accuracy, INSET, SceneContext, color, cue, merge};

@@ -1,6 +1,6 @@
-//! Draws the result of merging a received copy of the post with the server's own copy. The result
-//! fills the lower half of a panel. The upper half compares the two copies' version vectors, and is
-//! drawn by `compare.rs`.
+//! Draws the result of merging a received copy of the post with the server's own copy. This is the
+//! lower half of the inset panel. `compare.rs` draws the upper half, which compares the two version
+//! vectors.
 
 use super::cells::{caption, likes_within, number};
 use super::clicks::{Click, HEART_MIN, heart_row, hidden};

@@ -1,5 +1,5 @@
-//! Defines `Site`, which holds the positions of one server and of the phone, users and comments
-//! drawn next to it. The functions here compute a `Site` for several of the layouts in `layout.rs`.
+//! Computes the positions of one server and of the phone, users and comments next to it (a
+//! `ServerLayout`). Each function serves one of the arrangements in `layout.rs`.
 
 use crate::draw::{Point, Rect, Track};
 
@@ -13,7 +13,7 @@ pub(super) struct Site {
     pub(super) seats: Vec<Point>,
     /// The center of the name tag that replaces a user if there is no room to draw one.
     pub(super) name_tag: Option<Point>,
-    /// The area for the speech bubble of the user in the first seat.
+    /// The area for the speech bubble of the user in front.
     pub(super) speech: Option<Rect>,
     pub(super) comments: Option<Rect>,
 }

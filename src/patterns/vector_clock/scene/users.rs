@@ -20,8 +20,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         let site = ctx.layout.site(id);
         let here = homes.iter().filter(|(_, (home, _))| *home == id);
         let mut here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
-        // If the layout has fewer positions (`seats`) than there are users at this server, draw the
-        // most recently active users.
+        // If the layout has fewer positions than there are users at this server, draw the most
+        // recently active users.
         sort_by_key(&mut here, |(_, event)| u32::MAX - event);
         here.truncate(site.seats.len().max(1));
         sort_by_key(&mut here, |(user, _)| *user);

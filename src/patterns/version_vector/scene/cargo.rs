@@ -1,5 +1,5 @@
-//! Chooses the `Cargo` of each message: the label and the vector entries that the message shows as
-//! it travels between two nodes in the scene.
+//! Builds the `Cargo` of each message, which is the label and the vector entries that it shows as
+//! it travels between two nodes.
 
 use super::figures::amount;
 use super::{SceneContext, color};

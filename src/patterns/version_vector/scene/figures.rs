@@ -1,6 +1,5 @@
-//! Drawing helpers for numbers, version vectors and multicolored lines of text. The helpers fit
-//! their output to an available width. In this file, a parameter named `room` is that width, not a
-//! `Room`.
+//! Draws numbers, version vectors and multicolored lines of text, each fitted to an available
+//! width.
 
 use super::color;
 use crate::draw::text::{self, MIN_SIZE};
@@ -11,8 +10,8 @@ use crate::sim::NodeId;
 /// The spans of one line of text, each with its color.
 pub(super) type Words = Vec<(String, Color)>;
 
-/// Formats `value` in full if it fits the width `room`, and otherwise abbreviates it, as in "12k"
-/// or "3M".
+/// Formats `value` in full if it fits in `max_width`, and otherwise abbreviates it, as in "12k" or
+/// "3M".
 pub(super) fn amount(mut value: i64, room: f64) -> String {
     let mut words = number(value);
     for suffix in ["k", "M", "B", "T", "P", "E"] {
@@ -69,12 +68,12 @@ pub(super) fn letters(frame: Rect, warehouses: u16) -> impl Iterator<Item = Shap
     })
 }
 
-/// Returns the width of `words`, including a space between spans.
+/// Returns the width of `spans`, including a space between them.
 pub(super) fn width(words: &Words, size: f64) -> f64 {
     words.iter().map(|(piece, _)| text::width(piece, size) + 0.3 * size).sum::<f64>() - 0.3 * size
 }
 
-/// Returns a centered line of text on a panel-colored background, shrunk to fit into `room`.
+/// Returns a centered line of text on a panel-colored background, shrunk to fit in `max_width`.
 pub(super) fn line(key: &str, center: Point, words: &Words, size: f64, room: f64) -> Item {
     let size = size.min(size * room / width(words, size).max(1.0)).max(MIN_SIZE);
     let frame = Rect::around(center, width(words, size).max(0.0), size + 2.0);

@@ -1,8 +1,8 @@
 //! Decides what the inset (the scene's explanatory panel) reports about the latest write or sync.
 //!
-//! The result is a `Finding`, which is one of four things: a conflict between versions (called
-//! siblings), a write that ended such a conflict, a comparison of two version vectors, or the
-//! recorded stock next to the true stock.
+//! The result is a `Finding`, of which there are four kinds. It reports conflicting versions
+//! (siblings), a write that replaced them, a comparison of two version vectors, or the recorded
+//! stock next to the true stock.
 
 use super::figures::{Words, amount, width};
 use super::{Accuracy, SceneContext, color, cue};
@@ -160,7 +160,7 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
 
 /// Returns the calculation that derives the stock at warehouse `id` from its siblings, such as
 /// "100 + 20 − 40 = 80". Returns `None` if the siblings are unresolved or no form of the
-/// calculation fits the width `room`.
+/// calculation fits in `max_width`.
 pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Option<Words> {
     let (lesson, stock) = (ctx.lesson, ctx.stock(id));
     let (versions, shown) = (stock.record.versions(), amount(stock.shown?, 48.0));
@@ -200,7 +200,7 @@ pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Opti
     forms.into_iter().find(|words| width(words, MIN_SIZE) <= room)
 }
 
-/// If the stock recorded at warehouse `id` is wrong, returns a remark that gives the true stock or
+/// If the stock recorded at warehouse `id` is wrong, returns a note that gives the true stock or
 /// the number of oversold items.
 pub(super) fn harm(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
     let oversold = amount(ctx.truth.saturating_neg(), 48.0);

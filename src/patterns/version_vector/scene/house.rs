@@ -110,7 +110,7 @@ fn grown(ctx: &SceneContext<'_>, id: NodeId) -> Vec<NodeId> {
     ctx.lesson.ids().filter(|entry| now.get(*entry) > before.get(*entry)).collect()
 }
 
-/// Returns the most important status of a warehouse as a label that fits the width `room`, with its
+/// Returns the most important status of a warehouse as a label that fits in `max_width`, with its
 /// color and an optional icon.
 fn state(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Option<(String, Color, Option<Sign>)> {
     let stock = ctx.stock(id);

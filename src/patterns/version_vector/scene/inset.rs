@@ -1,6 +1,6 @@
 //! Draws the inset, the explanatory panel beside the warehouses. The upper part shows the stock
 //! record's version history, from top to bottom. The lower part shows the outcome of the latest
-//! write or sync (a `Finding`). On narrow screens, `strip.rs` draws the inset instead.
+//! write or sync (a `Finding`). On narrow screens, `narrow_inset.rs` draws the inset instead.
 
 use super::figures::{self, caption, cells, letters};
 use super::finding::{self, Compared, Conflict, Finding};

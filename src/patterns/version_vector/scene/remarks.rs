@@ -1,6 +1,5 @@
-//! Builds the short remarks that appear in the inset, the scene's explanatory panel. A remark
-//! appears only if the current part of the story requests it with a cue (an instruction to the
-//! scene).
+//! Builds the short notes that appear in the inset, the scene's explanatory panel. A note appears
+//! only if the current part of the story requests it with a cue (an instruction to the scene).
 
 use super::{SceneContext, cue};
 use crate::patterns::version_vector::version::{letter, number, signed};
@@ -18,8 +17,8 @@ pub(super) fn introduction(ctx: &SceneContext<'_>) -> Option<[String; 2]> {
     }
 }
 
-/// Returns a remark that lists the deliveries and shipments in the conflicting version that
-/// warehouse `id` received from another warehouse.
+/// Returns a note that lists the deliveries and shipments in the conflicting version that warehouse
+/// `id` received from another warehouse.
 pub(super) fn changes(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
     if !ctx.shot.has_cue(cue::CHANGES) {
         return None;

@@ -1,6 +1,6 @@
-//! Draws the strip, the compact form that the scene's explanatory panel (the inset) takes on narrow
-//! screens. The strip has two lines of text about the latest write or sync. Between them, it shows
-//! the stock record's version history from left to right.
+//! Draws the inset (the scene's explanatory panel) for narrow screens, as a compact strip. The
+//! strip has two lines of text about the latest write or sync. Between them, it shows the stock
+//! record's version history from left to right.
 
 use super::figures::{self, Words, amount, arrowhead};
 use super::finding::{self, Compared, Finding};

@@ -1,5 +1,5 @@
 //! Collects the recent versions of the stock record for the graph of its history. Each version
-//! becomes a `Card`, which also lists the versions that its author had read.
+//! becomes a `VersionCard`, which also lists the versions that its author had read.
 
 use super::{SceneContext, cue};
 use crate::patterns::version_vector::counts::pieces_found;

@@ -41,7 +41,7 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
     crate::patterns::testing::mean::<VersionVectors>(query, name, seeds)
 }
 
-/// Returns a `Due` with `stock` as the correct stock, for a run that has no physical stock count.
+/// Returns an `ExpectedStock` of `stock` items, for a run that has no physical stock count.
 fn due(stock: i64) -> Due {
     Due { stock, count: None, missed: Vec::new() }
 }

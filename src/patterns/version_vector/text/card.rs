@@ -44,8 +44,8 @@ pub fn stock(shows: &Shows, among: usize) -> String {
 }
 
 /// Returns the summary line that a card shows in the main view, which has room for about 18
-/// characters. `missing` lists the known movements that the stock leaves out, and `among` is the
-/// number of versions in the record.
+/// characters. `missing` lists the known movements that the stock leaves out, and `version_count`
+/// is the number of versions in the record.
 pub fn line(shows: &Shows, missing: &[Dot], among: usize) -> String {
     match (missing, shows) {
         ([only], _) => format!("{shows}, without {}", dotted(*only)),

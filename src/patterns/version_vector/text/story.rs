@@ -160,7 +160,7 @@ pub enum Builds<'v> {
     Time,
 }
 
-/// Describes how the write `new` replaces the write `old`. `still` is the change in stock that
+/// Describes how the write `new` replaces the write `old`. `kept_delta` is the change in stock that
 /// `old` recorded. It is `None` unless the new version's stock includes that change.
 pub fn builds_on(
     by: Writer,
@@ -405,8 +405,8 @@ pub fn known(who: NodeId, comparison: &Comparison) -> String {
     format!("{} already knows every write in this record, {then}.", warehouse(who))
 }
 
-/// Describes converged records. `is_one` says whether all warehouses show the same stock. `due` is
-/// the correct stock, or `None` if a user has discarded siblings.
+/// Describes converged records. `is_same_stock` says whether all warehouses show the same stock.
+/// `expected` is the correct stock, or `None` if a user has discarded siblings.
 pub fn agree(warehouses: u16, held: &Held, is_one: bool, due: Option<&Due>) -> String {
     let all = match warehouses {
         2 => "Both warehouses".to_string(),
@@ -490,7 +490,8 @@ pub fn blind(who: NodeId, dot: Dot, became: Became<'_>) -> String {
     )
 }
 
-/// Describes a clerk's read. `says` is whether the clerk's writes will carry the causal context.
+/// Describes a clerk's read. `sends_context` is whether the clerk's writes will carry the causal
+/// context.
 pub fn clerk_reads(who: Writer, from: NodeId, held: &Held, says: bool) -> String {
     let (shows, vector) = (&held.shows, at(&held.vector));
     let then = match (says, shows) {
@@ -531,7 +532,7 @@ pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
     )
 }
 
-/// Describes overselling. `has_looked` says whether every warehouse checked each shipment against
+/// Describes overselling. `was_checked` says whether every warehouse checked each shipment against
 /// its own record.
 pub fn oversold(who: NodeId, shows: &Shows, has_looked: bool) -> String {
     let looked = match has_looked {

@@ -279,16 +279,16 @@ impl LinkBuilder<'_> {
 
     /// Returns the time of the next move, and the messages sent by then.
     ///
-    /// If the move is a timer or an fsync, `own` gives its node and kind, and the move happens when
-    /// that event does. Any other move happens at `next`. Other timers and fsyncs that would
-    /// complete earlier are postponed by slowing down their clocks and disks.
+    /// If the move is a timer or an fsync, `local_event` gives its node and kind, and the move
+    /// happens when that event does. Any other move happens at `next`. Other timers and fsyncs that
+    /// would complete earlier are postponed by slowing down their clocks and disks.
     fn schedule(
         &mut self,
         own: Option<(&str, RecordKind)>,
         next: Time,
     ) -> Option<(Time, Vec<Letter>)> {
-        // In a timed path, the event `own` happens between the previous tick and the current one.
-        // So start searching for it at the previous tick.
+        // In a timed path, `local_event` happens between the previous tick and the current one. So
+        // start searching for it at the previous tick.
         let from = match (own, self.ticks) {
             (Some(_), Some((before, _))) => before,
             _ => self.now,

@@ -135,7 +135,8 @@ struct Helper {
 }
 
 impl Helper {
-    /// Starts the thread of worker number `own`. Returns `None` if the system has no more threads.
+    /// Starts the thread of worker number `index`. Returns `None` if the system has no more
+    /// threads.
     fn spawn<'scope>(
         scope: &'scope Scope<'scope, '_>,
         lesson: &'scope dyn AnyLesson,

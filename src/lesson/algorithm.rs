@@ -1,5 +1,5 @@
-//! The pseudocode listing that is shown beside a run. Its lines are grouped by role, such as
-//! coordinator. Some lines are rules, which the learner can switch off.
+//! Defines the pseudocode listing that is shown beside a run. Its lines are grouped by role, such
+//! as coordinator. Some lines are rules, which the learner can switch off.
 //!
 //! A pattern writes the listing as text, in the form in which the learner reads it:
 //!
@@ -108,8 +108,8 @@ pub enum Row {
 /// A line of the listing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// The bit by which the protocol refers to the line. If the line has no id of its own but is
-    /// tagged with another line's id, this is the other line's bit, possibly with a marker bit
+    /// The bit by which the protocol refers to the line. A line without an id can be tagged with
+    /// the id of another line, its owner. It then has the owner's bit, possibly with a marker bit
     /// added. See [`Algorithm::owner`].
     pub line: Lines,
     /// The stable id used in links and exports. Empty if the line has none.
@@ -294,17 +294,17 @@ impl Algorithm {
         lit
     }
 
-    /// Like [`present`](Algorithm::present), but returns the line's second occurrence if `came`
-    /// contains `SECOND_PLACE`.
+    /// Like [`present`](Algorithm::present), but returns the line's second occurrence if `reached`
+    /// contains `SECOND_OCCURRENCE`.
     pub(crate) fn current(&self, came: Lines) -> Option<&Line> {
         let line = self.present(came)?;
         let is_second = |it: &&Line| it.line == line.line.with(SECOND_PLACE);
         self.all_lines().find(is_second).filter(|_| came.meets(SECOND_PLACE)).or(Some(line))
     }
 
-    /// Returns the current line of a step. `came` holds the lines that the step reached. Lines that
-    /// are switched off are ignored, and minor lines count only if no other line ran. The current
-    /// line is the last remaining one, in the order of `lines`.
+    /// Returns the current line of a step. `reached` holds the lines that the step reached. Lines
+    /// that are switched off are ignored, and minor lines count only if no other line ran. The
+    /// current line is the last remaining one, in the order of `lines`.
     pub fn present(&self, came: Lines) -> Option<&Line> {
         let ran = came.without(self.off);
         let apart = ran.without(self.asides);

@@ -29,8 +29,8 @@ impl Listed {
         Listed { about, presets, also: &[], exercises, lesson }
     }
 
-    /// Drops the data that is displayed only after the pattern has been opened: its
-    /// simplifications, trade-offs, sources and experiments. In the page, that data loads with the
+    /// Drops the details: the pattern's simplifications, trade-offs, sources and experiments. They
+    /// are displayed only after the pattern has been opened, so the page loads them with the
     /// pattern's code.
     pub fn in_short(self) -> Listed {
         let about = About { omitted: "", trade_offs: &[], sources: &[], ..self.about };
@@ -74,7 +74,7 @@ impl Catalog {
         Some(prefetched.map_or_else(|| lesson.run(link), |(_, trace)| trace))
     }
 
-    /// Stores the run of `link` for the next call of `run`.
+    /// Caches the trace of `link` for the next call of `run`.
     pub fn keep(&self, link: &Link, trace: Trace) {
         self.prefetched.replace(Some((link.experiment(), trace)));
     }
@@ -106,8 +106,8 @@ impl Catalog {
         }
     }
 
-    /// Resolves an alias like `meant`, but does not look up the link's exercise, so the pattern's
-    /// code need not be loaded.
+    /// Replaces an alias with the pattern's name, as `meant` does. It does not look up the link's
+    /// exercise, so the pattern's code need not be loaded.
     pub fn called_by_name(&self, link: Link) -> Link {
         let Some((listed, settings)) = self.lookup(&link.pattern) else { return link };
         if link.pattern == listed.about.name {

@@ -1,4 +1,5 @@
-//! The roles of messages (request, answer or question), which determine how a message is drawn.
+//! Defines the roles of messages: request, answer and question. The role determines how a message
+//! is drawn.
 
 /// The role of a message, which determines its marker, line style and color.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -43,8 +43,8 @@ impl<P: Protocol> Cue<P> {
         Cue::Once(Box::new(when), wait, act)
     }
 
-    /// Applies the fault `fate` to the first message that matches `pick`. `words` describes the
-    /// fault while that message is not yet known.
+    /// Applies the fault `fate` to the first message that matches `pick`. `description` describes
+    /// the fault while that message is not yet known.
     pub fn sent(
         pick: impl Fn(NodeId, NodeId, &P::Message) -> bool + 'static,
         fate: MessageFault,

@@ -46,13 +46,14 @@ pub(crate) fn fsync_completed(node: &str) -> String {
     format!("The forced write of {node} is on disk.")
 }
 
-/// Returns the caption for a client command. `void` is the reason that it had no effect, if any.
+/// Returns the caption for a client command. If the command had no effect, `no_effect` is the
+/// reason.
 pub(crate) fn command_issued(node: &str, command: &dyn Display, void: Option<&str>) -> String {
     with_effect(format!("{node} is asked: {command}"), void)
 }
 
 /// Turns the description of an intervention into a sentence. If the intervention had no effect,
-/// `void` is the reason, which is appended.
+/// `no_effect` is the reason, which is appended.
 pub(crate) fn with_effect(words: String, void: Option<&str>) -> String {
     match void {
         None => format!("{}.", capital(&words)),

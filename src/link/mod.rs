@@ -216,7 +216,7 @@ impl Link {
         text
     }
 
-    /// Formats the link, and leaves the characters in `also` unencoded.
+    /// Formats the link, and leaves the characters in `unescaped` as they are.
     fn text(&self, also: &str) -> String {
         let mut parts: Vec<String> = Vec::new();
         let encoded = encode(&self.pattern, "-_.");
@@ -300,7 +300,7 @@ fn encode_value(value: &str, also: &str) -> String {
     if text.starts_with("3D") { format!("%33{}", &text[1..]) } else { text }
 }
 
-/// Percent-encodes the last character if it is one of `signs`.
+/// Percent-encodes the last character if it is one of `chars`.
 fn escape_last(text: &mut String, signs: &[char]) {
     if let Some(last) = text.chars().next_back().filter(|last| signs.contains(last)) {
         text.pop();
@@ -308,9 +308,9 @@ fn escape_last(text: &mut String, signs: &[char]) {
     }
 }
 
-/// Percent-encodes everything but ASCII letters, digits and the characters in `also`. If `also`
-/// contains `%`, a `%` is still encoded when two hexadecimal digits follow it. So `5%` stays
-/// readable, but never looks like an escape.
+/// Percent-encodes everything but ASCII letters, digits and the characters in `unescaped`. If
+/// `unescaped` contains `%`, a `%` is still encoded when two hexadecimal digits follow it. So `5%`
+/// stays readable, but never looks like an escape.
 pub fn encode(text: &str, also: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for (at, c) in text.char_indices() {

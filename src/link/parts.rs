@@ -1,10 +1,11 @@
 //! Splits a link into its parts at `&`, and a list of interventions at `~`.
 //!
 //! Other software may have percent-encoded or replaced these separators, so substitutes such as
-//! `%7E` and `;` are accepted too. But a substitute can also be ordinary text, because some
-//! interventions end in a free-text argument that may contain any character. Inside such an
-//! argument, a substitute counts as a separator only in certain contexts, such as a `;` before
-//! `at=`.
+//! `%7E` and `;` are accepted too.
+//!
+//! Some interventions end in a free-text argument, which may contain any character. There, a
+//! substitute is usually ordinary text. It counts as a separator only in certain contexts, such as
+//! a `;` before `at=`.
 
 use super::decode;
 use super::intervention::{holds_text, loose_time};
@@ -122,8 +123,8 @@ pub(super) fn ends_with_text(link: &str) -> bool {
 }
 
 /// Returns the start and end offsets of each separator between two interventions in `text`, which
-/// is already decoded. `is_exact` says that the original list has a literal `~`. In that case,
-/// nothing inside free text counts as a separator.
+/// is already decoded. If the original list had a literal `~` (`has_literal_tilde`), nothing inside
+/// free text counts as a separator.
 fn separators(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
     let mut holds = holds_text(text);

@@ -337,7 +337,7 @@ const QUESTION_MARKS: &[&str] = &["%3F", "%3f", "%253F", "%253f", "？", "%EF%BC
 /// `=`, percent-encoded once or twice, or full-width.
 const EQUALS: &[&str] = &["%3D", "%3d", "%253D", "%253d", "%EF%BC%9D"];
 
-/// Returns the offset and length of the earliest occurrence of any of `signs` in `text`.
+/// Returns the offset and length of the earliest occurrence of any of `needles` in `text`.
 fn first(text: &str, signs: &[&str]) -> Option<(usize, usize)> {
     signs.iter().filter_map(|sign| Some((text.find(sign)?, sign.len()))).min()
 }

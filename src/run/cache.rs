@@ -38,7 +38,7 @@ pub(crate) struct Cache {
 }
 
 impl Cache {
-    /// Creates an empty cache for a run in which the nodes `keepers` keep vector clocks.
+    /// Creates an empty cache. `vector_clock_nodes` are the nodes that keep a vector clock.
     pub(crate) fn new(keepers: Vec<NodeId>) -> Cache {
         Cache {
             keepers,

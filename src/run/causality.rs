@@ -114,7 +114,7 @@ impl Trace {
     }
 
     /// Returns, for each event, whether it is in the causal past of `event`. The search goes back
-    /// only to event `least`, so the result is incomplete for earlier events.
+    /// only to event `earliest`, so the result is incomplete before that event.
     fn past_mask(&self, event: u32, least: u32) -> Vec<bool> {
         let event = event.min(self.last());
         let mut known = vec![false; self.records.len()];

@@ -1,6 +1,6 @@
-//! Cuts of a run, and whether they are consistent. A cut picks one point in each node's history,
-//! called that node's frontier. The node's events up to the frontier are inside the cut, and its
-//! later events are outside. A message can cross the cut in two ways:
+//! Defines cuts of a run, and checks whether they are consistent. A cut picks one point in each
+//! node's history, called that node's frontier. The node's events up to the frontier are inside the
+//! cut, and its later events are outside. A message can cross the cut in two ways:
 //!
 //! | A message is sent | It is received | Result |
 //! |---|---|---|

@@ -47,8 +47,8 @@ thread_local! {
     static BUDGET: Cell<Budget> = const { Cell::new(Budget::Unlimited) };
 }
 
-/// Runs a long computation in slices. Each call of `go_on` processes about `rows` rows (or similar
-/// units) and returns whether the computation is finished.
+/// Runs a long computation in slices. Each call of `do_slice` processes about `rows` rows (or
+/// similar units) and returns whether the computation is finished.
 ///
 /// Returns true once the computation is finished, and false if the budget ran out first. After
 /// false, the caller may return any value, because `retry_until_complete` discards that value and
@@ -96,7 +96,7 @@ pub struct Deriving {
 pub(crate) type SharedProgress = Rc<Cell<f64>>;
 
 impl Deriving {
-    /// Wraps `run`, which has not started yet and reports its progress through `share`.
+    /// Wraps `run`, which has not started yet and reports its progress through `progress`.
     pub(crate) fn new(
         run: impl Future<Output = Trace> + 'static,
         share: SharedProgress,
@@ -104,7 +104,7 @@ impl Deriving {
         Deriving { run: Box::pin(run), share }
     }
 
-    /// Advances the run to its next yield point, and further while `is_time` returns true. Returns
+    /// Advances the run to its next yield point, and further while `has_time` returns true. Returns
     /// the trace once the run is complete, and must not be called after that.
     pub fn advance(&mut self, mut is_time: impl FnMut() -> bool) -> Option<Trace> {
         let mut context = Context::from_waker(Waker::noop());

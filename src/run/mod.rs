@@ -1,6 +1,6 @@
-//! Everything about a run, which is one simulated execution of a pattern. The recorder simulates
-//! the run that a link (the lab's URL) describes, and produces a [`Trace`]. The other modules
-//! define traces and answer queries about them.
+//! Records runs and answers queries about them. A run is one simulated execution of a pattern,
+//! described by a link (the lab's URL). The recorder simulates the run and produces a [`Trace`].
+//! The other modules define and query traces.
 
 mod cache;
 mod causality;

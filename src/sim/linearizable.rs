@@ -95,7 +95,7 @@ fn is_valid_sequential<M: Model>(model: &M, history: &History<M>) -> bool {
 }
 
 /// Whether the `kept` operations are linearizable, given that every other operation may have taken
-/// effect at any time or never. Returns `None` if the step budget `left` runs out.
+/// effect at any time or never. Returns `None` if `steps_left` runs out.
 fn is_linearizable<M: Model>(
     model: &M,
     history: &History<M>,
@@ -230,10 +230,10 @@ impl<M: Model> Search<'_, M> {
     }
 }
 
-/// Finds the smallest set of operations that is not linearizable, within `left` steps. First
-/// removes operations one at a time to get a minimal set. Then tries all smaller sets, in order of
-/// increasing size. Gives up at the first size for which there are more than `AFFORDABLE` sets to
-/// try.
+/// Finds the smallest set of operations that is not linearizable, in at most `steps_left` steps.
+/// First removes operations one at a time to get a minimal set. Then tries all smaller sets, in
+/// order of increasing size. Gives up at the first size for which there are more than `AFFORDABLE`
+/// sets to try.
 fn minimize<M: Model>(model: &M, history: &History<M>, mut left: u32) -> Vec<usize> {
     let mut broken =
         |kept: &[bool]| is_linearizable(model, history, kept, &mut left) == Some(false);

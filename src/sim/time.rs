@@ -243,14 +243,14 @@ impl Clock {
         LocalTime(self.local(now).0.saturating_sub(self.offset_us))
     }
 
-    /// Returns the true time at which the monotonic clock reaches `ran`, or `now` if it already
-    /// has.
+    /// Returns the true time at which the monotonic clock reaches `monotonic`, or `now` if it
+    /// already has.
     pub fn passes(&self, ran: LocalTime, now: Time) -> Time {
         self.reaches(LocalTime(ran.0.saturating_add(self.offset_us)), now)
     }
 
-    /// Returns the true time at which the monotonic clock reaches `ran`, which may be in the past.
-    /// The result is never earlier than the time at which the clock was last set.
+    /// Returns the true time at which the monotonic clock reaches `monotonic`, which may be in the
+    /// past. The result is never earlier than the time at which the clock was last set.
     pub fn when(&self, ran: LocalTime) -> Time {
         self.passes(ran, self.since)
     }

@@ -231,9 +231,9 @@ impl<P: Protocol> World<P> {
         self.slot(id).status == Status::Up
     }
 
-    /// Partitions the `members` that are up into connected components. `near` returns a member's
-    /// neighbors. Two neighbors are connected only if the network link between them works in both
-    /// directions.
+    /// Partitions the `members` that are up into connected components. `neighbors` returns a
+    /// member's neighbors. Two neighbors are connected only if the network link between them works
+    /// in both directions.
     pub fn groups(
         &self,
         members: impl Iterator<Item = NodeId>,

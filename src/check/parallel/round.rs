@@ -71,7 +71,7 @@ impl Round {
         self.queues = (0..workers).map(|at| Queue(Mutex::new(start(at)..start(at + 1)))).collect();
     }
 
-    /// Expands states as worker number `own`, until none is left.
+    /// Expands states as worker number `worker_index`, until none is left.
     pub(super) fn work(&self, worker: &mut dyn AnyWorker, own: usize, batch: &mut Batch) {
         worker.begin_round(&self.tree, batch);
         loop {
@@ -89,8 +89,8 @@ impl Round {
         }
     }
 
-    /// Moves the later half of the longest queue to the empty queue `own`. Returns false if all
-    /// queues are empty.
+    /// Moves the later half of the longest queue to the empty queue of worker `worker_index`.
+    /// Returns false if all queues are empty.
     fn steal(&self, own: usize) -> bool {
         let lengths = (0..self.queues.len()).map(|worker| (self.queue(worker).len(), worker));
         let Some((1.., victim)) = lengths.max() else { return false };

@@ -1,7 +1,9 @@
 //! Defines the three chapters of the sharding story, in which shopping carts are spread over N
-//! nodes. In the first, a cart's hash mod N picks its node, so most carts cannot be found after a
-//! node joins. In the second, a hash ring lets a node join with only a few carts moving. The third
-//! shows a hot key: one cart that gets a large share of the requests.
+//! nodes.
+//!
+//! The first chapter picks a cart's node by its hash mod N. Most carts then cannot be found after a
+//! node joins. The second uses a hash ring, so a join moves only a few carts. The third shows a hot
+//! key: one cart that gets a large share of the requests.
 
 use super::scene::{CACHE, COMPARE_POINTS, EVEN, MISPLACED, NO_MOVE, SHOW_ANSWER, TRACE_KEY};
 use crate::draw::Color;

@@ -61,7 +61,7 @@ pub(super) fn theory(store: &Sharding) -> Vec<Theory> {
         return Vec::new();
     }
     let [n, v, k] = [settings.nodes, settings.vnodes, settings.carts].map(f64::from);
-    // `arcs` is the variance of a node's share of the hashes, relative to the fair share.
+    // `arc_variance` is the variance of a node's share of the hashes, relative to the fair share.
     let (moved, formula, arcs) = match settings.placement {
         Placement::Ring => (1.0 / (n + 1.0), "1 / (N + 1)", (n - 1.0) / (n * v + 1.0)),
         Placement::Mod => (n / (n + 1.0), "N / (N + 1)", 0.0),
@@ -80,7 +80,7 @@ pub(super) fn theory(store: &Sharding) -> Vec<Theory> {
         let own = (0..views).filter(is_hot).count() as f64 / f64::from(views);
         all.push(Theory {
             metric: "hot_node_percent",
-            // Any other cart is on the hot cart's node with probability (1 + arcs) / N.
+            // Any other cart is on the hot cart's node with probability (1 + `arc_variance`) / N.
             mean: 100.0 * (own + (1.0 - own) * (1.0 + arcs) / n),
             source: "the hot cart's own share, plus about 1 / N of the rest",
         });

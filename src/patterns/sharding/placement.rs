@@ -1,6 +1,6 @@
-//! Defines the map that assigns each cart to a node. The map uses either the cart's hash modulo the
-//! number of nodes, or consistent hashing with virtual nodes (several points on the hash ring for
-//! each node).
+//! Defines the map that assigns each cart to a node. There are two placements: the cart's hash
+//! modulo the number of nodes, and consistent hashing. With consistent hashing, each node has
+//! several points on a hash ring, called virtual nodes.
 
 use super::settings::{Hashes, Placement, Settings};
 use crate::patterns::kit::names;

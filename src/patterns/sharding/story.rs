@@ -1,6 +1,8 @@
-//! Defines the default script, which is the list of commands and faults that a run schedules by
-//! itself. Also defines the story parts, which are captions that appear when certain events occur.
-//! They narrate runs outside the prepared chapters, which have their own text.
+//! Defines the default script and the story parts.
+//!
+//! The script lists the commands and faults that a run schedules by itself. A story part is a
+//! caption that appears when a certain event occurs. The prepared chapters have their own text, so
+//! these parts narrate only other runs.
 
 use super::Sharding;
 use super::message::{Change, Command, Message, Note, Origin, carts};

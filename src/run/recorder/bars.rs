@@ -16,9 +16,9 @@ pub(super) struct Bars {
 }
 
 impl Bars {
-    /// Updates the intervals of `node` after event `at`, which happened at `time`. `now` is the
-    /// list of states that the node is in after that event. Opens an interval for each new state,
-    /// and closes the intervals of states that have ended.
+    /// Updates the intervals of `node` after event `at`, which happened at `time`. `states` lists
+    /// the states that the node is in after that event. Opens an interval for each new state, and
+    /// closes the intervals of states that have ended.
     pub(super) fn update(&mut self, now: Vec<Lasting>, node: NodeId, (at, time): (u32, Time)) {
         if now.is_empty() && !self.open.contains_key(&node) {
             return;

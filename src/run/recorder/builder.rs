@@ -264,9 +264,9 @@ impl TraceBuilder {
 
 /// Returns, for each node, the first event at which the story needs that node.
 ///
-/// The result is event 0 if `later` is false for the node. Otherwise it is the first event after
-/// the start that involves the node: the event happens at the node or sends it a message. If there
-/// is no such event, the result is `u32::MAX`.
+/// The result is event 0 if `joins_later` is false for the node. Otherwise it is the first event
+/// after the start that involves the node: the event happens at the node or sends it a message. If
+/// there is no such event, the result is `u32::MAX`.
 fn entrances(later: &[bool], records: &[Record], letters: &[Message]) -> Vec<u32> {
     let mut all: Vec<u32> = later.iter().map(|later| if *later { u32::MAX } else { 0 }).collect();
     let steps = (0..).zip(records).skip(1).filter_map(|(at, record)| Some((record.node?, at)));

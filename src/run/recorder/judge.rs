@@ -21,7 +21,7 @@ pub(super) struct Judge<'l, L: Lesson> {
 }
 
 impl<'l, L: Lesson> Judge<'l, L> {
-    /// Creates a judge with the initial verdict of every property.
+    /// Creates a monitor with the initial verdict of every property.
     pub(super) fn new(lesson: &'l L) -> Self {
         let properties = lesson.properties();
         let verdicts = properties.iter().map(|property| unjudged(lesson, property)).collect();

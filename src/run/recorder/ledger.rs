@@ -23,7 +23,7 @@ pub(super) struct Ledger {
 }
 
 impl Ledger {
-    /// Resets the ledger for another run.
+    /// Resets the counter for another run.
     pub(super) fn clear(&mut self) {
         self.costs = Costs::default();
         self.times.clear();
@@ -69,7 +69,7 @@ impl Ledger {
         }
     }
 
-    /// Returns the number of message deliveries on the causal chain from event `asked` to `step`.
+    /// Returns the number of message deliveries on the causal chain from event `started` to `step`.
     fn hops(&self, step: &StepSummary<'_>, asked: u32) -> u64 {
         let mut hops = u64::from(step.arrived());
         let mut cause = step.cause;

@@ -51,7 +51,8 @@ pub fn measure_each<L: Lesson>(
     }
 }
 
-/// Runs that differ only in their seed. They share their setup and reuse their allocations.
+/// A simulator for runs that differ only in their seed. The runs share their setup and reuse their
+/// allocations.
 struct Series<'l, L: Lesson> {
     lesson: &'l L,
     /// The cluster before its first event.

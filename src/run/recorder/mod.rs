@@ -132,8 +132,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         }
     }
 
-    /// Records one step. This is async because describing, narrating and judging it may each be
-    /// slow.
+    /// Records one step. This is async because describing the step, narrating it and checking
+    /// properties may each be slow.
     async fn write(&mut self, step: Step<L>, simulation: &mut Simulation<'_, L>) {
         let world = simulation.world();
         let moment =

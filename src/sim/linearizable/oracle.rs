@@ -65,8 +65,8 @@ where
 }
 
 /// Returns a copy of `history` with relaxed operations. The operations in `set` stay unchanged,
-/// except for the one with index `one`. Every other operation loses its timing and its response, so
-/// it may take effect at any time or never.
+/// except for the one with index `removed`. Every other operation loses its timing and its
+/// response, so it may take effect at any time or never.
 fn only<C: Clone, A: Clone>(
     history: &[Operation<C, A>],
     set: &[usize],

@@ -53,7 +53,7 @@ impl<M: Eq> Hash for Letter<M> {
     }
 }
 
-/// Adds one copy of `letter` to the multiset `mail`.
+/// Adds one copy of `packet` to the multiset `mail`.
 pub fn add<L: Ord>(mail: &mut SortedMap<L, u8>, letter: L) {
     let count = mail.entry(letter).or_insert(0);
     *count = count.saturating_add(1);

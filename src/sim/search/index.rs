@@ -5,8 +5,8 @@
 //! of its parts, so it takes only a few bytes to store, hash and compare.
 //!
 //! For example, a state with two nodes is stored as five ids, such as `[17, 4, 230, 51, 9]`. The
-//! first two are for the nodes. The other three are for the history (the record that properties
-//! read), the messages in flight (mail), and the counts of commands and faults used so far (spent).
+//! first two are for the nodes. The third is for the history that properties read, and the fourth
+//! for the messages in flight. The last is for the counts of commands and faults used so far.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -225,9 +225,9 @@ impl<T: Eq + Hash> Interner<T> {
         Interner { index: Index::default(), by_address: Index::default(), all: Vec::new() }
     }
 
-    /// Returns the id of `item`, and assigns one if the value is new. `was` is the id that this
-    /// part had in the previous state. Usually the part is unchanged, so a pointer comparison with
-    /// that entry is enough.
+    /// Returns the id of `item`, and assigns one if the value is new. `previous` is the id that
+    /// this part had in the previous state. Usually the part is unchanged, so a pointer comparison
+    /// with that entry is enough.
     pub(super) fn intern(&mut self, item: &Rc<T>, was: Option<u32>) -> u32 {
         let all = &self.all;
         let is_match = |number: u32| Rc::ptr_eq(&all[number as usize], item);

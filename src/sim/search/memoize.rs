@@ -3,9 +3,9 @@
 //! A state space is large because a few distinct steps interleave in many orders. So each step is
 //! computed only once, and afterward looked up.
 //!
-//! A state consists of parts: each node's state (slot), the history that properties read, the
-//! messages in flight (mail) and the remaining state (rest). Each distinct part has an id. The
-//! cache has one table for each kind of part:
+//! A state consists of parts, and each distinct part has an id. A *slot* is one node's state. The
+//! *history* is the record that properties read. The *mail* is the messages in flight, and the
+//! *rest* is all remaining state. The cache has one table for each kind of part:
 //!
 //! - The slot table maps a slot and a move to every possible outcome of that move. An outcome is
 //!   the node's next slot and its effects.
@@ -63,7 +63,7 @@ pub(in crate::sim) fn compute_successors<S: Local>(
     })
 }
 
-/// Calls `one` for every sequence of rolls and collects the results.
+/// Calls `run` for every sequence of rolls and collects the results.
 fn for_all_rolls<T>(mut one: impl FnMut(&mut Random) -> T) -> Vec<T> {
     let mut random = Random::Exhaustive(Odometer::default());
     let mut all = Vec::new();

@@ -74,7 +74,8 @@ impl<S: Space> Parts<S> {
         self.first.slots().len() + 3
     }
 
-    /// Interns `state` and returns its key. `was` is the key of its predecessor, used as a hint.
+    /// Interns `state` and returns its key. `previous` is the key of its predecessor, used as a
+    /// hint.
     pub(super) fn intern(&mut self, state: &State<S>, was: Option<&[u32]>) -> Vec<u32> {
         debug_assert!(state.world.cuts() == self.first.cuts(), "links are never cut");
         let at = |place: usize| was.map(|was| was[place]);

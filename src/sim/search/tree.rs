@@ -1,5 +1,5 @@
-//! The tree of visited states that the threads of a parallel search share, and the merge that adds
-//! their results to it.
+//! Defines the tree of visited states that the threads of a parallel search share. A merge step
+//! adds the threads' results to this tree.
 //!
 //! The result of the search must not depend on which thread expanded which state. To ensure this,
 //! the search proceeds in rounds. In a round, each [`Worker`](super::worker::Worker) expands some

@@ -1,4 +1,4 @@
-//! Draws a sketch of the choice that a leader faces when it is cut off from its followers: stay
+//! Draws a sketch of the CAP trade-off: a leader that is cut off from its followers can stay
 //! available or stay consistent. The sketch replaces the scene's detail panel (the inset).
 
 use super::figures;

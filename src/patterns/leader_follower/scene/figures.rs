@@ -19,7 +19,7 @@ pub(super) fn color(address: &Address) -> Color {
     }
 }
 
-/// Returns the longest name of `address` that is at most `room` wide.
+/// Returns the longest name of `address` that fits in `max_width`.
 pub(super) fn label(address: &Address, room: f64) -> String {
     let wordings = [&address.to_string(), address.street(), "Other"];
     text::first_fitting(&wordings, MIN_SIZE, room).to_string()

@@ -94,8 +94,8 @@ fn color(node: NodeId) -> Color {
     [Id(0), Id(1), Id(2), Id(4), Id(3), Request, Warn, Ink][usize::from(node.0 - FIRST_SHARD)]
 }
 
-/// Returns a label with the first of `wordings` that is at most `room` wide. If none fits, the
-/// label is empty.
+/// Returns a label with the first of `wordings` that fits in `max_width`. If none fits, the label
+/// is empty.
 fn fitted<S: AsRef<str>>(center: Point, wordings: &[S], room: f64, color: Color) -> Shape {
     let words = text::first_fitting(wordings, MIN_SIZE, room);
     let words = if text::width(words, MIN_SIZE) <= room { words } else { "" };

@@ -1,5 +1,5 @@
-//! Caches the work of symmetry reduction, which recognizes states that differ only in the names of
-//! interchangeable nodes.
+//! Caches the work of symmetry reduction. That reduction recognizes states that differ only in the
+//! names of interchangeable nodes.
 //!
 //! A state consists of parts, such as one node's state or the messages in flight. Two things are
 //! cached for each distinct part. One is its profile: the information that the part holds about

@@ -1,5 +1,5 @@
-//! Draws a message in a scene as a capsule, which is a rounded shape with a label. This file also
-//! places each capsule on its track, the path from the sender to the receiver.
+//! Draws the messages of a scene. Each message is a capsule: a rounded shape with a label. This
+//! file also places each capsule on its track, which is the path from the sender to the receiver.
 
 use super::color::Color;
 use super::geometry::{Anchor, Point, Rect};
@@ -66,7 +66,7 @@ pub struct Cargo {
 }
 
 impl Cargo {
-    /// Creates cargo with a full and a short label.
+    /// Creates content with a full and a short label.
     pub fn new(label: impl Into<String>, short: impl Into<String>) -> Cargo {
         Cargo { label: label.into(), short: short.into(), ..Cargo::default() }
     }

@@ -1,6 +1,6 @@
-//! Checks the layout of a scene (a pattern's picture of one moment), for use in tests.
+//! Checks the layout of a scene, for use in tests. A scene is a pattern's picture of one moment.
 //!
-//! It reports overlaps, clipping, text that is too small, and message paths (tracks) that are too
+//! The check reports overlaps, clipping, text that is too small, and message tracks that are too
 //! short.
 
 use super::capsule::{Capsule, Form};

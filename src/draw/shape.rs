@@ -193,7 +193,7 @@ impl Shape {
         self.with_text(|text| text.counts = true)
     }
 
-    /// Shrinks a text until it is at most `room` wide, but not below [`text::MIN_SIZE`].
+    /// Shrinks a text until it is at most `max_width` wide, but not below [`text::MIN_SIZE`].
     pub fn fit(self, room: f64) -> Shape {
         self.with_text(|text| {
             let fitting = (text.size * room / text.bounds().width.max(1.0)).floor();

@@ -25,16 +25,16 @@ pub fn width(text: &str, size: f64) -> f64 {
     f64::from(text.chars().map(advance).sum::<u32>()) * size / 100.0
 }
 
-/// Returns the first of `wordings` that is at most `room` wide at font size `size`, or the last one
-/// if none is.
+/// Returns the first of `wordings` that is at most `max_width` wide at font size `size`, or the
+/// last one if none is.
 pub fn first_fitting<S: AsRef<str>>(wordings: &[S], size: f64, room: f64) -> &str {
     let mut all = wordings.iter().map(AsRef::as_ref);
     let shortest = all.clone().next_back().unwrap_or_default();
     all.find(|text| width(text, size) <= room).unwrap_or(shortest)
 }
 
-/// Breaks `text` into lines that are at most `room` wide, at spaces and at every `\n`. A word that
-/// is wider than `room` gets a line of its own.
+/// Breaks `text` into lines that are at most `max_width` wide, at spaces and at every `\n`. A word
+/// that is wider than that gets a line of its own.
 pub fn wrap(text: &str, size: f64, room: f64) -> Vec<String> {
     let mut lines = Vec::new();
     for paragraph in text.split('\n') {

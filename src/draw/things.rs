@@ -70,7 +70,7 @@ pub enum Tail {
     Down,
 }
 
-/// Returns a speech bubble as wide as `slot` and as high as its wrapped `words` need. The tail
+/// Returns a speech bubble as wide as `slot` and as high as its wrapped `label` needs. The tail
 /// reaches 10 units beyond the slot.
 pub fn bubble(key: &str, slot: Rect, words: &str, color: Color, tail: Tail) -> Item {
     const SIZE: f64 = 14.0;
@@ -132,8 +132,8 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
         .child(status_light(frame.at(frame.width, TITLE_HEIGHT / 2.0), free, status))
 }
 
-/// Returns the status indicator at the right end of a title bar. It takes at most `room` units to
-/// the left of `end`.
+/// Returns the status indicator at the right end of a title bar. It takes at most `max_width` units
+/// to the left of `end`.
 fn status_light(end: Point, room: f64, status: Status) -> Item {
     let frame = |width: f64| Rect::new(end.x - width, end.y - 11.0, width, 22.0);
     let Some((word, color, sign)) = outage(status) else {

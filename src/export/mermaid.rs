@@ -1,7 +1,7 @@
 //! Exports a run as a Mermaid sequence diagram, for wikis and pull requests.
 //!
-//! Messages become arrows, each drawn when its message arrives. Other events become notes, and so
-//! do announcements, which are what a node reports during an event. This sample shows a delivered
+//! Each message becomes an arrow, which is drawn when the message arrives. Other events become
+//! notes. So does anything that a node announces during an event. This sample shows a delivered
 //! message, a lost message and a crash:
 //!
 //! ```text

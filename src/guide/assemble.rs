@@ -107,7 +107,7 @@ const fn parse_rank(heading: &str) -> u32 {
     panic!("a heading in a pattern's which.txt must be `# rank N`")
 }
 
-/// Builds the sentence below the home page's headline, for `count` patterns.
+/// Builds the tagline below the home page's headline, for `count` patterns.
 const fn promise(count: usize) -> Pieces {
     const NUMBERS: [&str; 13] = [
         "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",

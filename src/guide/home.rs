@@ -100,7 +100,7 @@ pub fn picture(_entry: &Entry, trace: &Trace) -> Markup {
 
 /// Returns the home page.
 ///
-/// Both callbacks take a pattern's name. `standing` returns the reader's progress in that pattern,
+/// Both callbacks take a pattern's name. `progress` returns the reader's progress in that pattern,
 /// and `picture` returns the markup of the pattern's poster. `picture` is also called with
 /// [`LIVE`], and must then return the live scene.
 pub fn home(

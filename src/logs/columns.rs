@@ -81,8 +81,7 @@ impl Columns {
         self.meanings.iter().position(|it| *it == meaning)
     }
 
-    /// Gives `meaning` to the column with index `place`, if any, and takes it from all other
-    /// columns.
+    /// Gives `meaning` to the column at `index`, if any, and takes it from all other columns.
     pub fn choose(&mut self, meaning: Meaning, place: Option<usize>) {
         for (at, it) in self.meanings.iter_mut().enumerate() {
             if Some(at) == place {

@@ -1,5 +1,5 @@
-//! Defines `Draft`, an intermediate result of importing a log. It holds the events of one execution
-//! (a run of the logged system), which have been parsed but not yet ordered.
+//! Defines `Draft`, an intermediate result of importing a log. A draft holds events that are parsed
+//! but not yet ordered. They all belong to one execution, which is a run of the logged system.
 //!
 //! This file also merges the drafts of several files.
 

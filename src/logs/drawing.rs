@@ -30,7 +30,7 @@ pub(super) struct Drawing<'e> {
 }
 
 impl Drawing<'_> {
-    /// Returns the contents of the trace, and the details of each of its records. `places` lists
+    /// Returns the contents of the trace, and the details of each of its records. `ordered` lists
     /// the entry indexes in the order in which they become records.
     ///
     /// `numbers` is given for a log that this lab exported, and holds each entry's original event
@@ -48,8 +48,9 @@ impl Drawing<'_> {
         let start = self.times.and_then(|ns| ns.iter().min().copied()).unwrap_or(0);
         let mut records = vec![blank("The log begins.", RecordKind::Start)];
         let mut details = vec![Told::default()];
-        // These variables hold record numbers. `of` has the record of each entry. `last` has the
-        // latest record at each host. `last_global` is the latest record that belongs to no host.
+        // These variables hold record numbers. `record_of` has the record of each entry. `last` has
+        // the latest record at each host. `last_global` is the latest record that belongs to no
+        // host.
         let mut of: Vec<u32> = vec![0; self.entries.len()];
         let mut last: Vec<u32> = vec![0; self.hosts.count];
         let mut last_global = 0;
@@ -124,7 +125,7 @@ impl Drawing<'_> {
         Some(clock.iter().map(|(host, count)| (NodeId(*host as u16), *count)).collect())
     }
 
-    /// Links the records according to the edges. `of` maps each entry to its record.
+    /// Links the records according to the edges. `record_of` maps each entry to its record.
     ///
     /// Returns the messages and the extra causal edges. A record holds only one `cause`, so each
     /// further edge into it is returned as (record, earlier record).

@@ -1,5 +1,5 @@
-//! Builds an `Execution`, one run of the logged system, from the parsed entries of a log (a
-//! `Draft`).
+//! Builds an `Execution` from the parsed entries of a log. An execution is one run of the logged
+//! system.
 //!
 //! This module parses the entries' timestamps, finds the causal arrows between the entries, and
 //! puts the entries in order.

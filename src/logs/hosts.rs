@@ -9,7 +9,7 @@ use crate::sim::sorted::{sort_by, sort_by_key};
 pub(super) struct Hosts {
     /// The index of each host's first entry, sorted by host name.
     named: Vec<u32>,
-    /// The number of each host, in the same order as `named`.
+    /// The number of each host, in the same order as `first_entries`.
     numbers: Vec<u32>,
     /// The host number of each entry.
     pub(super) of: Vec<u32>,

@@ -1,6 +1,5 @@
-//! Decides where the host names of a log come from, once the log has been parsed into a table. They
-//! come either from one of its columns or from the name of its file. Each host name becomes a lane
-//! in the diagram.
+//! Chooses the host column of a log that has been parsed into a table. If no column is suitable,
+//! the file's name serves as the host. Each host becomes a lane in the diagram.
 
 use super::columns::{Meaning, SENDERS, leaf, rank};
 use super::entry::{is_blank, short};

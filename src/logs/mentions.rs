@@ -1,6 +1,6 @@
-//! Extracts what a log event says about a message, which is called a mention. A mention says
-//! whether the event sends or receives the message, which host is at the other end, and what kind
-//! of message it is. `messages.rs` pairs the mentions into the diagram's arrows.
+//! Extracts mentions from a log's events. A mention is what one event says about a message: whether
+//! it is sent or received, which host is at the other end, and what kind of message it is.
+//! `messages.rs` pairs the mentions into the diagram's arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
 use super::entry::Entry;

@@ -1,6 +1,8 @@
-//! Sorts a log's events so that every cause comes before its effects (a topological sort, with
-//! Kahn's algorithm). Concurrent events are ordered by their timestamps. Without timestamps, they
-//! are ordered by depth: the length of the longest causal chain that leads to an event.
+//! Sorts a log's events so that every cause comes before its effects. This is a topological sort
+//! with Kahn's algorithm.
+//!
+//! Concurrent events are ordered by their timestamps. Without timestamps, they are ordered by
+//! depth, which is the length of the longest causal chain that leads to an event.
 
 use super::clocks::Edge;
 use super::entry::Entry;
@@ -67,7 +69,7 @@ struct Sorter<'k> {
     is_done: Vec<bool>,
     done: Vec<u32>,
     /// For each lane, the position of its first entry that has not been emitted. Updated by
-    /// `stuck`.
+    /// `blocked_entry`.
     heads: Vec<usize>,
 }
 

@@ -1,5 +1,5 @@
-//! Some logs write a vector clock as a list without host names, such as `[1, 0]`. This module works
-//! out which host each position in the list belongs to.
+//! Works out which host each position of a list clock belongs to. A list clock is a vector clock
+//! that is written without host names, such as `[1, 0]`.
 
 use super::entry::{Entry, short};
 use super::hosts::Hosts;

@@ -39,8 +39,8 @@ pub(super) struct Table {
     pub(super) rows: Vec<Row>,
     /// Number of records beyond [`ROWS_MAX`].
     pub(super) omitted: usize,
-    /// The index of the host column, if the format or `lanes::settle` has fixed it. Otherwise the
-    /// host column is inferred.
+    /// The index of the host column, if the format or `host_column::choose` has fixed it. Otherwise
+    /// the host column is inferred.
     pub(super) host: Option<usize>,
     /// Whether all rows share one list of columns, as in CSV.
     pub(super) has_header: bool,

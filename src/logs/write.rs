@@ -1,6 +1,6 @@
-//! Exports one run of a logged system (an `Execution`) as JSON, as CSV or as a log for the viewer
-//! ShiViz. For CSV and ShiViz, the vector clocks are recomputed, because other tools require clocks
-//! that count from 1.
+//! Exports an imported log as JSON, as CSV or for the log viewer ShiViz. An export holds one
+//! `Execution`, which is one run of the logged system. For CSV and ShiViz, the vector clocks are
+//! recomputed, because other tools require clocks that count from 1.
 
 use super::{Execution, FIELDS_MAX, Told};
 use crate::export::csv::{BOM, escape};

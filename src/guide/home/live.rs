@@ -1,9 +1,10 @@
-//! The live scene of the home page: an animation of a bank transfer. It stops midway and waits for
-//! the reader to crash the transfer's coordinator with a click.
+//! Renders the live scene of the home page, which is an animation of a bank transfer. The animation
+//! stops midway, and waits for a click that crashes the coordinator.
 //!
-//! The scene is the first chapter of the two-phase commit story, rendered as two CSS animations
-//! (flipbooks). One shows the run up to the crash, and the other shows the crash. An HTML `details`
-//! element switches between them, so the click needs neither the engine nor JavaScript.
+//! The scene is the first chapter of the two-phase commit story. It is rendered as two flipbooks,
+//! which are CSS animations. One shows the run up to the crash, and the other shows the crash. An
+//! HTML `details` element switches between them, so the click needs neither the engine nor
+//! JavaScript.
 
 use super::flipbook::Flipbook;
 use crate::draw::{Rect, Room, Scene};

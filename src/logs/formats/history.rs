@@ -1,7 +1,9 @@
 //! Reads the operation histories of the testing tools Jepsen, Maelstrom and Porcupine. Each process
-//! in a history gets its own lane in the diagram. A history is either in EDN (Clojure's data
-//! format), as in `history.edn`, or in plain text, as in `jepsen.log` and `history.txt`. Both lines
-//! below say that process 0 invokes a write of the value 3, first in EDN and then in plain text:
+//! in a history gets its own lane in the diagram.
+//!
+//! A history has one of two formats. `history.edn` uses EDN, which is Clojure's data format.
+//! `jepsen.log` and `history.txt` use plain text. Both lines below say that process 0 invokes a
+//! write of the value 3, first in EDN and then in plain text:
 //!
 //! ```text
 //! {:process 0, :type :invoke, :f :write, :value 3}

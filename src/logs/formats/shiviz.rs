@@ -1,7 +1,8 @@
 //! Reads logs with vector clocks, in the standard layouts of the log viewer ShiViz and the logging
-//! library GoVector. The user does not have to enter a regular expression for these layouts. Here
-//! is the same event in each of the three layouts. Its host is `a`, its clock is `{"a":1}`, and its
-//! text is "sends vote".
+//! library GoVector. These layouts need no regular expression from the user.
+//!
+//! Here is the same event in each of the three layouts. Its host is `a`, its clock is `{"a":1}`,
+//! and its text is "sends vote".
 //!
 //! ```text
 //! text first:    sends vote
@@ -167,10 +168,10 @@ impl Part<'_> {
         self.lines.get(at)?.clock.is_none().then_some(at)
     }
 
-    /// Returns the layout: `given` if it is set, and otherwise a detected one. Detection checks for
-    /// text above the first clock line and below the last one. That can be inconclusive, for
-    /// example if the log starts with a title. The layout with more `evidence` then wins, and a
-    /// note reports the guess.
+    /// Returns `given` if it is set, and otherwise detects the layout. Detection checks for text
+    /// above the first clock line and below the last one. That can be inconclusive, for example if
+    /// the log starts with a title. The layout with the higher `layout_score` then wins, and a note
+    /// reports the guess.
     fn layout(&self, given: Option<Layout>, notes: &mut Notes) -> Layout {
         let has_text = |at: Option<usize>, layout| {
             let text = at.and_then(|at| self.text_of(at, layout));

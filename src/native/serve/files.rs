@@ -165,8 +165,8 @@ fn gzip(plain: &[u8]) -> io::Result<Bytes> {
     encoder.finish().map(Bytes::from)
 }
 
-/// Returns the smallest body that the request headers `asked` accept. Sets the matching encoding
-/// and length in the response `headers`.
+/// Returns the smallest body that `request_headers` accept. Sets the matching encoding and length
+/// in the response `headers`.
 fn encode(content: &Content, asked: &HeaderMap, headers: &mut HeaderMap) -> Bytes {
     let offers = [("br", &content.brotli), ("gzip", &content.gzip)];
     let offers = offers.into_iter().filter_map(|(coding, body)| Some((coding, body.as_ref()?)));

@@ -1,9 +1,9 @@
 //! A time-series chart that shares its x-axis with the space-time diagram above it. It has a curve
 //! for each data series (`Line`), horizontal lines for thresholds (`Level`), and shaded intervals.
 //!
-//! Below the plot area are rows of small marks that show events: one row per curve, or a single
-//! shared row if there are many curves. The playhead is a vertical line at the current event. An
-//! overlay, called the veil, covers the time after the playhead.
+//! Below the plot area are rows of small marks that show events. Each curve has its own row, but
+//! many curves share a single one. The playhead is a vertical line at the current event. An overlay
+//! covers the time after the playhead.
 //!
 //! The grid lines and labels of both axes are drawn in this file, by `Frame::axes`. `y_axis.rs`
 //! only converts between values and y-coordinates.
@@ -262,9 +262,8 @@ impl Frame<'_> {
         path.to(last.x, self.rise.floor).closed()
     }
 
-    /// Draws the veil, an overlay on the time after the playhead. The veil is opaque over the part
-    /// of the run that is not revealed yet. While the story asks a question, the whole veil is
-    /// opaque.
+    /// Draws the overlay that covers the time after the playhead. It is opaque over the part of the
+    /// run that is not revealed yet. While the story asks a question, all of it is opaque.
     fn veil(&self) -> Vec<Shape> {
         let left = self.now.max(self.scale.left) + 0.7;
         let known = match self.options.until.filter(|until| *until < self.trace.last()) {

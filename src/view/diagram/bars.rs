@@ -1,6 +1,6 @@
-//! Draws bars under a node's lane (its horizontal line) in the space-time diagram. A bar shows an
-//! interval in which the node is in some state, such as being in doubt about a transaction, or
-//! holding a lock or lease.
+//! Draws the bars of the space-time diagram. A bar shows an interval in which a node is in some
+//! state, such as being in doubt about a transaction, or holding a lock or lease. It lies under the
+//! node's lane, which is the node's horizontal line.
 //!
 //! An interval in which the node holds concurrent versions of a value is drawn as a fork instead:
 //! the lane branches into one line (strand) per version.

@@ -1,6 +1,6 @@
-//! Draws a second run (the "ghost") behind the current one in the space-time diagram, thin and
-//! gray. Only the ghost's differences are drawn: the events and messages that the current run does
-//! not have.
+//! Draws a second run, called the ghost, behind the current run in the space-time diagram. The
+//! ghost is thin and gray. It shows only the events and messages that the current run does not
+//! have.
 
 use super::fold;
 use super::layout::Plot;
@@ -138,8 +138,8 @@ fn marks(plot: &Plot<'_>, ghost: &Ghost) -> Stroke {
     stroke
 }
 
-/// Whether `trace` has a message that matches `letter`, a message of the run `other`: the same
-/// name, label and send time, and the same outcome at the same time.
+/// Whether `trace` has a message that matches `message`, which is from the run `other`. The two
+/// must have the same name, label and send time, and the same outcome at the same time.
 fn has_same_message(trace: &Trace, other: &Trace, letter: &Message) -> bool {
     let end = |of: &Trace, letter: &Message| match letter.ending {
         Ending::Arrived(event) => Some((of.record(event).time, None)),

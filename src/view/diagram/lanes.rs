@@ -1,5 +1,5 @@
-//! Draws the lanes (one horizontal line per node) and the axis of the space-time diagram. It also
-//! draws the intervals of node and network faults.
+//! Draws the axis and the lanes of the space-time diagram. A lane is a node's horizontal line. This
+//! file also draws the intervals of node and network faults.
 
 use super::Axis;
 use super::layout::{Plot, RAIL};

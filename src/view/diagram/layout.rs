@@ -1,6 +1,6 @@
-//! The layout of the space-time diagram. Computes the positions of events, messages and lanes (one
-//! horizontal line per node). Also determines how an item relates to the cursor (the current event)
-//! and to the selected event.
+//! Computes the positions of events, messages and lanes in the space-time diagram. A lane is a
+//! node's horizontal line. This file also determines how an item relates to the current event and
+//! to the selected event.
 //!
 //! The axis line at the top is called the rail. Events that belong to no node are drawn on it. The
 //! lanes follow below it, `gap` apart, and their names are in a gutter to the left of the plot.
@@ -60,7 +60,7 @@ pub struct Plot<'t> {
     pub now: f64,
     /// The last event that is drawn. Later events are hidden until the story reveals them.
     pub known: u32,
-    /// The x-coordinate of event `known`, or the plot's right edge if no event is hidden.
+    /// The x-coordinate of event `last_revealed`, or the plot's right edge if no event is hidden.
     pub edge: f64,
     /// The distance between lanes.
     pub gap: f64,

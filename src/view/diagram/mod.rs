@@ -1,12 +1,12 @@
 //! The space-time diagram: a lane per node, an arrow per message (Lamport 1978).
 //!
 //! A run can have ten thousand events, but the diagram must stay below [`ELEMENTS_MAX`] SVG
-//! elements. So the level of detail falls as more of a run becomes visible. First the descriptions
-//! and the chips (labels that show a node's new state) are dropped, and then individual arrows and
-//! events.
+//! elements. So the level of detail falls as more of a run becomes visible. First to go are the
+//! descriptions and the chips, which are labels that show a node's new state. Individual arrows and
+//! events go next.
 //!
-//! Every level still draws the current event and the playhead (the line that marks it). It also
-//! draws crashes, partitions, flags (labels for what a node announces) and violated properties.
+//! Every level still draws the current event and the playhead line that marks it. It also draws
+//! crashes, partitions, violated properties and flags, which are labels for what a node announces.
 
 mod arrow_labels;
 mod arrows;

@@ -106,7 +106,7 @@ pub fn words(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     shapes
 }
 
-/// Returns the path of the diagonal lines that hatch a rectangle. `low` is its bottom edge.
+/// Returns the path of the diagonal lines that hatch a rectangle.
 fn hatching(left: f64, right: f64, top: f64, low: f64) -> Stroke {
     let high = low - top;
     let count = (((right - left + high) / HATCH) as usize).min(400);

@@ -1,5 +1,5 @@
-//! The window of the space-time diagram, which is the visible part of its x-axis. This file zooms
-//! and pans the window, and maps x-coordinates back to times and events.
+//! Zooms and pans the window of the space-time diagram, which is the visible part of its x-axis.
+//! This file also maps x-coordinates back to times and events.
 //!
 //! A window is a pair `(from, to)` of fractions (0 to 1) of the whole axis.
 

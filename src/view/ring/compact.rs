@@ -1,9 +1,10 @@
 //! Draws a node in the ring view when there is no room for its full card. There are two smaller
-//! forms. A tag is a small box with the node's code (its short name) and badge (its state in
-//! brief). A disc is a circle with at most the code.
+//! forms. A tag is a small box with the node's short name (its code) and a badge that sums up its
+//! state. A disc is a circle with at most the code.
 //!
-//! A card's cells (its boxes with labeled values) have no text on a tag, and show only whether they
-//! are durable. Log entries are the exception: they are drawn as a strip, with their text.
+//! On a full card, a cell is a box with a labeled value. On a tag, cells have no text and show only
+//! whether they are durable. Log entries are the exception: they are drawn as a strip, with their
+//! text.
 //!
 //! Below, the left tag has the code `S1` and the badge `v2`. The right tag has a strip, so its code
 //! `N1` and badge `T3` share the top line. The strip shows two entries of term 3, and `…9` stands
@@ -80,7 +81,7 @@ pub fn tag(
     shapes
 }
 
-/// Draws a tag's badge at `at`, or the crash or pause symbol at `sign`.
+/// Draws a tag's badge at `at`, or the crash or pause symbol at `icon_position`.
 fn badge_or_status(
     card: &Card,
     status: Status,

@@ -1,5 +1,5 @@
-//! Draws the extra labels and the central card that a large cluster (a "crowd") needs in the ring
-//! view.
+//! Draws the extra labels and the central card for a large cluster in the ring view. Such a cluster
+//! is called a crowd.
 //!
 //! A crowd's nodes are drawn as discs that are too small for text, so only a few get a name label.
 //! These include the node of the current event, and the selected and hovered nodes.

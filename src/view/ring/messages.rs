@@ -55,7 +55,7 @@ pub struct Letters {
 }
 
 /// Draws the messages in flight at the cursor, and those that arrived or were lost in that event.
-/// `usual` is the mean latency, which is assumed for a message that has no end time.
+/// `mean_latency` is assumed for a message that has no end time.
 pub fn letters(stage: &Stage<'_>, usual: Span, placer: &mut Placer) -> Letters {
     let trace = stage.trace;
     let mut flights: Vec<Flight<'_>> = trace

@@ -199,7 +199,7 @@ fn between(
     place_caption(stage, &places, placer, text, class.to_string())
 }
 
-/// Places `text` at the first of `places` that is free and inside the stage.
+/// Places `text` at the first of `candidates` that is free and inside the stage.
 fn place_caption(
     stage: &Stage<'_>,
     places: &[Point],

@@ -5,7 +5,7 @@ use crate::view::diagram::tags::Space;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Group, Motion, Point, Scene, Shape, Track};
 
-/// Checks all invariants. `place` identifies the case in failure messages.
+/// Checks all invariants. `case` identifies the drawing in failure messages.
 pub fn check(scene: &Scene, place: &str) {
     finite(scene, place);
     let mut spots = Vec::new();

@@ -1,6 +1,6 @@
 //! Tests how the space-time diagram draws clocks and leases. The tests cover the ticks of a skewed
-//! clock, the moments at which a lease's holder and its grantor expect it to end, and periods in
-//! which two nodes hold the same lease.
+//! clock, and periods in which two nodes hold the same lease. They also cover the expected end of a
+//! lease, as seen by its holder and by its grantor.
 
 use super::invariants::{check, class_of, groups};
 use crate::link::Link;

@@ -10,13 +10,12 @@
 //! │ story part │ stage                                               │
 //! │            │ caption                                             │
 //! │ code       │ diagram                                             │
-//! │ back, next │ transport                                           │
+//! │ back, next │ playback controls                                   │
 //! └────────────┴─────────────────────────────────────────────────────┘
 //! ```
 //!
-//! The stage is the picture of the nodes, and the caption describes the current event. The
-//! transport is the row of playback controls. A small screen always shows the stage and the
-//! transport, with one other region between them.
+//! The stage is the picture of the nodes, and the caption describes the current event. A small
+//! screen always shows the stage and the playback controls, with one other region between them.
 
 use super::algorithm::Listing;
 use super::deferred::{Deferred, Region};

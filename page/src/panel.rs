@@ -1,5 +1,7 @@
-//! Defines `Panel`, the Yew properties that every panel of the page receives. They are the session
-//! (the open run and the user's position in it), and a callback that dispatches the user's actions.
+//! Defines `Panel`, the Yew properties that every panel of the page receives.
+//!
+//! They hold the session, which is the open run and the user's position in it. They also hold a
+//! callback that dispatches the user's actions.
 //!
 //! This file also has two helpers: one highlights an item on hover, and the other renders a button
 //! that goes to an event.

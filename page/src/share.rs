@@ -173,9 +173,10 @@ pub fn Share(Props { panel, prepare }: &Props) -> Html {
     }
 }
 
-/// Blocks the page's shortcuts while the dialog is open. This hook handles key events with a target
-/// outside the dialog, which occur after the focused button has been removed. Without it, the page
-/// would consume Escape and the dialog would stay open.
+/// Blocks the page's shortcuts while the dialog is open.
+///
+/// After the focused button is removed, key events have a target outside the dialog. Without this
+/// hook, the page would consume Escape and the dialog would stay open.
 #[hook]
 fn use_own_keys(is_open: bool) {
     use_effect_with(is_open, |is_open| {

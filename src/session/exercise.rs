@@ -35,9 +35,8 @@ impl Session {
     /// Records the exercise in `progress` if the learner has solved it in this session. Opening a
     /// link to a solution does not count.
     ///
-    /// If the learner edited a solution that came with a link, the result counts only if `progress`
-    /// already holds a solution that is at least as good as the link's. "At least as good" means
-    /// that it uses no more interventions.
+    /// If the learner edited a solution that came with a link, the result may not count. It counts
+    /// only if `progress` already holds a solution that uses no more interventions than the link's.
     pub fn record_solution(&self, progress: &mut Progress) {
         let Some((name, used)) = self.progress_name().zip(self.solved_with()) else { return };
         let is_own = match self.authorship {

@@ -1,6 +1,7 @@
-//! Long-running jobs, such as model checks, and the scheduler (`Desk`) that runs them. The
-//! scheduler normally runs in a web worker, which receives requests (`Order`) and sends progress
-//! reports (`News`), both serialized as text. Without a worker, the page runs the same scheduler
+//! Runs long jobs, such as model checks, in time slices.
+//!
+//! The `Scheduler` normally runs in a web worker. It receives a `Request` for each job and sends
+//! back each `Report`, both serialized as text. Without a worker, the page runs the same scheduler
 //! between frames.
 //!
 //! Each call of `Desk::turn` runs one job for a time slice and returns a report. A job's last
@@ -85,8 +86,8 @@ impl Order {
         }
     }
 
-    /// Reduces the request to the work that remains after `news`. This only affects
-    /// `Order::Measure`, which drops the seeds that have been measured.
+    /// Reduces the request to the work that remains after `report`, so that the job can be resumed.
+    /// This only affects `Order::Measure`, which drops the seeds that have been measured.
     pub fn go_on_after(&mut self, news: &News) {
         if let (Order::Measure(_, seeds), News::Measured(tally)) = (self, news) {
             seeds.0 = tally.seeds.1 + 1;
@@ -222,8 +223,8 @@ impl Desk {
         self.jobs.retain(|(own, _)| *own != number);
     }
 
-    /// Runs the next job while `has_time` returns true. Returns its number, its progress report and
-    /// whether it has finished. A finished job leaves the queue.
+    /// Runs one time slice of the next job, while `has_time` returns true. Returns the job's
+    /// number, its progress report and whether it has finished. A finished job leaves the queue.
     pub fn turn(&mut self, has_time: &dyn Fn() -> bool) -> Option<(u32, News, bool)> {
         let (number, job) = self.jobs.pop_front()?;
         let Some(mut job) = job else { return Some((number, News::Unknown, true)) };
@@ -287,8 +288,8 @@ mod tests {
         assert!(desk.is_empty());
     }
 
-    /// Runs `order` and returns its reports. The request and each report pass through JSON, as they
-    /// do on the way to and from a worker.
+    /// Runs `request` and returns its reports. The request and each report pass through JSON, as
+    /// they do on the way to and from a worker.
     fn round_trip(order: &Order, has_time: bool) -> Vec<News> {
         let (catalog, mut desk) = (catalog(), Desk::default());
         let text = serde_json::to_string(order).expect("text");

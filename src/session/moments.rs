@@ -1,6 +1,9 @@
-//! Answers two questions about moments in a run. `Session::origin` finds the event that wrote a
-//! value shown on a node's card (its state display). `Session::crash_points` lists the points
-//! within an event at which the event's node can crash, such as between two sends.
+//! Finds two kinds of moment in a run: the origin of a value, and the points at which a node can
+//! crash.
+//!
+//! `Session::origin` finds the event that wrote a value on a node's card (its displayed state).
+//! `Session::crash_points` lists the points within an event at which its node can crash, such as
+//! between two sends.
 
 use super::Session;
 use crate::lesson::Cell;

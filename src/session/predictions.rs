@@ -1,5 +1,5 @@
-//! The questions in which the story asks the reader to predict what happens next, and the grading
-//! of the reader's answers.
+//! Decides which of the story's prediction questions to show, and grades the reader's answers. Each
+//! question asks the reader to predict what happens next.
 //!
 //! The story asks a question, and the reader answers. A later event of the run decides the
 //! question, by showing which option is correct. From that event on, the page shows the verdict:

@@ -1,5 +1,5 @@
-//! The learner's progress in stories, in exercises, and in the guide's practice questions for job
-//! interviews. It is stored in the browser as one JSON string, and is never sent anywhere.
+//! Records the learner's progress in stories, exercises and interview questions. It is stored in
+//! the browser as one JSON string, and is never sent anywhere.
 //!
 //! For example:
 //!

@@ -99,7 +99,7 @@ impl Session {
         (place.unwrap_or(self.link.acts.len()), act)
     }
 
-    /// Returns the link with `act` at index `place` of its interventions. It replaces the
+    /// Returns the link with `act` at position `index` of its interventions. It replaces the
     /// intervention there, or is appended if there is none.
     fn with_intervention(&self, (place, act): (usize, String)) -> Link {
         let mut link = self.link.clone();
@@ -139,7 +139,7 @@ impl Session {
         link
     }
 
-    /// Returns a link in which the message with index `letter` arrives at `time`, but no sooner
+    /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
     /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
     pub(super) fn arriving(&self, letter: u32, time: Time) -> Link {
         let Some(letter) = self.trace.letters.get(letter as usize) else {

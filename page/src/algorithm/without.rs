@@ -35,7 +35,7 @@ pub enum Msg {
     Tried(usize, Outcome),
 }
 
-/// The remark below the listing.
+/// The remark below the listing while a rule is off.
 #[derive(Default)]
 pub struct Without {
     link: Link,

@@ -169,9 +169,9 @@ impl Address {
         let now = js_sys::Date::now();
         state.held = held;
         if held {
-            // Forget the last gesture, unless its last change was recent. A held pointer continues
-            // the current gesture, so the coming drag would otherwise be merged with an old change
-            // of the same parameter.
+            // Forget the last gesture, unless its last change was recent. Otherwise this drag would
+            // be merged with an old change of the same parameter, because a pressed pointer
+            // continues the current gesture.
             state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
         }
         if held || now - state.lifted < f64::from(THROTTLE_MS) {

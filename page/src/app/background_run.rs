@@ -30,9 +30,8 @@ pub struct PendingRun {
 }
 
 impl App {
-    /// Returns whether `action` can be applied now. It can if it needs no new run, or if its run
-    /// was computed within one slice. If not, the action is stored, and is applied once its run is
-    /// computed.
+    /// Returns whether `action` can be applied now: it needs no new run, or its run took only one
+    /// slice. Otherwise the action is stored, and applied once its run is computed.
     pub(super) fn is_ready(&mut self, ctx: &Context<App>, action: &Action) -> bool {
         let Place::Lesson(session) = &self.place else { return true };
         let Some(link) = session.leads_to(action) else { return true };

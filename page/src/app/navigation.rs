@@ -26,7 +26,7 @@ pub struct Loading {
     lost: bool,
 }
 
-/// Loads the pattern of the initial address, computes its run, and then calls `there` with the
+/// Loads the pattern of the initial address, computes its run, and then calls `on_ready` with the
 /// catalog. Until then, the static HTML page shows the progress or a loading error.
 pub fn when_ready(there: fn(Catalog)) {
     let catalog = patternscope::patterns::catalog();

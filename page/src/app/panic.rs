@@ -12,8 +12,8 @@ pub fn watch() {
     }));
 }
 
-/// Shows the panic message `what`. The app's state may be corrupt, so this uses only plain DOM
-/// calls, and a dialog that the browser closes without calling back into Rust.
+/// Shows the panic message. The app's state may be corrupt, so this uses only plain DOM calls, and
+/// a dialog that the browser closes without calling back into Rust.
 fn show(what: &str) -> Option<()> {
     let document = window().document()?;
     if document.query_selector("dialog.breakdown").ok()?.is_some() {

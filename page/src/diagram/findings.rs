@@ -1,5 +1,7 @@
-//! Explains what is selected in the diagram: whether one event happened before another, and whether
-//! a cut (a snapshot line across all lanes) is consistent.
+//! Explains what is selected in the diagram.
+//!
+//! For two events, it says whether one happened before the other. For a cut, which is a snapshot
+//! line across all lanes, it says whether the cut is consistent.
 
 use crate::panel::{Panel, go_to};
 use crate::widgets::cells::columns;

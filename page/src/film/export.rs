@@ -19,9 +19,8 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Blob;
 use yew::Callback;
 
-/// Maximum number of samples per group. A sample is a pair of consecutive frames, and the pairs
-/// form two groups. In one group, the event or the caption changes between the two frames. In the
-/// other, neither does.
+/// Maximum number of samples in each of two groups. A sample is a pair of consecutive frames. One
+/// group has the pairs in which the event or the caption changes, and the other has the rest.
 const SAMPLES: usize = 5;
 
 /// A progress report of an export.

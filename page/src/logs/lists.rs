@@ -69,7 +69,7 @@ fn events(count: usize) -> String {
     many(count as u64, "event")
 }
 
-/// A list of events. Clicking one selects it in the diagram of the side with index `side`.
+/// A list of events. Clicking one selects it in the diagram of the pane with index `pane`.
 fn list(link: &Scope<LogViewer>, side: usize, execution: &Execution, events: &[u32]) -> Html {
     let trace = &execution.trace;
     let one = |event: &u32| {

@@ -2,7 +2,7 @@
 //! is a separate wasm chunk, loaded when its page is opened.
 //!
 //! A log contains one or more executions (recorded runs of the user's system). The viewer shows one
-//! execution, or two next to each other for comparison. Each of these panes is called a side.
+//! execution in a pane, or two in adjacent panes for comparison.
 //!
 //! A log reaches the screen in three steps:
 //!
@@ -56,7 +56,7 @@ struct Opened {
     sources: Vec<Source>,
 }
 
-/// Messages of the log viewer. If a variant's first field is a `usize`, it is the index of the side
+/// Messages of the log viewer. If a variant's first field is a `usize`, it is the index of the pane
 /// that the message concerns.
 pub enum Msg {
     /// Files were chosen or dropped.
@@ -80,17 +80,17 @@ pub enum Msg {
     Column(Meaning, Option<usize>),
     /// The result of the regular expression search.
     Found(Result<Found, String>),
-    /// Show the execution at (log index, execution index) on this side. `None` closes the side.
+    /// Show the execution at (log index, execution index) in this pane. `None` closes the pane.
     Show(usize, Option<(usize, usize)>),
-    /// The user performed an action in this side's diagram or event list.
+    /// The user performed an action in this pane's diagram or event list.
     Do(usize, Action),
-    /// Go to this event, select it, and scroll the side's diagram into view.
+    /// Go to this event, select it, and scroll the pane's diagram into view.
     Look(usize, u32),
     Search(usize, String),
     Next(usize, bool),
     Toggle(usize, NodeId),
     Choose(usize, String),
-    /// A keyboard action for the side that was used last.
+    /// A keyboard action for the pane that was used last.
     Key(Action),
 }
 
@@ -109,7 +109,7 @@ pub struct LogViewer {
     logs: Vec<Opened>,
     sides: Vec<Side>,
     difference: Option<Difference>,
-    /// The index of the side that the user interacted with last. It receives keyboard actions.
+    /// The index of the pane that the user interacted with last. It receives keyboard actions.
     used: usize,
     job: Option<Job>,
     status: String,
@@ -250,7 +250,7 @@ impl LogViewer {
         }
     }
 
-    /// Shows the execution at `place` (log index, execution index) on a side, or closes the side if
+    /// Shows the execution at `place` (log index, execution index) in a pane, or closes the pane if
     /// `place` is `None`. Then updates the comparison.
     fn place(&mut self, side: usize, place: Option<(usize, usize)>) {
         let shown = place.and_then(|place| Some(Side::new(place, self.execution(place)?)));
@@ -282,13 +282,13 @@ impl LogViewer {
             };
             side.session = Rc::new(Session::of_log(trace));
         }
-        // Move both sides to their first difference.
+        // Move both panes to their first difference.
         for (side, event) in first.into_iter().flatten().enumerate() {
             event.map(|event| self.act(side, Action::Go(event)));
         }
     }
 
-    /// Returns the events that only one side has, with each side's name.
+    /// Returns the events that only one pane has, with each pane's name.
     fn compared(&self) -> Option<Compared<'_>> {
         let Difference { first, second, shared } = self.difference.as_ref()?;
         let [one, other] = self.sides.as_slice() else { return None };

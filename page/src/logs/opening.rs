@@ -117,7 +117,7 @@ impl LogViewer {
         true
     }
 
-    /// Stores a parsed log and shows it as the only side, which ends any comparison. Other opened
+    /// Stores a parsed log and shows it in a single pane, which ends any comparison. Other opened
     /// logs remain available in the selectors.
     fn show(&mut self, name: String, log: Log, replaces: Option<(usize, usize)>) {
         let executions: Vec<_> = log.executions.into_iter().map(Rc::new).collect();

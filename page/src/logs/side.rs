@@ -1,7 +1,7 @@
-//! One pane of the log viewer, called a side.
+//! One pane of the log viewer.
 //!
-//! A side shows one execution (a recorded run in the user's log) as a diagram and an event list,
-//! with a search field and a host filter. The viewer has two sides while it compares executions.
+//! A pane shows one execution (a recorded run in the user's log) as a diagram and an event list. It
+//! has a search field and a host filter. The viewer has two panes while it compares executions.
 
 use super::Msg;
 use super::event_list::EventList;
@@ -66,7 +66,7 @@ impl Side {
         }
     }
 
-    /// Searches for `words`. Returns the first match from the cursor on, wrapping around.
+    /// Searches for `query`. Returns the first match from the cursor on, wrapping around.
     pub fn seek(&mut self, words: String) -> Option<u32> {
         self.found = found(&self.execution, &words).into();
         self.words = words;
@@ -105,7 +105,7 @@ impl Side {
         self.lanes = (!lanes.is_empty()).then(|| lanes.into());
     }
 
-    /// Renders the side with index `at`.
+    /// Renders the pane with index `at`.
     pub fn view(&self, link: &Scope<super::LogViewer>, at: usize, name: &str) -> Html {
         let trace = &self.execution.trace;
         let props = Props {
@@ -291,7 +291,7 @@ impl Side {
     }
 }
 
-/// Scrolls a side's diagram into view.
+/// Scrolls a pane's diagram into view.
 pub fn reveal(side: usize) {
     let diagram = format!("[data-test=side-{side}] .frame");
     let diagram = window().document().and_then(|it| it.query_selector(&diagram).ok().flatten());

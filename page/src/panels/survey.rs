@@ -27,8 +27,7 @@ pub struct Props {
     pub session: Rc<Session>,
 }
 
-/// Identifies a survey: a predefined one by its index, or the survey of the current settings
-/// (`Own`).
+/// Identifies a survey: a predefined one by its index, or the survey of the current settings.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Question {
     Declared(usize),
@@ -81,8 +80,8 @@ impl Component for Surveys {
     }
 
     /// Discards the surveys that no longer apply. A new pattern discards all of them. A new run
-    /// discards only the survey of the current settings, and only if that survey does not cover the
-    /// new run. The seed is ignored in that comparison.
+    /// discards only the survey of the current settings, unless that survey covers the run. The
+    /// seed is ignored in that comparison.
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let link = ctx.props().session.link.experiment();
         if link == self.link {

@@ -2,8 +2,8 @@
 
 use crate::browser::window;
 
-/// Scrolls the first element that matches the selector `what` into view, with margins in pixels
-/// above and below.
+/// Scrolls the first element that matches `selector` into view, with margins in pixels above and
+/// below.
 ///
 /// This avoids `scrollIntoView`. In Chromium 148 and later, that method also moves the starting
 /// point of Tab navigation, so Tab would skip everything before the element.

@@ -24,7 +24,7 @@ pub enum Turn {
     Pan(f64),
 }
 
-/// Handles wheel events over `node`. The page does not scroll if `turned` returns `true`.
+/// Handles wheel events over `node`. The page does not scroll if `on_wheel` returns `true`.
 #[hook]
 pub fn use_wheel(node: &NodeRef, turned: Callback<Turn, bool>) {
     let latest = use_mut_ref(|| turned.clone());

@@ -3,8 +3,8 @@
 //! Each worker runs this same program, but without a page (static/worker.js). If the browser
 //! refuses to start workers, jobs run on the main thread in time slices.
 //!
-//! A panel submits a job request (`Order`) to the pool and receives progress reports (`News`). The
-//! pool exchanges both with its workers as JSON text.
+//! A panel submits a `Request` to the pool, and receives a `Report` whenever the job makes
+//! progress. The pool exchanges both with its workers as JSON text.
 //!
 //! In a release build, the code of the pool and of the workers is in a separate wasm file (a
 //! chunk), which is loaded on demand.

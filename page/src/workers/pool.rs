@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::*;
 /// Main-thread time slice, in ms.
 const PAGE_MS: f64 = 10.0;
 
-/// Starts `order` as job `number`.
+/// Starts `request` as job `number`.
 pub fn begin(number: u32, order: Order, notify: OnProgress) {
     POOL.with_borrow_mut(|pool| {
         let worker = pool.least_busy();
@@ -156,8 +156,8 @@ fn lost() {
     });
 }
 
-/// Starts a job on the main thread. `can` says whether the chunk with the job's code has loaded. If
-/// it has not, the job ends with `News::Unknown`.
+/// Starts a job on the main thread. If the chunk with the job's code failed to load, the job ends
+/// with `News::Unknown`.
 fn begin_here(number: u32, can: bool) {
     if !can {
         return pass_on((number, News::Unknown, true));

@@ -33,7 +33,7 @@ pub fn url(link: &str) -> String {
     format!("{}#{link}", href.split('#').next().unwrap_or_default())
 }
 
-/// Returns a `.txt` file name made of the letters and digits in `words`, joined by hyphens.
+/// Returns a `.txt` file name made of the letters and digits in `parts`, joined by hyphens.
 pub fn file_name(words: &str) -> String {
     let words = words.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     let name: String =

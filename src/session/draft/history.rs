@@ -1,6 +1,7 @@
-//! A draft is what an author is preparing to share: a run, its annotations and its exercise. This
-//! module updates the draft as the author edits the run. If the author opens an unrelated run, it
-//! starts a new draft and keeps the old one so that it can be restored.
+//! Keeps an author's draft in step with the run that they are editing.
+//!
+//! A draft is what the author is preparing to share: a run, its annotations and its exercise.
+//! Opening an unrelated run starts a new draft. The old one is kept, so that it can be restored.
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
 use crate::exercise::altered::goal_without_record;

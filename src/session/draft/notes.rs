@@ -1,6 +1,7 @@
-//! Keeps an author's notes (annotations on the events of a run) attached to their events while the
-//! run is a draft. Event numbers shift when the author changes the run, so each note finds its
-//! event again by the event's time and caption.
+//! Keeps a draft's notes attached to their events.
+//!
+//! A note is an author's annotation on an event. Event numbers shift when the author changes the
+//! run, so each note finds its event again by the event's time and caption.
 
 use super::Draft;
 use crate::run::Trace;

@@ -7,10 +7,10 @@
 //! ```
 //!
 //! `cargo bench --bench detectors` prints a table of every setting for each network. Each row is
-//! compared with a fixed timeout: the false alarms as a share of those at equal detection time, and
-//! the detection time as a share of that at an equal false alarm rate. Suspicions trigger no
-//! failover (`action=alert`), so all detectors judge the same heartbeats. The last table estimates
-//! the downtime in a year of faults.
+//! compared with a fixed timeout in two ways: false alarms at equal detection time, and detection
+//! time at an equal false alarm rate. Both are given as a percentage of the timeout's value.
+//! Suspicions trigger no failover (`action=alert`), so all detectors judge the same heartbeats. The
+//! last table estimates the downtime in a year of faults.
 
 use patternscope::lesson::{Costs, Lesson, Run, limits};
 use patternscope::patterns::failure_detector::FailureDetector;
@@ -191,7 +191,7 @@ fn equal(
     Some(wanted(&pair[0]) * (1.0 - share) + wanted(&pair[1]) * share)
 }
 
-/// Formats `mine` as a percentage of `theirs`.
+/// Formats `value` as a percentage of `baseline`.
 fn share(mine: f64, theirs: Option<f64>) -> String {
     match theirs {
         Some(theirs) if theirs > 0.0 => format!("{:.0} %", 100.0 * mine / theirs),

@@ -36,8 +36,9 @@ pub fn text_of(bytes: &[u8]) -> String {
 }
 
 /// Decodes text that is not valid UTF-8. If only a few bytes are damaged, the text is still read as
-/// UTF-8. Otherwise each line is decoded separately, because the text may join files from different
-/// programs. A line is read as UTF-8 if it is valid, and as Windows-1252 if not.
+/// UTF-8. Otherwise each line is decoded separately, because the text may be a concatenation of
+/// files from different programs. A line is read as UTF-8 if it is valid, and as Windows-1252 if
+/// not.
 fn decode_invalid_utf8(bytes: &[u8]) -> String {
     let (mut valid, mut invalid) = (0, 0);
     for chunk in bytes.utf8_chunks() {

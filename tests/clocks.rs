@@ -1,5 +1,5 @@
-//! Tests how rows of cells and logical clocks appear on the stage, in the diagram, in comparisons
-//! and in exports.
+//! Tests how logical clocks are shown: as rows of cells on the stage, and in the diagram,
+//! comparisons and exports.
 
 #[path = "support/notes.rs"]
 mod notes;

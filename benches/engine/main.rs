@@ -47,7 +47,7 @@ const SURVEYED: u32 = 15_000;
 /// A callback that receives a measurement's name and samples.
 type Line<'l> = &'l mut dyn FnMut(&str, &[f64]);
 
-/// Measures speed, or scalability if `word` is `scale`.
+/// Measures speed, or scalability if `mode` is `scale`.
 fn measure(word: &str) -> String {
     let mut report = String::new();
     let figures: fn(Line<'_>) = if word == "scale" { scale::measure } else { speed };

@@ -1,9 +1,9 @@
 //! Proves that an exercise's par is minimal: no solution has fewer interventions.
 //!
-//! A proof must cover every answer (hand-in) that the grader would accept. Whether that is possible
-//! depends on which interventions the exercise allows. There are two such cases. If only settings
-//! may change, the `settings` module grades every combination of them. If only commands and message
-//! faults are allowed, the `orders` module runs a model check for every choice of commands.
+//! A proof must cover every answer (hand-in) that the grader would accept. That is possible for two
+//! kinds of exercise. If only settings may change, the `settings` module grades every combination
+//! of them. If only commands and message faults are allowed, the `interleavings` module runs a
+//! model check for every sequence of commands.
 
 mod orders;
 mod settings;

@@ -1,4 +1,7 @@
-//! Checks the facts that annotate the guide's sentences against their runs.
+//! Checks the guide's claims against their runs.
+//!
+//! Each sentence of the guide is annotated with a link and a list of facts. The facts must be true
+//! at the event that the link opens:
 //!
 //! ```text
 //! quorum?at=20 | answered at D; A version = v2A; E is down; holds fresh; messages < 25

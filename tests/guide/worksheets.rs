@@ -1,5 +1,5 @@
-//! Tests the ready-made worksheets: every item opens, and the runs in `worksheet_claims.txt` show
-//! what each key, model answer and note claims.
+//! Tests the ready-made worksheets. Every item must open. Each answer key, model answer and note
+//! makes a claim, which a run in `worksheet_claims.txt` must show.
 
 use crate::{facts, opened};
 use patternscope::exercise::assignment::is_practice_only;

@@ -161,7 +161,7 @@ fn hostile(parents: &[String], number: u64) -> String {
     }
 }
 
-/// One link in every `WHOLE` is opened fully, as in the page. The others run only their first
+/// One link in every `OPEN_EVERY` is opened fully, as in the page. The others run only their first
 /// events: invalid parts are detected before the first event, and the long runs would be
 /// repetitive.
 const WHOLE: u64 = 5;

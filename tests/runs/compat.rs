@@ -1,5 +1,5 @@
-//! Tests that the public items of the first release (e1bfe16) that were missing in 158ba08 are
-//! available under their original paths.
+//! Tests backward compatibility: public items of the first release (e1bfe16) are available under
+//! their original paths. It covers the items that were missing in commit 158ba08.
 #![allow(deprecated)]
 
 use patternscope::lesson::Lesson;

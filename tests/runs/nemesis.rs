@@ -1,5 +1,5 @@
-//! Tests every pattern under the nemesis: guarantees hold, runs are sound, and counts are
-//! grammatical.
+//! Tests every pattern under the nemesis, a generator of random fault schedules. The guarantees
+//! must hold, the traces must be well formed, and the counts in texts must be grammatical.
 //!
 //! A failure prints its link. Set `NEMESIS_RUNS` to search further than CI does.
 

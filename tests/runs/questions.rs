@@ -1,5 +1,5 @@
-//! Tests questions outside the chapters: each is answered by the next story part, and the position
-//! of the correct answer varies.
+//! Tests the story's questions in runs that are not chapters. The next story part must answer each
+//! question, and the position of the correct option must vary.
 
 use patternscope::link::Link;
 use patternscope::patterns::catalog;

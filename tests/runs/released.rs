@@ -1,10 +1,10 @@
 //! Tests that stored links open the same run in every later release.
 //!
-//! `tests/released/*.txt` holds links of the first release (commit e1bfe16) with the digests that
-//! they carried then: stories, experiments, every choice of every parameter, and random faults.
-//! `158ba08.jsonl` pins their events and verdicts as `patternscope --json` reported them at that
-//! commit. These files never change, and `UPDATE=1` does not rewrite them. If a bug fix changes a
-//! run, add it to [`CORRECTED`] and to the CHANGELOG.
+//! `tests/released/*.txt` holds links of the first release (commit e1bfe16), each with the digest
+//! that it had then. The links cover stories, experiments, every choice of every parameter, and
+//! random faults. `158ba08.jsonl` pins the events and verdicts of those links, as `patternscope
+//! --json` reported them at commit 158ba08. These files never change, and `UPDATE=1` does not
+//! rewrite them. If a bug fix changes a run, add its link to [`CORRECTED`] and to the CHANGELOG.
 
 use patternscope::export::document::{kind_word, standing_word};
 use patternscope::link::Link;

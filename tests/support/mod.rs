@@ -17,14 +17,14 @@ use patternscope::run::trace::{Ending, Standing};
 use patternscope::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 
-/// Returns the random stream named `(what, number)`, so that every failure is reproducible.
+/// Returns the random stream for `(seed, number)`, so that every failure is reproducible.
 pub fn chance(what: u64, number: u64) -> Pcg32 {
     Random::stream(what, Tag::Test, [number, 0, 0])
 }
 
 /// Event limit of most random runs.
 const EVENTS: u32 = 2_000;
-/// One random run in every `WHOLE` runs to completion.
+/// One random run in every `FULL_RUN_EVERY` runs to completion.
 const WHOLE: u64 = 9;
 
 /// Returns the event limit of random experiment `number`. Most runs end before either limit. A

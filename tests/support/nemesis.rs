@@ -1,4 +1,5 @@
-//! A nemesis for random tests: correlated faults under continuous load, for any pattern.
+//! Generates schedules of correlated faults under continuous load, for random tests of any pattern.
+//! Such a generator is called a nemesis.
 //!
 //! Independent random faults rarely line up. The nemesis builds a schedule in time order and reruns
 //! the link after each episode. It can therefore target the node that is busy at that moment

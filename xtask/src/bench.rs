@@ -32,8 +32,8 @@ pub fn bench(toolbox: &mut Toolbox) -> Result {
     page::e2e_program(toolbox, "bench", &[&engine, &folder, &peers, &command])
 }
 
-/// Runs `cargo build` with the arguments `what`, and returns the paths of the executables in
-/// `names`. The paths are read from cargo's output, because a bench's file name is not predictable.
+/// Runs `cargo build` with `args`, and returns the paths of the executables in `names`. The paths
+/// are read from cargo's output, because a bench's file name is not predictable.
 fn build<const N: usize>(toolbox: &Toolbox, what: &str, names: [&str; N]) -> Result<[PathBuf; N]> {
     let line = format!("build {what} --message-format json-render-diagnostics");
     let messages = shell::run_for_output(&mut toolbox.shell.cargo(&line))?;

@@ -1,5 +1,5 @@
-//! `cargo xtask package`: builds one archive with which the lab runs in a classroom that has no
-//! network or no Rust toolchain.
+//! `cargo xtask package`: builds one archive that contains the whole lab. It is for classrooms
+//! without a network or a Rust toolchain.
 //!
 //! On Linux, for example, the archive has this name and contents:
 //!

@@ -216,12 +216,12 @@ fn sealed_page(html: &str, version: &str, files: &[File]) -> Result<String> {
     page_with(html, POLICY, &offline, files)
 }
 
-/// Returns the page's HTML for `trunk serve`. `reloads` is the byte offset of trunk's auto-reload
-/// script in `html`.
+/// Returns the page's HTML for `trunk serve`. `reload_script_at` is the byte offset of trunk's
+/// auto-reload script in `html`.
 ///
 /// That script is inline, so the Content Security Policy would block it. To allow it, this function
-/// adds `name` as a nonce to both the script and the policy. A hash of the script would not work,
-/// because trunk inserts an address into it on every request.
+/// adds `nonce` to both the script and the policy. A hash of the script would not work, because
+/// trunk inserts an address into it on every request.
 fn served_page(html: &str, reloads: usize, name: &str, files: &[File]) -> Result<String> {
     reject_inline_script(inline_scripts(html).find(|script| script.at != reloads))?;
     let (before, script) = html.split_at(reloads + SCRIPT.len());

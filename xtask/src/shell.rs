@@ -71,7 +71,7 @@ impl Shell {
         command
     }
 
-    /// Returns a `cargo` command. `words` is split at whitespace, which none of our arguments
+    /// Returns a `cargo` command. `args` is split at whitespace, which none of our arguments
     /// contains.
     pub fn cargo(&self, words: &str) -> Command {
         self.command("cargo", words.split_whitespace())

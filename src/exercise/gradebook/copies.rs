@@ -32,8 +32,8 @@ const PRIOR_STUDENTS: f64 = 4.0;
 const NEIGHBORS: usize = 3;
 /// Threshold for an obvious solution, which students can share without suspicion. A solution is
 /// obvious if it is common and contains no arbitrary number (`Origin::Arbitrary`). Common means
-/// that at least `NATURAL` students hand it in, and that they make up at least 1/`NATURAL` of the
-/// class.
+/// that at least `OBVIOUS_MIN` students hand it in, and that they make up at least 1/`OBVIOUS_MIN`
+/// of the class.
 const NATURAL: usize = 5;
 
 /// The reason that a hand-in is flagged.
@@ -127,10 +127,10 @@ impl<'c> Class<'c> {
 
     /// Whether the groups share at least three quarters of their features.
     ///
-    /// The two groups can differ in their number of features. If the one with fewer solves the
-    /// exercise, the fraction is taken of its features. Padding a copy with extra interventions
-    /// therefore does not hide it. If it does not solve the exercise, the fraction is taken of the
-    /// other group's features.
+    /// The two groups can differ in their number of features. If the group with fewer features
+    /// solves the exercise, its feature count is the denominator. Padding a copy with extra
+    /// interventions therefore does not hide it. Otherwise, the larger feature count is the
+    /// denominator.
     fn is_alike(&self, one: &Group, other: &Group) -> bool {
         let shared = one.features.iter().filter(|it| other.features.binary_search(it).is_ok());
         let is_smaller = one.features.len() < other.features.len();

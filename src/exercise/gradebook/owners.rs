@@ -4,8 +4,8 @@
 //! The lecturer has a list of hand-ins, with a row for each one. A student may enter a student
 //! number even though that list identifies students by email address. Any cell in a student's row
 //! therefore counts as evidence that an ID is theirs. But students can also type a classmate's ID
-//! into a form. So an ID belongs to a student only if their evidence for it (a [`Tie`]) is stronger
-//! than everyone else's.
+//! into a form. So an ID belongs to a student only if their evidence for it is stronger than
+//! everyone else's (see [`Tie`]).
 
 use super::entry::claimed;
 use crate::exercise::assignment::normalize_id;
@@ -13,7 +13,7 @@ use crate::exercise::hand_in::identity::significant;
 use crate::exercise::hand_in::list::List;
 use crate::sim::sorted::SortedMap;
 
-/// The evidence that an ID is a student's own, from the weakest to the strongest.
+/// The strength of the evidence that an ID is a student's own, from the weakest to the strongest.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Tie {
     /// The ID is in the student's hand-in, or in a column such as "Comment".
@@ -24,11 +24,11 @@ enum Tie {
     Listed,
 }
 
-/// A student with a tie to an ID.
+/// A student with some evidence that an ID is theirs.
 struct Holder {
     /// The student's `Identity::key`.
     key: String,
-    /// The index of the entry with the student's strongest tie.
+    /// The index of the entry with the student's strongest evidence.
     entry: usize,
     tie: Tie,
     /// Whether the ID is in a cell of one of the student's rows. An ID inside a link does not
@@ -45,11 +45,11 @@ pub(super) enum Standing {
     Unlisted,
     /// The ID belongs to the student of the entry with this index.
     Foreign(usize),
-    /// The student of the entry with this index has an equally strong tie to the ID.
+    /// The student of the entry with this index has equally strong evidence for the ID.
     Contested(usize),
 }
 
-/// For each ID that a hand-in states, the students who have a tie to that ID.
+/// For each ID that a hand-in states, the students who have evidence that it is theirs.
 #[derive(Default)]
 pub(super) struct Owners {
     holders: SortedMap<String, Vec<Holder>>,
@@ -99,7 +99,7 @@ impl Owners {
         }
     }
 
-    /// Returns the standing of the student with this `Identity::key` for the normalized `id`.
+    /// Returns whether the normalized `id` belongs to the student with this `Identity::key`.
     pub(super) fn standing(&self, id: &str, key: &str) -> Standing {
         let all = self.holders.get(significant(id)).map_or(&[][..], Vec::as_slice);
         let own = all.iter().find(|it| it.key == key);

@@ -27,7 +27,7 @@ const CHECKS_MAX: usize = 20_000;
 /// The message faults. Every check covers any number of them.
 const MESSAGE_FAULTS: [&str; 5] = ["drop", "dup", "delay", "hold", "deliver"];
 
-/// An exercise that model checks can decide.
+/// The command sequences of an exercise that model checks can decide.
 pub(super) struct Orders<'e> {
     exercise: &'e Exercise,
     property: &'static str,

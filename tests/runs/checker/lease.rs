@@ -1,5 +1,5 @@
-//! Model checks of leases in discrete time: proofs for all clocks within the drift bound, and
-//! shortest counterexamples just outside the bound.
+//! Model checks of leases in discrete time. They prove the guarantees for clocks within the drift
+//! bound, and find shortest counterexamples just outside it.
 
 use patternscope::lesson::Lesson;
 use patternscope::link::Link;

@@ -1,6 +1,8 @@
-//! Model checks of version vectors. Dotted version vectors keep exactly the versions that explicit
-//! causal histories keep, in every order of writes, syncs and arrivals, with loss and duplication.
-//! The other schemes have short counterexamples.
+//! Model checks of version vectors.
+//!
+//! Dotted version vectors must keep the same versions as explicit causal histories do. This is
+//! checked for every order of writes, syncs and arrivals, with loss and duplication. The other
+//! schemes have short counterexamples.
 //!
 //! Periodic syncs are off so that runs are finite. Messages may arrive in any order, which also
 //! covers every order of syncs.

@@ -1,10 +1,13 @@
-//! Tests that a story never denies something that happened. When a story part does not occur, the
-//! run explains why, and these tests check each such explanation.
+//! Tests that a story never denies something that happened.
 //!
-//! Each explanation has an oracle that inspects the run's events, messages, cards and verdicts, but
-//! not its story. In random runs, including those with rules off, the oracle must find nothing when
-//! the part is absent. The oracle must also fire in some run where the part occurs, so that the
-//! test is not vacuous.
+//! A story is a list of parts, such as "the leader crashes". If a part does not occur in a run, the
+//! story denies it: it shows a sentence that explains the part's absence.
+//!
+//! Each such explanation has an oracle, a function that looks for the part's situation in the
+//! trace. The oracle reads events, messages, cards and verdicts, but not the story. The tests use
+//! random runs, including some with rules off. If the story denies a part, the oracle must find
+//! nothing. The oracle must also fire in some run where the part occurs, so that the test is not
+//! vacuous.
 
 mod failure_detector;
 mod federated_query;
@@ -42,7 +45,7 @@ struct Table {
     more: &'static [&'static str],
 }
 
-/// Defaults for a table.
+/// Defaults for a suite.
 const USUAL: Table =
     Table { pattern: "", facts: &[], whole: true, events: 1_500, set: |link, _| link, more: &[] };
 
@@ -55,7 +58,7 @@ const NEMESIS_RUNS: u64 = 30;
 /// Maximum number of interventions per link.
 const ACTS: u64 = 12;
 
-/// The results for one table so far.
+/// The results for one suite so far.
 struct Found {
     /// For each fact: the number of runs whose story denied it, and the number in which both the
     /// story and the oracle found it.

@@ -10,14 +10,14 @@ pub fn announced(trace: &Trace, fact: &str) -> impl Iterator<Item = u32> {
     all.filter(move |(_, it)| it.notes.iter().any(|note| note.fact == fact)).map(|(at, _)| at)
 }
 
-/// Parses the number that follows `words` in `text`.
+/// Parses the number that follows `prefix` in `text`.
 pub fn number(text: &str, words: &str) -> Option<u32> {
     let rest = text.split_once(words)?.1;
     let end = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
     rest[..end].parse().ok()
 }
 
-/// Returns the send event of the first message that satisfies `is`.
+/// Returns the send event of the first message that satisfies `predicate`.
 pub fn sent(trace: &Trace, is: impl Fn(&Message) -> bool) -> Option<u32> {
     trace.letters.iter().find(|letter| is(letter)).map(|letter| letter.sent_by)
 }
@@ -29,12 +29,12 @@ pub fn arrivals(trace: &Trace) -> impl Iterator<Item = (u32, &Message)> {
     all.filter(|(at, letter)| letter.ending == Ending::Arrived(*at))
 }
 
-/// Returns the start of the first fault interval whose kind satisfies `is`.
+/// Returns the start of the first fault interval whose kind satisfies `predicate`.
 pub fn stretch(trace: &Trace, is: impl Fn(&StretchKind) -> bool) -> Option<u32> {
     trace.stretches.iter().find(|stretch| is(&stretch.kind)).map(|stretch| stretch.from)
 }
 
-/// Returns the start of the first bar whose label satisfies `is`.
+/// Returns the start of the first bar whose label satisfies `predicate`.
 pub fn bar(trace: &Trace, is: impl Fn(&str) -> bool) -> Option<u32> {
     trace.bars.iter().find(|bar| is(&bar.what.words)).map(|bar| bar.from)
 }
@@ -54,7 +54,7 @@ pub fn down(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u32>)> 
     all.collect()
 }
 
-/// Returns the event at which a property was violated, if the reason satisfies `so`.
+/// Returns the event at which a property was violated, if the reason satisfies `predicate`.
 pub fn broken(trace: &Trace, name: &str, so: impl Fn(&str) -> bool) -> Option<u32> {
     let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name).expect("a property");
     match &verdict.standing {
@@ -63,7 +63,7 @@ pub fn broken(trace: &Trace, name: &str, so: impl Fn(&str) -> bool) -> Option<u3
     }
 }
 
-/// Returns the first violation of a guaranteed property whose kind satisfies `is`.
+/// Returns the first violation of a guaranteed property whose kind satisfies `predicate`.
 pub fn broken_promise(trace: &Trace, is: impl Fn(&str) -> bool) -> Option<u32> {
     let promised = trace.verdicts.iter().filter(|it| it.promised.is_ok() && is(it.when));
     let broken = promised.filter_map(|verdict| match verdict.standing {

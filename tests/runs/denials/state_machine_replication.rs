@@ -91,7 +91,7 @@ fn notes(trace: &Trace) -> impl Iterator<Item = (u32, &Announcement)> {
     all.flat_map(|(at, record)| record.notes.iter().map(move |note| (at, note)))
 }
 
-/// Returns the number after `words`, if the note announces `fact`.
+/// Returns the number after `prefix`, if the note announces `fact`.
 fn said(note: &Announcement, fact: &str, words: &str) -> Option<u32> {
     number(&note.text, words).filter(|_| note.fact == fact)
 }
@@ -135,8 +135,8 @@ fn crashed(trace: &Trace, leader: bool) -> Option<u32> {
     crashes.filter(|crash| led(crash) == leader).map(|(_, from, _)| from).min()
 }
 
-/// Returns the first event that satisfies `so`. The predicate receives the event, the nodes that
-/// have announced a shutdown since their last start, and the nodes that are up.
+/// Returns the first event that satisfies `predicate`. The predicate receives the event, the nodes
+/// that have announced a shutdown since their last start, and the nodes that are up.
 fn shut(trace: &Trace, so: impl Fn(u32, &[NodeId], &[NodeId]) -> bool) -> Option<u32> {
     let mut shut = BTreeSet::new();
     let crashes = down(trace, &nodes(trace));

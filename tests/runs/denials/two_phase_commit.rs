@@ -97,7 +97,7 @@ fn log(trace: &Trace, at: u32, node: NodeId) -> impl Iterator<Item = (String, Du
     row.cells.into_iter().map(|cell| (cell.value, cell.keep))
 }
 
-/// Whether `what` is on the disk of `node` after event `at`.
+/// Whether the log record `entry` is on the disk of `node` after event `at`.
 fn on_disk(trace: &Trace, at: u32, node: NodeId, what: &str) -> bool {
     log(trace, at, node).any(|(value, keep)| keep == Durability::Durable && value == what)
 }

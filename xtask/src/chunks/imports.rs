@@ -1,5 +1,5 @@
-//! Makes the page's download smaller by replacing the hashes in the names of the wasm module's
-//! imports with sequence numbers.
+//! Shrinks the page's download by renaming the wasm module's imports. The hash in each name is
+//! replaced with a sequence number.
 //!
 //! wasm-bindgen appends a 64-bit hash to each import name, both in the module and in its script.
 //! There are hundreds of such names. Hashes do not compress, so they would add 7 KB to a first

@@ -1,4 +1,5 @@
-//! The algorithm beside the run: highlighted lines, disabled rules and the violations they cause.
+//! Tests the pseudocode panel: highlighted lines, disabled rules and the violations that they
+//! cause.
 
 use e2e::{Key, Page};
 

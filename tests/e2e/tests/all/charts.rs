@@ -1,5 +1,6 @@
-//! Charts under the diagram, with draggable thresholds and values at the playhead. Also large
-//! clusters, with folded lanes and fields for node names.
+//! Tests the charts under the diagram, which have draggable thresholds and show values at the
+//! playhead. Also tests large clusters, in which lanes are folded and a node is selected by typing
+//! its name.
 
 use e2e::{Key, Page};
 

@@ -1,4 +1,5 @@
-//! Comparing parameter values under the same seed, batches of runs without the story, and undo.
+//! Tests three features: comparing a setting's values under the same seed, running many seeds
+//! without the story, and undo.
 
 use e2e::{Key, Page};
 

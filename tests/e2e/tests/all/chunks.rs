@@ -1,4 +1,4 @@
-//! A pattern is loaded on demand, and a failed load can be retried.
+//! Tests that a pattern is loaded on demand, and that a failed load can be retried.
 
 use std::env;
 use std::fs;

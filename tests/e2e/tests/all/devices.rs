@@ -1,4 +1,4 @@
-//! Phones, embedded frames and restrictive browsers.
+//! Tests the page on phones, in embedded frames and in restrictive browsers.
 
 use std::{env, fs, process};
 

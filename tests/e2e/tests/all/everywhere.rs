@@ -1,4 +1,5 @@
-//! Scenes beyond the story: experiments, the projector view, frames and Measure.
+//! Tests scenes outside the story: in experiments, the projector view, embedded frames and the
+//! Measure panel.
 
 use e2e::{Key, Page};
 

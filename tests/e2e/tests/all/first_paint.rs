@@ -1,4 +1,5 @@
-//! The page while the engine loads: prerendered openings, early input, progress and prefetching.
+//! Tests the page while the engine is still loading: prerendered chapter openings, early input, the
+//! progress bar and prefetching.
 //!
 //! These tests use no browser-specific protocol, so they run in every browser.
 

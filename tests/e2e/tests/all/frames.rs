@@ -1,4 +1,4 @@
-//! The page's rendering work per frame and per event. These tests count operations and never
+//! Tests how much the page renders per frame and per event. The tests count operations and never
 //! measure time.
 
 use e2e::Page;

@@ -18,7 +18,7 @@ fn the_home_page_needs_no_engine() {
     page.assert_no_console_errors();
 }
 
-/// Waits until the live scene has stopped moving, and checks that it shows `words` but not `gone`.
+/// Waits until the live scene has stopped moving, and checks that it shows `text` but not `gone`.
 #[track_caller]
 fn wait_live(page: &Page, words: &str, gone: &str) {
     let shows = |words: &str| {

@@ -1,5 +1,5 @@
-//! Interaction with the diagram: linked hover highlighting, happens-before relations, cuts, zoom
-//! and pan. Also the story tour and the keyboard.
+//! Tests interaction with the diagram: hover highlighting across views, happens-before relations,
+//! cuts, zoom and pan. Also tests story navigation and keyboard shortcuts.
 
 use e2e::{Key, Page};
 

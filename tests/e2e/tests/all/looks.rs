@@ -1,5 +1,5 @@
-//! Layout at every screen size, when zoomed, in print and with reduced motion. Compares bounding
-//! boxes, not pixels.
+//! Tests the layout at every screen size, when zoomed, in print and with reduced motion. The tests
+//! compare bounding boxes, not pixels.
 
 use e2e::Page;
 
@@ -23,7 +23,7 @@ const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
 /// The width below which the columns become tabs.
 const NARROW: u32 = 960;
 
-/// Returns the current layout problems, each labeled with `where_`.
+/// Returns the current layout problems, each prefixed with `label`.
 fn wrong(page: &Page, paper: bool, where_: &str) -> Vec<String> {
     let found = page.exec(&format!("return (function () {{ {LOOK} }})({paper})"));
     let lines = found.as_array().expect("looks.js returns a list");

@@ -1,4 +1,5 @@
-//! Manual interventions on messages, nodes and links in the drawings.
+//! Tests interventions that the user makes in the scene and the diagram, on messages, nodes and
+//! connections.
 
 use e2e::Page;
 

@@ -1,4 +1,5 @@
-//! The page on a host that goes offline, is updated or is broken. Also its content security policy.
+//! Tests the page on a host that goes offline, is updated or is broken. Also tests the content
+//! security policy (CSP).
 //!
 //! These tests use no browser-specific protocol, so they run in every browser.
 

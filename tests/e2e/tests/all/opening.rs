@@ -1,4 +1,5 @@
-//! The page opened as a local file, without the server that it needs.
+//! Tests that the page explains what to do if it is opened as a local file, or served without being
+//! built.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,5 +1,5 @@
-//! Preparing a run for others: the editor panel for notes and exercises, and the links that it
-//! generates.
+//! Tests the panel in which a teacher adds notes and an exercise to a run, and the links that the
+//! panel generates.
 
 use e2e::{ColorScheme, Key, Page};
 

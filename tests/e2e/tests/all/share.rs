@@ -41,7 +41,7 @@ fn copied(page: &Page, button: &str) -> String {
     text.as_str().unwrap_or_default().to_owned()
 }
 
-/// Clicks `button` and checks the saved file. `says` is a JavaScript expression about `file`.
+/// Clicks `button` and checks the saved file. `condition` is a JavaScript expression about `file`.
 fn saves(page: &Page, button: &str, name: &str, says: &str) {
     page.exec("window.saved = []");
     page.click(&format!("[data-test={button}]"));

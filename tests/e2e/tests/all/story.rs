@@ -1,5 +1,8 @@
-//! The story: one part at a time, one button to continue, and a verdict on every answer. With
-//! `seed=1` in its link, a default run is narrated like any other run, not as a chapter.
+//! Tests the story. It shows one part at a time, has one button to continue, and gives a verdict on
+//! every answer.
+//!
+//! Many links here set `seed=1`, so that the default run is narrated like any other run, not as a
+//! chapter.
 
 use e2e::{Key, Page};
 

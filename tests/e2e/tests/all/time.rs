@@ -1,5 +1,5 @@
-//! Time in the page: setting a clock's dial by pointer and keyboard, skewed ticks, and intervals as
-//! each side measures them.
+//! Tests the nodes' physical clocks in the page. The tests set a clock's dial by pointer and
+//! keyboard, and check the diagram's skewed ticks and the intervals that each node measures.
 
 use e2e::{Key, Page};
 

@@ -1,4 +1,5 @@
-//! Long computations run in workers, or on the main thread if the browser has none.
+//! Tests that long computations run in workers, or on the main thread if the browser has no
+//! workers.
 
 use e2e::Page;
 

@@ -40,11 +40,11 @@ fn pattern_folder(line: &str) -> Option<&str> {
 }
 
 fn check_folder(folder: &str) -> Result<(), String> {
-    for (file, words, line) in REQUIRED {
+    for (file, needle, line) in REQUIRED {
         let path = format!("src/patterns/{folder}/{file}");
         let text =
             fs::read_to_string(&path).map_err(|why| format!("{path} is unreadable: {why}"))?;
-        if !text.contains(words) {
+        if !text.contains(needle) {
             return Err(format!("{path} lacks the line `{line}`"));
         }
     }

@@ -15,7 +15,7 @@ const EXEMPT = [
   'tests/e2e/src/firefox/errors.js',
   'tests/e2e/src/firefox/listen.js',
   'tests/e2e/src/firefox/pretend.js',
-  'tests/e2e/tests/all/looks.js',
+  'tests/e2e/tests/all/layout.js',
 ];
 
 module.exports = [

@@ -14,7 +14,7 @@
 
 use patternscope::lesson::{Costs, Lesson, Run, limits};
 use patternscope::patterns::failure_detector::FailureDetector;
-use patternscope::patterns::failure_detector::message::{Command, FIRST, Weather};
+use patternscope::patterns::failure_detector::message::{Command, FIRST, LinkQuality};
 use patternscope::sim::simulation::Priority as When;
 use patternscope::sim::{Intervention, NodeId, Simulation, Span, Time};
 
@@ -27,45 +27,57 @@ const SERVICES: u64 = 4;
 struct Network {
     name: &'static str,
     query: &'static str,
-    turns: Turns,
+    noise: Noise,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Turns {
+enum Noise {
     /// Conditions never change.
     Never,
     /// Calm and jittery periods of this many minutes alternate.
-    Each(u64),
+    Alternating(u64),
     /// Two of the four links are always jittery. In every other run, the service that crashes is
     /// behind one of them.
-    Half,
+    HalfOfLinks,
 }
 
 const NETWORKS: &[Network] = &[
-    Network { name: "calm", query: "latency=uniform&delay=20ms", turns: Turns::Never },
+    Network { name: "calm", query: "latency=uniform&delay=20ms", noise: Noise::Never },
     Network {
         name: "noisy all day",
         query: "latency=exponential&delay=250ms",
-        turns: Turns::Never,
+        noise: Noise::Never,
     },
-    Network { name: "heavy tails", query: "latency=pareto&delay=150ms", turns: Turns::Never },
-    Network { name: "noisy every other minute", query: "jitter=400ms", turns: Turns::Each(1) },
-    Network { name: "noisy every other 5 minutes", query: "jitter=400ms", turns: Turns::Each(5) },
-    Network { name: "two links of four are noisy", query: "jitter=400ms", turns: Turns::Half },
+    Network { name: "heavy tails", query: "latency=pareto&delay=150ms", noise: Noise::Never },
+    Network {
+        name: "noisy every other minute",
+        query: "jitter=400ms",
+        noise: Noise::Alternating(1),
+    },
+    Network {
+        name: "noisy every other 5 minutes",
+        query: "jitter=400ms",
+        noise: Noise::Alternating(5),
+    },
+    Network {
+        name: "two links of four are noisy",
+        query: "jitter=400ms",
+        noise: Noise::HalfOfLinks,
+    },
 ];
 
 /// A detector, and its settings from fast to slow.
-struct Rival {
+struct Detector {
     name: &'static str,
     settings: fn() -> Vec<String>,
 }
 
-const RIVALS: &[Rival] = &[
-    Rival { name: "timeout", settings: timeouts },
-    Rival { name: "φ normal", settings: || thresholds("normal") },
-    Rival { name: "φ logistic", settings: || thresholds("logistic") },
-    Rival { name: "φ exponential", settings: || thresholds("exponential") },
-    Rival { name: "adaptive", settings: margins },
+const DETECTORS: &[Detector] = &[
+    Detector { name: "timeout", settings: timeouts },
+    Detector { name: "φ normal", settings: || thresholds("normal") },
+    Detector { name: "φ logistic", settings: || thresholds("logistic") },
+    Detector { name: "φ exponential", settings: || thresholds("exponential") },
+    Detector { name: "adaptive", settings: margins },
 ];
 
 fn thresholds(model: &str) -> Vec<String> {
@@ -83,7 +95,7 @@ fn margins() -> Vec<String> {
 
 /// The measured quality of one setting.
 #[derive(Clone, Copy)]
-struct Worth {
+struct Quality {
     /// Time from the crash to the suspicion, in seconds.
     detection_s: f64,
     /// False alarms per service and hour.
@@ -101,7 +113,7 @@ fn detector(query: &str) -> FailureDetector {
 }
 
 /// Returns the metrics of one run.
-fn figures(
+fn run_metrics(
     detector: &FailureDetector,
     seed: u64,
     acts: &[(Time, NodeId, Command)],
@@ -122,47 +134,47 @@ fn figures(
     move |name| metrics.iter().find(|metric| metric.name == name).expect("a figure").value
 }
 
-fn worth(network: &Network, setting: &str) -> Worth {
-    let (mut detection, mut found, mut alarms, mut mistakes) = (0.0, 0.0, 0.0, (0.0, 0.0));
+fn measure(network: &Network, setting: &str) -> Quality {
+    let (mut detection, mut detected, mut alarms, mut mistakes) = (0.0, 0.0, 0.0, (0.0, 0.0));
     let mut hours = 0.0;
     for seed in 0..SEEDS {
         // Half of the crashes happen in a calm period, and half in a noisy one.
-        let (acts, after) = weather(network.turns, seed % 2);
+        let (acts, after) = noise_script(network.noise, seed % 2);
         let query = format!(
             "services={SERVICES}&workload=probe&action=alert&after={after}s&{}&{setting}",
             network.query
         );
-        let figure = figures(&detector(&query), seed, &acts);
-        if let Some(ms) = figure("detection_ms") {
+        let metric = run_metrics(&detector(&query), seed, &acts);
+        if let Some(ms) = metric("detection_ms") {
             detection += ms / 1e3;
-            found += 1.0;
+            detected += 1.0;
         }
-        let wrong = figure("false_alarms").unwrap_or(0.0);
+        let wrong = metric("false_alarms").unwrap_or(0.0);
         alarms += wrong;
-        mistakes.0 += figure("mistake_ms").unwrap_or(0.0) / 1e3 * wrong;
+        mistakes.0 += metric("mistake_ms").unwrap_or(0.0) / 1e3 * wrong;
         mistakes.1 += wrong;
         hours += after as f64 / 3_600.0 * SERVICES as f64;
     }
     let mistake_s = if mistakes.1 > 0.0 { mistakes.0 / mistakes.1 } else { 0.0 };
-    Worth { detection_s: detection / found, alarms_per_hour: alarms / hours, mistake_s }
+    Quality { detection_s: detection / detected, alarms_per_hour: alarms / hours, mistake_s }
 }
 
 /// Returns the commands that change the links' conditions, and the time of the crash in seconds.
-fn weather(turns: Turns, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) {
+fn noise_script(noise: Noise, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) {
     let act = |seconds: u64, service: u64, weather| {
         let node = NodeId(FIRST + service as u16);
         (Time(seconds * 1_000_000), node, Command::Link(weather))
     };
-    match turns {
-        Turns::Never => (Vec::new(), 450),
-        Turns::Half => {
+    match noise {
+        Noise::Never => (Vec::new(), 450),
+        Noise::HalfOfLinks => {
             let noisy = (0..SERVICES).filter(|service| service / 2 == half);
-            (noisy.map(|service| act(0, service, Weather::Jittery)).collect(), 450)
+            (noisy.map(|service| act(0, service, LinkQuality::Jittery)).collect(), 450)
         }
-        Turns::Each(minutes) => {
+        Noise::Alternating(minutes) => {
             let turn = |number: u64| match number % 2 {
-                0 => Weather::Calm,
-                _ => Weather::Jittery,
+                0 => LinkQuality::Calm,
+                _ => LinkQuality::Jittery,
             };
             let last = 8 / minutes.clamp(1, 4) + half;
             let acts = (1..=last).flat_map(|number| {
@@ -176,13 +188,13 @@ fn weather(turns: Turns, half: u64) -> (Vec<(Time, NodeId, Command)>, u64) {
 
 /// Interpolates between the measured timeouts, which are ordered from fast to slow. Returns
 /// `wanted` at the point where `given` equals `at`.
-fn equal(
-    timeouts: &[Worth],
-    given: fn(&Worth) -> f64,
+fn interpolate(
+    timeouts: &[Quality],
+    given: fn(&Quality) -> f64,
     at: f64,
-    wanted: fn(&Worth) -> f64,
+    wanted: fn(&Quality) -> f64,
 ) -> Option<f64> {
-    let holds = |pair: &&[Worth]| {
+    let holds = |pair: &&[Quality]| {
         let (one, other) = (given(&pair[0]), given(&pair[1]));
         one != other && (one - at) * (other - at) <= 0.0
     };
@@ -192,10 +204,10 @@ fn equal(
 }
 
 /// Formats `value` as a percentage of `baseline`.
-fn share(mine: f64, theirs: Option<f64>) -> String {
-    match theirs {
-        Some(theirs) if theirs > 0.0 => format!("{:.0} %", 100.0 * mine / theirs),
-        Some(_) if mine == 0.0 => "both 0".to_string(),
+fn percent_of(value: f64, baseline: Option<f64>) -> String {
+    match baseline {
+        Some(baseline) if baseline > 0.0 => format!("{:.0} %", 100.0 * value / baseline),
+        Some(_) if value == 0.0 => "both 0".to_string(),
         Some(_) => "theirs 0".to_string(),
         None => "none such".to_string(),
     }
@@ -211,21 +223,24 @@ fn compare(network: &Network) {
         "{:<32} {:>9} {:>12} {:>7} {:>21} {:>21}",
         "", "s", "/service h", "s", "as fast", "as often wrong"
     );
-    let mut baseline: Vec<Worth> = Vec::new();
-    for rival in RIVALS {
-        println!("{}", rival.name);
-        for setting in (rival.settings)() {
-            let worth = worth(network, &setting);
-            let Worth { detection_s, alarms_per_hour, mistake_s } = worth;
+    let mut baseline: Vec<Quality> = Vec::new();
+    for detector in DETECTORS {
+        println!("{}", detector.name);
+        for setting in (detector.settings)() {
+            let quality = measure(network, &setting);
+            let Quality { detection_s, alarms_per_hour, mistake_s } = quality;
             print!("  {setting:<30} {detection_s:>9.3} {alarms_per_hour:>12.2} {mistake_s:>7.3}");
-            if rival.name == "timeout" {
+            if detector.name == "timeout" {
                 println!();
-                baseline.push(worth);
+                baseline.push(quality);
                 continue;
             }
-            let (took, wrong) = (|one: &Worth| one.detection_s, |one: &Worth| one.alarms_per_hour);
-            let fewer = share(alarms_per_hour, equal(&baseline, took, detection_s, wrong));
-            let faster = share(detection_s, equal(&baseline, wrong, alarms_per_hour, took));
+            let (took, wrong) =
+                (|one: &Quality| one.detection_s, |one: &Quality| one.alarms_per_hour);
+            let fewer =
+                percent_of(alarms_per_hour, interpolate(&baseline, took, detection_s, wrong));
+            let faster =
+                percent_of(detection_s, interpolate(&baseline, wrong, alarms_per_hour, took));
             println!(" {fewer:>21} {faster:>21}");
         }
     }
@@ -233,30 +248,30 @@ fn compare(network: &Network) {
 
 /// A kind of fault.
 struct Fault {
-    what: &'static str,
+    description: &'static str,
     /// Occurrences per service and year.
-    times: f64,
+    per_year: f64,
     /// The commands sent to the service, with their times in milliseconds.
     script: &'static [(u64, Command)],
 }
 
 const FAULTS: &[Fault] = &[
     Fault {
-        what: "its process dies",
-        times: 26.0,
+        description: "its process dies",
+        per_year: 26.0,
         script: &[(30_400, Command::Stop), (630_400, Command::Restore)],
     },
     Fault {
-        what: "its link is jittery for a minute",
-        times: 50.0,
+        description: "its link is jittery for a minute",
+        per_year: 50.0,
         script: &[
-            (30_000, Command::Link(Weather::Jittery)),
-            (90_000, Command::Link(Weather::Calm)),
+            (30_000, Command::Link(LinkQuality::Jittery)),
+            (90_000, Command::Link(LinkQuality::Calm)),
         ],
     },
     Fault {
-        what: "it collects garbage for half a second",
-        times: 200.0,
+        description: "it collects garbage for half a second",
+        per_year: 200.0,
         script: &[(30_400, Command::Collect(Span::ms(500)))],
     },
 ];
@@ -264,11 +279,11 @@ const FAULTS: &[Fault] = &[
 /// Estimates the downtime in a year. Runs several episodes of each kind of fault and multiplies
 /// their mean downtime by the fault's frequency. An operator restores a service after ten minutes
 /// if nothing else has.
-fn year() {
+fn estimate_downtime() {
     const EPISODES: u64 = 40;
     const YEAR_S: f64 = 365.0 * 86_400.0;
     println!("\n## A year of faults\n");
-    for Fault { what, times, .. } in FAULTS {
+    for Fault { description: what, per_year: times, .. } in FAULTS {
         println!("{times:>6} × {what}");
     }
     println!("\n{:<44} {:>14} {:>14} {:>7}", "", "no answers, s", "availability", "nines");
@@ -279,12 +294,12 @@ fn year() {
             );
             let detector = detector(&query);
             let mut down_s = 0.0;
-            for Fault { times, script, .. } in FAULTS {
+            for Fault { per_year: times, script, .. } in FAULTS {
                 let act = |(ms, command): &(u64, Command)| {
                     (Time(ms * 1_000), NodeId(FIRST), command.clone())
                 };
                 let acts: Vec<_> = script.iter().map(act).collect();
-                let one = |seed| figures(&detector, seed, &acts)("downtime_ms").unwrap_or(0.0);
+                let one = |seed| run_metrics(&detector, seed, &acts)("downtime_ms").unwrap_or(0.0);
                 let all: f64 = (0..EPISODES).map(one).sum();
                 down_s += times * all / EPISODES as f64 / 1e3;
             }
@@ -303,5 +318,5 @@ fn main() {
     for network in NETWORKS {
         compare(network);
     }
-    year();
+    estimate_downtime();
 }

@@ -6,7 +6,7 @@
 
 use maud::{PreEscaped, html};
 use patternscope::draw::{Room, text};
-use patternscope::guide::home::{HEADLINE, LIVE_PATTERN, PROMISE, hook};
+use patternscope::guide::home::{HEADLINE, LIVE_PATTERN, TAGLINE, hook};
 use patternscope::guide::recap::recaps;
 use patternscope::lesson::Catalog;
 use patternscope::patterns::catalog;
@@ -30,7 +30,7 @@ fn main() -> ExitCode {
             hook(name),
         )
     });
-    let home = ("static/preview.png".to_string(), LIVE_PATTERN, HEADLINE, PROMISE);
+    let home = ("static/preview.png".to_string(), LIVE_PATTERN, HEADLINE, TAGLINE);
     for (file, pattern, title, sentence) in patterns.chain([home]) {
         let svg = preview(&catalog, pattern, title, sentence);
         let svg = svg.ok_or_else(|| format!("{pattern} has no chapters"));

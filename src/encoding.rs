@@ -60,7 +60,7 @@ fn decode_invalid_utf8(bytes: &[u8]) -> String {
 
 fn decode_windows_1252(byte: u8) -> char {
     match byte.checked_sub(0x80).and_then(|at| WINDOWS_1252.get(usize::from(at))) {
-        Some(letter) => *letter,
+        Some(character) => *character,
         None => char::from(byte),
     }
 }

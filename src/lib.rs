@@ -38,7 +38,7 @@
 //!
 //! In the repository, `docs/architecture.md` has the data flow, the invariants and a glossary.
 //! `docs/links.md` describes the link syntax, and `docs/command-line.md` describes the fields of
-//! the [JSON document](export::document::Document).
+//! the [JSON document](export::json::Document).
 
 #[cfg(test)]
 extern crate self as patternscope;
@@ -59,7 +59,7 @@ pub mod logs;
 pub mod native;
 pub mod patterns;
 #[cfg(all(test, not(target_arch = "wasm32")))]
-mod property;
+mod property_test;
 pub mod run;
 #[doc(hidden)]
 pub mod session;

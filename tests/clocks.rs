@@ -5,19 +5,19 @@
 mod notes;
 
 use notes::Notes;
-use patternscope::export::document::Document;
-use patternscope::lesson::{Catalog, Durability, Listed};
+use patternscope::export::json::Document;
+use patternscope::lesson::{Catalog, CatalogEntry, Durability};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::run::trace::Relation;
-use patternscope::session::{Accord, Action, Session};
+use patternscope::session::{Action, Agreement, Session};
 use patternscope::sim::NodeId;
 use patternscope::view::{
     Axis, Group as Drawn, Shape, SpacetimeOptions, Target, TopologyOptions, spacetime, topology,
 };
 
 fn catalog() -> Catalog {
-    Catalog::new(vec![Listed::new::<Notes>()])
+    Catalog::new(vec![CatalogEntry::new::<Notes>()])
 }
 
 fn open(query: &str) -> Session {
@@ -65,7 +65,7 @@ fn every_card_has_its_cells_and_nothing_moves_while_it_is_played() {
     for query in ["notes", "notes?stations=6", "notes?stations=9&do=30ms.crash.S1"] {
         let trace = open(query).trace;
         let options = TopologyOptions { width: 900.0, height: 620.0, ..Default::default() };
-        let places = |cursor: u32| -> Vec<(i64, i64)> {
+        let positions = |cursor: u32| -> Vec<(i64, i64)> {
             let scene = topology(&trace, cursor, &options);
             let nodes = of_class(&scene.shapes, "node");
             let boxes = nodes.iter().flat_map(|node| &node.shapes);
@@ -80,7 +80,7 @@ fn every_card_has_its_cells_and_nothing_moves_while_it_is_played() {
                 .collect()
         };
         for cursor in 0..=trace.last() {
-            assert_eq!(places(cursor), places(0), "{query} at {cursor}");
+            assert_eq!(positions(cursor), positions(0), "{query} at {cursor}");
             let scene = topology(&trace, cursor, &options);
             for node in of_class(&scene.shapes, "node") {
                 let Some(Target::Node(id)) = node.target else { panic!("{node:?}") };
@@ -212,15 +212,15 @@ fn among_thousands_of_events_only_the_clocks_that_are_looked_at_are_written() {
 }
 
 /// A test case: the two events to compare, a substring of the verdict, and the expected start of
-/// the explanation with its `Accord`.
-type NarratedPart<'t> = (&'t str, &'t str, &'t str, (&'t str, Accord));
+/// the explanation with its `Agreement`.
+type Case<'t> = (&'t str, &'t str, &'t str, (&'t str, Agreement));
 
 #[test]
-fn two_clocks_are_compared_and_the_record_is_asked_whether_it_is_so() {
-    const SAME: (&str, Accord) = ("The clocks say the same", Accord::Agrees);
-    const UNSEEN: (&str, Accord) = ("But a person", Accord::Unseen);
-    const NONE: (&str, Accord) = ("Only the run's own record", Accord::Missing);
-    let table: &[NarratedPart<'_>] = &[
+fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
+    const SAME: (&str, Agreement) = ("The clocks say the same", Agreement::Agrees);
+    const UNSEEN: (&str, Agreement) = ("But a person", Agreement::Unseen);
+    const NONE: (&str, Agreement) = ("Only the run's own record", Agreement::Missing);
+    let table: &[Case<'_>] = &[
         ("Station 2 receives", "Station 1 receives", "One entry is <, another >", UNSEEN),
         ("Station 1 is asked", "Station 2 receives", "Every entry ≤, one <", SAME),
         ("Station 3 is asked", "Station 1 receives", "Every entry ≤", SAME),
@@ -245,19 +245,19 @@ fn two_clocks_are_compared_and_the_record_is_asked_whether_it_is_so() {
 }
 
 #[test]
-fn what_no_clock_carries_is_named() {
+fn a_causal_link_that_no_clock_records_is_explained() {
     let trace = open("notes").trace;
     let (saw, asked) = (event(&trace, "Station 2 receives"), event(&trace, "Station 3 is asked"));
-    let told = |a: u32, b: u32| {
+    let compare = |a: u32, b: u32| {
         let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
         after("notes", &actions).related().and_then(|it| it.clocks).expect("clocks")
     };
-    let person = told(saw, asked);
-    assert_eq!(person.accord, Accord::Unseen);
+    let person = compare(saw, asked);
+    assert_eq!(person.accord, Agreement::Unseen);
     assert!(person.record.contains("person"), "{person:?}");
     let (tells, hears) = (event(&trace, "Station 2 is asked"), event(&trace, "Station 3 receives"));
-    let silent = told(tells, hears);
-    assert_eq!(silent.accord, Accord::Unseen);
+    let silent = compare(tells, hears);
+    assert_eq!(silent.accord, Agreement::Unseen);
     assert_ne!(silent.record, person.record);
     assert!(silent.record.contains("The user"), "names the node without a clock: {silent:?}");
 }
@@ -276,14 +276,14 @@ fn clocks_kept_wrongly_are_found_out() {
             let clocks = related.clocks.expect("clocks are kept");
             let led = related.relation == Relation::Before;
             match clocks.accord {
-                Accord::Agrees => assert_eq!(led, !clocks.verdict.contains("concurrent")),
-                Accord::Unseen => assert!(led && related.chain.len() > 1),
-                Accord::Differs => {
+                Agreement::Agrees => assert_eq!(led, !clocks.verdict.contains("concurrent")),
+                Agreement::Unseen => assert!(led && related.chain.len() > 1),
+                Agreement::Differs => {
                     let honest = clocks.record.starts_with("But ");
                     assert!(honest, "{clocks:?}");
                     differs += 1;
                 }
-                Accord::Missing => assert!(clocks.columns.is_empty()),
+                Agreement::Missing => assert!(clocks.columns.is_empty()),
             }
         }
         assert_eq!(differs > 0, expected, "{rule}: {differs}");
@@ -291,7 +291,7 @@ fn clocks_kept_wrongly_are_found_out() {
 }
 
 #[test]
-fn two_nodes_are_put_beside_each_other() {
+fn the_clocks_of_two_nodes_can_be_compared() {
     let catalog = catalog();
     // Neither station has heard from the other yet.
     let query = "notes?skip=all&do=1ms.write.S1.S2~1ms.write.S2.S1";
@@ -314,11 +314,11 @@ fn two_nodes_are_put_beside_each_other() {
     assert_eq!((reopened.beside, reopened.complaints().count()), (Some(s2), 0));
     assert_eq!(reopened.pair(s1), Some(pair));
     // Once S2 has received a message from S1, S2 is ahead.
-    let told = after("notes", &[Action::End, Action::Beside(s1, Some(s2))]);
-    assert!(told.pair(s1).is_some());
-    let heard = event(&told.trace, "Station 2 receives");
-    let told = told.update(&catalog, Action::Go(heard));
-    let words = told.pair(s1).expect("both count").words;
+    let session = after("notes", &[Action::End, Action::Beside(s1, Some(s2))]);
+    assert!(session.pair(s1).is_some());
+    let heard = event(&session.trace, "Station 2 receives");
+    let session = session.update(&catalog, Action::Go(heard));
+    let words = session.pair(s1).expect("both count").words;
     assert_eq!(words, "Every entry ≤, one <: Station 1 is behind Station 2.");
     // Only nodes with the same counters are comparable. Hovering is enough, and a node is never
     // compared with itself.
@@ -345,7 +345,7 @@ fn two_nodes_are_put_beside_each_other() {
 }
 
 #[test]
-fn the_document_tells_clocks_and_cells() {
+fn the_json_export_has_clocks_and_cells() {
     let trace = open("notes").trace;
     let link = Link::of("notes");
     let json = serde_json::to_value(Document::new(&link, &trace)).expect("a document");

@@ -12,7 +12,7 @@
 
 mod support;
 
-use patternscope::export::document::lecture;
+use patternscope::export::json::transcript;
 use patternscope::export::mermaid::mermaid;
 use patternscope::export::shiviz::shiviz;
 use patternscope::lesson::{AnyLesson, Kind, Shows, Value};
@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
-use support::{Rules, chance, disturbed, drawn, stories};
+use support::{Rules, random_link, seeded_rng, stories, with_random_acts};
 
 /// Returns the folder of golden files, which has one subfolder per pattern.
 fn folder() -> PathBuf {
@@ -37,17 +37,17 @@ fn check(name: &str, text: &str) -> Result<(), String> {
         return fs::write(&path, text).map_err(|why| format!("{}: {why}", path.display()));
     }
     let golden = fs::read_to_string(&path)
-        .map_err(|why| format!("{}: {why}\n{HOW}", path.display()))?
+        .map_err(|why| format!("{}: {why}\n{UPDATE_HINT}", path.display()))?
         .replace("\r\n", "\n");
     match difference(&golden, text) {
         None => Ok(()),
         Some(lines) => {
-            Err(format!("tests/golden/{name} is not what the run says now.\n{lines}{HOW}"))
+            Err(format!("tests/golden/{name} is not what the run says now.\n{lines}{UPDATE_HINT}"))
         }
     }
 }
 
-const HOW: &str = "If you understand why, and want it: UPDATE=1 cargo test --test golden";
+const UPDATE_HINT: &str = "If you understand why, and want it: UPDATE=1 cargo test --test golden";
 
 /// Returns the first differing lines with their line numbers, or `None` if the texts are equal.
 fn difference(golden: &str, now: &str) -> Option<String> {
@@ -69,24 +69,24 @@ fn difference(golden: &str, now: &str) -> Option<String> {
 }
 
 #[track_caller]
-fn all_well(results: Vec<Result<(), String>>) {
+fn assert_all_ok(results: Vec<Result<(), String>>) {
     let wrong: Vec<String> = results.into_iter().filter_map(Result::err).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
 }
 
-fn told(lesson: &dyn AnyLesson, link: &Link) -> String {
+fn narration(lesson: &dyn AnyLesson, link: &Link) -> String {
     let trace = lesson.run(link);
     assert_eq!(trace.complaints, [], "{link}");
-    lecture(link, &trace)
+    transcript(link, &trace)
 }
 
 #[test]
 fn the_default_story_of_every_pattern() {
     let one = |lesson: &dyn AnyLesson| {
         let name = lesson.about().name;
-        check(&format!("{name}/story.txt"), &told(lesson, &Link::of(name)))
+        check(&format!("{name}/story.txt"), &narration(lesson, &Link::of(name)))
     };
-    all_well(catalog().iter().map(one).collect());
+    assert_all_ok(catalog().iter().map(one).collect());
 }
 
 /// Checks the default stories in the export formats of other tools.
@@ -100,11 +100,11 @@ fn the_default_story_of_every_pattern_for_mermaid_and_shiviz() {
         results.push(check(&format!("{name}/story.mmd"), &mermaid(&link, &trace)));
         results.push(check(&format!("{name}/story.shiviz.log"), &shiviz(&trace)));
     }
-    all_well(results);
+    assert_all_ok(results);
 }
 
 #[test]
-fn presets_that_are_worth_reading() {
+fn experiments_with_a_golden_file_match_it() {
     let mut results = Vec::new();
     for lesson in catalog().iter() {
         let name = lesson.about().name;
@@ -119,15 +119,15 @@ fn presets_that_are_worth_reading() {
             };
             if folder().join(&file).exists() {
                 let link = support::link(lesson, preset.link);
-                let told = told(lesson, &link);
-                let text = format!("{}\n{}\n\n{told}", preset.title, preset.watch);
+                let narrated = narration(lesson, &link);
+                let text = format!("{}\n{}\n\n{narrated}", preset.title, preset.watch);
                 results.push(check(&file, &text));
                 read += 1;
             }
         }
         assert!(read >= 2, "{name} has {read} what-ifs that can be read");
     }
-    all_well(results);
+    assert_all_ok(results);
 }
 
 /// Returns the links that are already pinned, followed by any new ones. Pinned links are never
@@ -138,7 +138,7 @@ fn pinned(lesson: &dyn AnyLesson) -> Vec<Link> {
     let link = |line: &str| line.splitn(3, ' ').nth(2).map(Link::parse);
     let mut links: Vec<Link> = pinned.lines().filter_map(link).collect();
     let random = if links.is_empty() { RANDOM } else { 0 };
-    for link in worth_pinning(lesson, random) {
+    for link in links_to_pin(lesson, random) {
         if !links.iter().any(|pinned| pinned.same_experiment(&link)) {
             links.push(link);
         }
@@ -148,7 +148,7 @@ fn pinned(lesson: &dyn AnyLesson) -> Vec<Link> {
 
 /// Returns the stories, every choice of every parameter (including every delay distribution), every
 /// disabled rule, loss and duplication, and `random` random experiments.
-fn worth_pinning(lesson: &dyn AnyLesson, random: u64) -> Vec<Link> {
+fn links_to_pin(lesson: &dyn AnyLesson, random: u64) -> Vec<Link> {
     let name = lesson.about().name;
     let mut links = stories(lesson);
     let params = lesson.params();
@@ -165,10 +165,10 @@ fn worth_pinning(lesson: &dyn AnyLesson, random: u64) -> Vec<Link> {
         links.push(support::link(lesson, query));
     }
     for number in 0..random {
-        let mut rng = chance(0x601d, number);
-        let base = drawn(lesson, Rules::PerhapsBroken, &mut rng);
+        let mut rng = seeded_rng(0x601d, number);
+        let base = random_link(lesson, Rules::MaybeOff, &mut rng);
         let trace = lesson.run_within(&base, EVENTS);
-        links.push(disturbed(lesson, &base, &trace, 12, &mut rng));
+        links.push(with_random_acts(lesson, &base, &trace, 12, &mut rng));
     }
     links
 }
@@ -192,7 +192,7 @@ fn digests_are_those_that_the_browser_finds() {
         assert!(text.lines().count() >= 20);
         check(&format!("{}/digests.txt", lesson.about().name), &text)
     };
-    all_well(catalog().iter().map(one).collect());
+    assert_all_ok(catalog().iter().map(one).collect());
 }
 
 #[test]

@@ -17,7 +17,7 @@ use support::Rules;
 /// Long runs are checked up to this event.
 const EVENTS: u32 = 80;
 /// A run with more nodes than this may be shown as a ring of cards instead of a scene.
-const CROWD: usize = 24;
+const SCENE_NODES_MAX: usize = 24;
 
 fn storyboards() -> Vec<(&'static dyn AnyLesson, &'static Storyboard)> {
     let catalog = catalog();
@@ -60,7 +60,7 @@ impl Problems {
             for event in (first % stride as u32..=trace.last()).step_by(stride) {
                 match stage::scene(&trace, event, room, &Direction::default()) {
                     Some(scene) => self.check(&scene, &trace, &format!("{link} at {event}")),
-                    None if trace.cast.len() > CROWD => {}
+                    None if trace.cast.len() > SCENE_NODES_MAX => {}
                     None => assert_ne!(room, Room::Wide, "{link} has no scene"),
                 }
             }
@@ -180,10 +180,10 @@ fn every_moment_of_random_runs_is_laid_out() {
     let mut problems = Problems::default();
     for (lesson, _) in storyboards() {
         for number in 0..200 {
-            let mut rng = support::chance(40, number);
-            let base = support::drawn(lesson, Rules::PerhapsBroken, &mut rng);
+            let mut rng = support::seeded_rng(40, number);
+            let base = support::random_link(lesson, Rules::MaybeOff, &mut rng);
             let trace = lesson.run_within(&base, EVENTS);
-            let link = support::disturbed(lesson, &base, &trace, 8, &mut rng);
+            let link = support::with_random_acts(lesson, &base, &trace, 8, &mut rng);
             problems.check_run(lesson, &link, Room::ALL.len());
         }
     }
@@ -287,12 +287,13 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
                 let seen_all = stop.update(&catalog, Action::End);
                 let back = seen_all.update(&catalog, Action::Go(part.event));
                 assert_eq!(back.until(), Some(part.event), "{}", part.id);
-                for said in 0..quiz.options.len() {
-                    let guessed = stop.update(&catalog, Action::Guess(part.id, Guess::Chose(said)));
+                for option in 0..quiz.options.len() {
+                    let guessed =
+                        stop.update(&catalog, Action::Guess(part.id, Guess::Chose(option)));
                     assert!(guessed.page().judged.is_empty());
                     let next = guessed.update(&catalog, Action::Beat(1));
                     let judged = next.page().judged;
-                    assert_eq!(judged[0].question.verdict(), Some(said == quiz.answer));
+                    assert_eq!(judged[0].question.verdict(), Some(option == quiz.answer));
                     assert_eq!(judged[0].reason.as_deref(), Some(quiz.reason));
                 }
             }

@@ -21,16 +21,16 @@ const BROWSER: &[&str] = &["yew", "web_sys", "js_sys", "gloo", "wasm_bindgen"];
 const FLOATS: &[&str] =
     &[".ln()", ".ln_1p(", ".exp(", ".exp2(", ".exp_m1(", ".powf(", ".log(", ".log2(", ".log10("];
 /// Sources of nondeterminism.
-const CHANCE: &[&str] = &["SystemTime", "Instant", "thread_rng", "RandomState", "std::env"];
+const NONDETERMINISM: &[&str] = &["SystemTime", "Instant", "thread_rng", "RandomState", "std::env"];
 
 /// Generic code that adds kilobytes to the page for each type. `sim::sorted` shares one
 /// implementation instead.
-const INSTANCES: &[&str] =
+const CODE_BLOAT: &[&str] =
     &["BTreeMap", "BTreeSet", ".sort()", ".sort_by(", ".sort_by_key(", ".sort_unstable"];
 
 /// Forbidden in the folders between the kernel and the patterns.
 const CORE: &[&[&str]] =
-    &[&["crate::patterns", "crate::view", "crate::session"], BROWSER, CHANCE, FLOATS];
+    &[&["crate::patterns", "crate::view", "crate::session"], BROWSER, NONDETERMINISM, FLOATS];
 
 /// The traits of a pattern's interface, which depend on the recorder and the model checker.
 const LESSON: &[&str] = &["Lesson", "AnyLesson"];
@@ -39,10 +39,13 @@ const CONSUMERS: &[&str] = &["crate::exercise", "crate::export"];
 
 /// Each folder with its forbidden words.
 const RULES: &[(&str, &[&[&str]])] = &[
-    ("src/sim/", &[&["crate::lesson", "crate::patterns", "crate::view"], BROWSER, CHANCE, FLOATS]),
+    (
+        "src/sim/",
+        &[&["crate::lesson", "crate::patterns", "crate::view"], BROWSER, NONDETERMINISM, FLOATS],
+    ),
     ("src/sim/", &[&["crate::session", "std::thread", "static mut", "serde_json"]]),
     ("src/draw/", &[&["crate::lesson", "crate::patterns", "crate::view", "crate::session"]]),
-    ("src/draw/", &[BROWSER, CHANCE, FLOATS]),
+    ("src/draw/", &[BROWSER, NONDETERMINISM, FLOATS]),
     ("src/link/", CORE),
     ("src/link/", &[&["crate::run", "crate::check"], LESSON, CONSUMERS]),
     ("src/lesson/", CORE),
@@ -53,26 +56,26 @@ const RULES: &[(&str, &[&[&str]])] = &[
     ("src/exercise/", CORE),
     ("src/export/", CORE),
     ("src/worksheet/", CORE),
-    ("src/patterns/", &[&["crate::view", "crate::session"], BROWSER, CHANCE, FLOATS]),
-    ("src/view/", &[&["World<", "crate::patterns", "crate::session"], BROWSER, CHANCE]),
+    ("src/patterns/", &[&["crate::view", "crate::session"], BROWSER, NONDETERMINISM, FLOATS]),
+    ("src/view/", &[&["World<", "crate::patterns", "crate::session"], BROWSER, NONDETERMINISM]),
     ("src/view/", &[FLOATS]),
-    ("src/session", &[&["crate::patterns", "World<"], BROWSER, CHANCE, FLOATS]),
+    ("src/session", &[&["crate::patterns", "World<"], BROWSER, NONDETERMINISM, FLOATS]),
     (
         "src/logs/",
-        &[&["crate::patterns", "crate::session", "crate::view"], BROWSER, CHANCE, FLOATS],
+        &[&["crate::patterns", "crate::session", "crate::view"], BROWSER, NONDETERMINISM, FLOATS],
     ),
     ("page/", &[&["patternscope::sim"]]),
-    ("", &[INSTANCES]),
+    ("", &[CODE_BLOAT]),
 ];
 
 /// Exceptions to the rules, each with its reason.
 const EXCEPTIONS: &[(&str, &str)] = &[
     // The single sort implementation that all other code shares.
-    ("src/sim/sorted/order.rs", ".sort_by("),
+    ("src/sim/sorted/stable_sort.rs", ".sort_by("),
     // Holds hundreds of thousands of states, for which a sorted vector would be too slow.
     ("src/sim/linearizable.rs", "BTreeSet"),
     // Serialized as a JSON object, only by the command and by Share.
-    ("src/export/document.rs", "BTreeMap"),
+    ("src/export/json.rs", "BTreeMap"),
     // Compiled only for tests, which may draw scenes.
     ("src/patterns/testing/scenes.rs", "crate::view"),
 ];
@@ -129,17 +132,17 @@ fn sources(folder: &str) -> Vec<Source> {
 /// Returns the product's sources, with paths relative to the root.
 fn product() -> Vec<Source> {
     let below = |folder: &'static str| {
-        let place = move |source: Source| Source {
+        let with_folder = move |source: Source| Source {
             path: format!("{folder}/{}", source.path),
             text: source.text,
         };
-        sources(folder).into_iter().map(place)
+        sources(folder).into_iter().map(with_folder)
     };
     below("src").chain(below("page/src")).collect()
 }
 
 /// Whether `code` contains `word` other than as part of a longer name.
-fn says(code: &str, word: &str) -> bool {
+fn contains_word(code: &str, word: &str) -> bool {
     let name = |c: char| c.is_alphanumeric() || c == '_';
     code.match_indices(word).any(|(at, _)| {
         let before = code[..at].chars().next_back().filter(|_| word.starts_with(name));
@@ -149,25 +152,25 @@ fn says(code: &str, word: &str) -> bool {
 }
 
 #[track_caller]
-fn none(wrong: &[String]) {
-    assert!(wrong.is_empty(), "\n{}\n", wrong.join("\n"));
+fn assert_no_problems(problems: &[String]) {
+    assert!(problems.is_empty(), "\n{}\n", problems.join("\n"));
 }
 
 #[test]
-fn each_place_uses_what_it_may() {
-    let mut wrong = Vec::new();
+fn each_folder_uses_only_its_allowed_dependencies() {
+    let mut problems = Vec::new();
     for source in product().iter().filter(|source| !source.is_test()) {
-        let rules = RULES.iter().filter(|(place, _)| source.path.starts_with(place));
+        let rules = RULES.iter().filter(|(folder, _)| source.path.starts_with(folder));
         let words: Vec<&str> = rules.flat_map(|(_, words)| words.concat()).collect();
         for (number, line) in source.code() {
-            for word in words.iter().filter(|word| says(line, word)) {
+            for word in words.iter().filter(|word| contains_word(line, word)) {
                 if !EXCEPTIONS.contains(&(source.path.as_str(), word)) {
-                    wrong.push(format!("{}:{number} says {word}: {line}", source.path));
+                    problems.push(format!("{}:{number} says {word}: {line}", source.path));
                 }
             }
         }
     }
-    none(&wrong);
+    assert_no_problems(&problems);
 }
 
 /// Files that many folders import, and that must not import those folders in turn.
@@ -176,7 +179,7 @@ const LEAVES: &[&str] = &[
     "src/lesson/about.rs",
     "src/lesson/direction.rs",
     "src/lesson/inspect.rs",
-    "src/lesson/look.rs",
+    "src/lesson/message_role.rs",
     "src/lesson/phrase.rs",
     "src/link/actor.rs",
     "src/run/limits.rs",
@@ -186,28 +189,29 @@ const LEAVES: &[&str] = &[
 /// Returns the lines of product code for which `is_wrong(path, line)` holds, each with its
 /// location.
 fn offending(is_wrong: impl Fn(&str, &str) -> bool) -> Vec<String> {
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for source in product().iter().filter(|source| !source.is_test()) {
         let lines = source.code().filter(|(_, line)| is_wrong(&source.path, line));
-        wrong.extend(lines.map(|(number, line)| format!("{}:{number}: {line}", source.path)));
+        problems.extend(lines.map(|(number, line)| format!("{}:{number}: {line}", source.path)));
     }
-    wrong
+    problems
 }
 
 #[test]
 fn leaves_import_only_the_kernel() {
     assert!(LEAVES.iter().all(|path| root().join(path).is_file()));
-    none(&offending(|path, line| {
+    assert_no_problems(&offending(|path, line| {
         let line = line.replace("crate::sim::", "");
-        LEAVES.contains(&path) && (says(&line, "crate::") || says(&line, "super::"))
+        LEAVES.contains(&path)
+            && (contains_word(&line, "crate::") || contains_word(&line, "super::"))
     }));
 }
 
 #[test]
 fn links_use_only_phrases_from_the_lesson_folder() {
-    none(&offending(|path, line| {
+    assert_no_problems(&offending(|path, line| {
         path.starts_with("src/link/")
-            && says(&line.replace("crate::lesson::phrase::", ""), "crate::lesson")
+            && contains_word(&line.replace("crate::lesson::phrase::", ""), "crate::lesson")
     }));
 }
 
@@ -223,10 +227,10 @@ fn traces_and_declarations_do_not_depend_on_the_lesson_trait() {
         "src/lesson/mod.rs",
         "src/run/recorder/",
     ];
-    none(&offending(|path, line| {
+    assert_no_problems(&offending(|path, line| {
         (path.starts_with("src/lesson/") || path.starts_with("src/run/"))
             && !users.iter().any(|user| path.starts_with(user))
-            && LESSON.iter().any(|word| says(line, word))
+            && LESSON.iter().any(|word| contains_word(line, word))
     }));
 }
 
@@ -239,75 +243,74 @@ fn no_pattern_knows_another() {
     let all = sources("src/patterns");
     let folder = |source: &Source| source.path.split_once('/').map(|(one, _)| one.to_string());
     let patterns: BTreeSet<String> = all.iter().filter_map(folder).collect();
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for source in &all {
-        let Some(mine) = folder(source) else { continue };
+        let Some(own) = folder(source) else { continue };
         for (number, line) in source.code() {
-            let others = patterns
-                .iter()
-                .filter(|other| **other != mine && !SHARED.contains(&other.as_str()));
-            for other in others.filter(|other| says(line, &format!("patterns::{other}"))) {
-                wrong.push(format!("src/patterns/{}:{number} says {other}", source.path));
+            let others =
+                patterns.iter().filter(|other| **other != own && !SHARED.contains(&other.as_str()));
+            for other in others.filter(|other| contains_word(line, &format!("patterns::{other}"))) {
+                problems.push(format!("src/patterns/{}:{number} says {other}", source.path));
             }
             if line.contains("super::super::") || line.contains("patterns::catalog") {
-                wrong.push(format!("src/patterns/{}:{number} leaves its folder", source.path));
+                problems.push(format!("src/patterns/{}:{number} leaves its folder", source.path));
             }
         }
     }
-    none(&wrong);
+    assert_no_problems(&problems);
 }
 
 /// Lessons, views and sessions treat all patterns alike, so they must not name a pattern even in a
 /// string literal.
 #[test]
-fn nobody_names_a_pattern() {
+fn generic_code_names_no_pattern() {
     let catalog = patternscope::patterns::catalog();
     let names: Vec<String> =
         catalog.iter().map(|lesson| format!("\"{}\"", lesson.about().name)).collect();
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for source in product().iter().filter(|source| !source.is_test()) {
         let exempt = ["src/patterns/", "src/guide/", "src/native/", "src/logs/", "src/draw/"];
-        if !exempt.iter().any(|place| source.path.starts_with(place)) {
+        if !exempt.iter().any(|folder| source.path.starts_with(folder)) {
             for (number, line) in source.code() {
                 if names.iter().any(|name| line.contains(name)) {
-                    wrong.push(format!("{}:{number} names a pattern: {line}", source.path));
+                    problems.push(format!("{}:{number} names a pattern: {line}", source.path));
                 }
             }
         }
     }
-    none(&wrong);
+    assert_no_problems(&problems);
 }
 
 #[test]
-fn nothing_is_kept_in_an_order_of_chance() {
-    let mut wrong = Vec::new();
+fn no_code_uses_hash_map_or_hash_set() {
+    let mut problems = Vec::new();
     for source in &product() {
         for (number, line) in source.code() {
-            if says(line, "HashMap") || says(line, "HashSet") {
-                wrong.push(format!("{}:{number}: {line}", source.path));
+            if contains_word(line, "HashMap") || contains_word(line, "HashSet") {
+                problems.push(format!("{}:{number}: {line}", source.path));
             }
         }
     }
-    none(&wrong);
+    assert_no_problems(&problems);
 }
 
 #[test]
-fn files_open_with_their_idea() {
-    let mut wrong = Vec::new();
+fn files_have_a_header_and_fit_in_100_columns() {
+    let mut problems = Vec::new();
     for folder in ["src", "page/src", "tests", "xtask/src", "examples"] {
         for Source { path, text } in sources(folder) {
             if !text.starts_with("//! ") {
-                wrong.push(format!("{folder}/{path} does not open with //! and its idea"));
+                problems.push(format!("{folder}/{path} does not open with //! and its idea"));
             }
             for (number, line) in (1..).zip(text.lines()) {
                 let columns = line.chars().count();
                 if columns > COLUMNS {
-                    wrong.push(format!("{folder}/{path}:{number} has {columns} columns"));
+                    problems.push(format!("{folder}/{path}:{number} has {columns} columns"));
                 }
             }
         }
     }
-    none(&wrong);
+    assert_no_problems(&problems);
 }
 
 #[test]
@@ -319,6 +322,6 @@ fn words_are_found_whole() {
         ("fn f(world: &World<L>)", "World<", true),
         ("crate::simple", "crate::sim", false),
     ] {
-        assert_eq!(says(code, word), found, "{code} / {word}");
+        assert_eq!(contains_word(code, word), found, "{code} / {word}");
     }
 }

@@ -6,8 +6,8 @@
 
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::digest::{Reproduced, compare, digest};
-use patternscope::session::{Action, Place};
+use patternscope::run::digest::{DigestMatch, compare, digest};
+use patternscope::session::{Action, Route};
 use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
@@ -73,7 +73,7 @@ fn phi_has_the_same_bits() {
 fn a_session_opens_steps_intervenes_and_is_drawn() {
     let catalog = catalog();
     for lesson in catalog.iter() {
-        let Place::Lesson(session) = Place::open(&catalog, Link::of(lesson.about().name)) else {
+        let Route::Lesson(session) = Route::open(&catalog, Link::of(lesson.about().name)) else {
             panic!("{} does not open", lesson.about().name);
         };
         let last = session.trace.last();
@@ -87,9 +87,9 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
             let diagram = spacetime(&crashed.trace, cursor, &SpacetimeOptions::default());
             assert!(stage.elements() > 0 && diagram.elements() > 0);
         }
-        let shared = Place::open(&catalog, Link::parse(&crashed.share().to_string()));
-        let Place::Lesson(shared) = shared else { panic!("a shared link opens") };
-        assert_eq!(shared.shared, Some(Reproduced::Yes));
+        let shared = Route::open(&catalog, Link::parse(&crashed.share().to_string()));
+        let Route::Lesson(shared) = shared else { panic!("a shared link opens") };
+        assert_eq!(shared.shared, Some(DigestMatch::Yes));
     }
 }
 
@@ -99,11 +99,11 @@ fn a_link_that_cannot_be_used_is_complained_about_and_still_plays() {
     for lesson in catalog.iter() {
         let name = lesson.about().name;
         let text = format!("#/{name}?seed=abc&nothing=1&do=1ms.crash.nobody~xyz&at=99999999");
-        let Place::Lesson(session) = Place::open(&catalog, Link::parse(&text)) else {
+        let Route::Lesson(session) = Route::open(&catalog, Link::parse(&text)) else {
             panic!("{name} does not open");
         };
         assert_eq!(session.complaints().count(), 5);
         assert_eq!(session.cursor, session.trace.last());
     }
-    assert!(matches!(Place::open(&catalog, Link::parse("#/nowhere")), Place::Home(_, Some(_))));
+    assert!(matches!(Route::open(&catalog, Link::parse("#/nowhere")), Route::Home(_, Some(_))));
 }

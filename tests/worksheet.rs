@@ -166,7 +166,7 @@ fn a_link_that_is_cut_off_or_damaged_is_refused() {
 
 #[test]
 fn an_error_in_a_file_names_its_line_or_item() {
-    for (from, to, place) in [
+    for (from, to, location) in [
         ("points 3", "points many", "line 15:"),
         ("option 2", "right 2", "line 19:"),
         ("option 2", "opton 2", "line 18:"),
@@ -178,7 +178,7 @@ fn an_error_in_a_file_names_its_line_or_item() {
         ("exercise=stale-read.assigned", "n=3", "item 3:"),
     ] {
         let why = Worksheet::from_file(&FILE.replace(from, to)).expect_err(to);
-        assert!(why.starts_with(place), "{to}: {why}");
+        assert!(why.starts_with(location), "{to}: {why}");
     }
 }
 

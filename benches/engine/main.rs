@@ -29,28 +29,28 @@ use std::hint::black_box;
 const OPERATIONS_5000: usize = 455;
 const OPERATIONS_10000: usize = 910;
 /// Each operation ends before the next begins.
-const APART_MS: u64 = 20;
+const INTERVAL_MS: u64 = 20;
 const CLINICS: u16 = 5;
 
 /// Samples per measurement, after one warm-up.
 const SAMPLES: usize = 5;
 /// Number of events to seek in the long run. Each seek is repeated, because a browser's clock is
 /// coarse.
-const SOUGHT: usize = 200;
+const SEEK_TARGETS: usize = 200;
 const SEEKS: u32 = 5;
 /// Limit on distinct states per check. Most checks finish within it, and all together take a few
 /// seconds.
 const STATES: u32 = 10_000;
 /// Number of runs for the sweep over R and W. Together they take less than a second.
-const SURVEYED: u32 = 15_000;
+const SURVEY_RUNS: u32 = 15_000;
 
 /// A callback that receives a measurement's name and samples.
-type Line<'l> = &'l mut dyn FnMut(&str, &[f64]);
+type Reporter<'l> = &'l mut dyn FnMut(&str, &[f64]);
 
 /// Measures speed, or scalability if `mode` is `scale`.
-fn measure(word: &str) -> String {
+fn measure(mode: &str) -> String {
     let mut report = String::new();
-    let figures: fn(Line<'_>) = if word == "scale" { scale::measure } else { speed };
+    let figures: fn(Reporter<'_>) = if mode == "scale" { scale::measure } else { speed };
     figures(&mut |name, samples| {
         let samples: Vec<String> = samples.iter().map(|sample| format!("{sample:.4}")).collect();
         writeln!(report, "{name} {}", samples.join(" ")).expect("a string takes everything");
@@ -58,7 +58,7 @@ fn measure(word: &str) -> String {
     report
 }
 
-fn speed(line: Line<'_>) {
+fn speed(line: Reporter<'_>) {
     // Measured first, before the browser has optimized the code, as when a user opens a link.
     let text = link(OPERATIONS_5000);
     let (cold_ms, events) = timed(|| derive(&text).records.len());
@@ -100,14 +100,14 @@ fn speed(line: Line<'_>) {
     line("seek_median_ms", &passes.map(|pass| pass.0));
     line("seek_worst_ms", &passes.map(|pass| pass.1));
 
-    for lesson in checked() {
+    for lesson in checked_lessons() {
         let name = lesson.about().name;
         line(&format!("first_checks/{name}"), &[explore(lesson)]);
         line(&format!("checks/{name}"), &samples(|| explore(lesson)));
     }
 
     let survey = || {
-        let (ms, runs) = timed(|| scale::survey(SURVEYED));
+        let (ms, runs) = timed(|| scale::survey(SURVEY_RUNS));
         f64::from(runs) * 1e3 / ms
     };
     line("first_survey_runs_per_s", &[survey()]);
@@ -116,7 +116,7 @@ fn speed(line: Line<'_>) {
 
 /// Alternates writes and reads, round-robin over the clinics.
 fn operation(number: usize) -> (Time, NodeId, Command) {
-    let time = Time((number as u64 + 1) * APART_MS * 1_000);
+    let time = Time((number as u64 + 1) * INTERVAL_MS * 1_000);
     let command = match number % 2 {
         0 => Command::Write(format!("v{number}")),
         _ => Command::Read,
@@ -182,8 +182,9 @@ fn simulate_steady(raft: &Raft) -> u32 {
 /// run.
 fn explore(lesson: &dyn AnyLesson) -> f64 {
     let holds = |check: &&Check| matches!(check.expected, Expected::Holds(_));
-    let look = |check| lesson.check(check).go(STATES).states;
-    let (ms, states) = timed(|| lesson.checks().iter().filter(holds).map(look).sum::<u32>());
+    let count_states = |check| lesson.check(check).go(STATES).states;
+    let (ms, states) =
+        timed(|| lesson.checks().iter().filter(holds).map(count_states).sum::<u32>());
     f64::from(states) * 1e3 / ms
 }
 
@@ -196,7 +197,7 @@ fn fixed_work() -> u64 {
 fn seek(trace: &Trace) -> (f64, f64) {
     let mut rng = Random::stream(1, Tag::Test, [0, 0, 0]);
     let mut all: Vec<f64> = Vec::new();
-    for _ in 0..SOUGHT {
+    for _ in 0..SEEK_TARGETS {
         let at = below(&mut rng, u64::from(trace.last()) + 1) as u32;
         let (ms, ()) = timed(|| (0..SEEKS).for_each(|_| drop(black_box(trace.stage().cards(at)))));
         all.push(ms / f64::from(SEEKS));
@@ -210,9 +211,9 @@ fn samples<T: Copy>(mut one: impl FnMut() -> T) -> [T; SAMPLES] {
     std::array::from_fn(|_| one())
 }
 
-fn timed<T>(what: impl FnOnce() -> T) -> (f64, T) {
+fn timed<T>(work: impl FnOnce() -> T) -> (f64, T) {
     let begin = clock::now();
-    let result = black_box(what());
+    let result = black_box(work());
     (clock::now() - begin, result)
 }
 
@@ -223,7 +224,7 @@ fn main() {
 
 /// Returns the patterns whose model checks are run: all of them.
 #[cfg(not(target_arch = "wasm32"))]
-fn checked() -> Vec<&'static dyn AnyLesson> {
+fn checked_lessons() -> Vec<&'static dyn AnyLesson> {
     let catalog = patternscope::patterns::catalog();
     catalog.listed().iter().filter_map(|listed| catalog.get(listed.about.name)).collect()
 }
@@ -246,14 +247,14 @@ fn main() {}
 
 /// Returns the patterns whose model checks are run: only those that this build links anyway.
 #[cfg(target_arch = "wasm32")]
-fn checked() -> [&'static dyn AnyLesson; 2] {
+fn checked_lessons() -> [&'static dyn AnyLesson; 2] {
     [const { &Entry::<Quorum>::new() }, const { &Entry::<Raft>::new() }]
 }
 
 #[cfg(target_arch = "wasm32")]
 #[wasm_bindgen::prelude::wasm_bindgen]
-pub fn run(word: &str) -> String {
-    measure(word)
+pub fn run(mode: &str) -> String {
+    measure(mode)
 }
 
 #[cfg(target_arch = "wasm32")]

@@ -1,10 +1,10 @@
 //! Measures time growth and memory use at ten times the usual size.
 
-use super::{Line, samples, timed};
+use super::{Reporter, samples, timed};
 use patternscope::check::STATES_MAX;
 use patternscope::exercise::assignment::{reference_solution, variant_id};
 use patternscope::exercise::gradebook::{Grader, Ids, Plan, Repeats};
-use patternscope::lesson::{AnyLesson, Bounds, Catalog, Check, Entry, Found, Listed};
+use patternscope::lesson::{AnyLesson, Bounds, Catalog, CatalogEntry, Check, CheckResult, Entry};
 use patternscope::link::Link;
 use patternscope::patterns::quorum::Quorum;
 use patternscope::session::survey::{Survey, Tally};
@@ -14,7 +14,7 @@ const QUORUM: &dyn AnyLesson = &Entry::<Quorum>::new();
 const STATES: u32 = if cfg!(target_arch = "wasm32") { STATES_MAX } else { 10 * STATES_MAX };
 const RUNS: u32 = 200_000;
 
-pub fn measure(line: Line<'_>) {
+pub fn measure(line: Reporter<'_>) {
     // Peak memory only grows, so the smaller workload runs first.
     line("grading_growth", &[grading_growth()]);
     line("runs_growth", &[growth(survey, RUNS)]);
@@ -59,7 +59,7 @@ fn explore(states: u32) -> u32 {
     let mut checking = QUORUM.check(&large_check());
     checking.allow(states);
     let checked = checking.go(u32::MAX);
-    assert!(matches!(checked.found, Some(Found::TooMany)), "the bound is said: {checked:?}");
+    assert!(matches!(checked.found, Some(CheckResult::TooMany)), "the bound is said: {checked:?}");
     checked.states
 }
 
@@ -86,7 +86,7 @@ fn peak_mb() -> Option<f64> {
 /// Returns the time to grade 1,200 hand-ins, relative to 120. Each student has a variant and a run
 /// of their own, so no result is memoized.
 fn grading_growth() -> f64 {
-    let catalog = Catalog::new(vec![Listed::new::<Quorum>()]);
+    let catalog = Catalog::new(vec![CatalogEntry::new::<Quorum>()]);
     let row = |student: u32| {
         let id = variant_id("lost-write", &format!("s{student}"));
         let variant = catalog.exercise(&Link { exercise: Some(id), ..Link::of("quorum") });

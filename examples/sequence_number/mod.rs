@@ -5,11 +5,11 @@ pub(super) mod guide;
 mod scene;
 
 use crate::draw::{Item, Room, Scene};
-use crate::lesson::algorithm::{Pseudocode, off, words};
+use crate::lesson::algorithm::{Pseudocode, off, rule_options};
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Look, Metric, Param, Params,
-    Phrases, Preset, Row, Run, Shot, Tone, Value, Values, phrase,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Param,
+    Params, Phrases, Preset, Row, Run, Shot, Tone, Value, Values, phrase,
 };
 use crate::patterns::kit::story::part;
 use crate::sim::{Delay, Intervention, Lines, MessageFault, Network, NodeId, Span, Time, World};
@@ -30,7 +30,7 @@ impl Lesson for SequenceNumber {
 
     fn params() -> Params {
         let screens = Param::number("screens", "Screens", 0, "").range(|_| (1, 3));
-        let rules = Param::off(const { &words(&RULES) });
+        let rules = Param::off(const { &rule_options(&RULES) });
         Params::new(vec![screens.default(|_| Value::Number(2)), rules])
     }
 
@@ -73,8 +73,8 @@ impl Lesson for SequenceNumber {
         (world.node(node).number.to_string(), Tone::Plain)
     }
 
-    fn look(_: &Update) -> Look {
-        Look::Request
+    fn look(_: &Update) -> MessageRole {
+        MessageRole::Request
     }
 
     fn bytes(_: &Update) -> u64 {
@@ -92,7 +92,7 @@ impl Lesson for SequenceNumber {
     }
 
     fn algorithm(&self) -> Algorithm {
-        Pseudocode::<Line>::read(LISTING, &RULES, self.off).finish(Lines::NONE)
+        Pseudocode::<Line>::parse(LISTING, &RULES, self.off).finish(Lines::NONE)
     }
 
     fn storyboard() -> Option<&'static Storyboard> {

@@ -1,7 +1,7 @@
 //! The picture of one moment, and the chapter that narrates the default run.
 
 use super::engine::{SERVER, SequenceNumber};
-use crate::draw::{Cargo, Color, Item, Point, Rect, Room, Scene, Track, things};
+use crate::draw::{CapsuleContent, Color, Item, Point, Rect, Room, Scene, Track, things};
 use crate::lesson::Shot;
 use crate::lesson::storyboard::{Chapter, Part, Storyboard};
 use crate::sim::NodeId;
@@ -22,7 +22,7 @@ pub(super) fn draw(pattern: &SequenceNumber, shot: &Shot<'_, SequenceNumber>, ro
         scene.add(node(shot, id, screen(id)));
     }
     for (flight, sent) in shot.flights() {
-        let cargo = Cargo::new(sent.message.to_string(), sent.message.0.to_string());
+        let cargo = CapsuleContent::new(sent.message.to_string(), sent.message.0.to_string());
         scene.send(flight, track(sent.to), cargo);
     }
     scene
@@ -41,8 +41,8 @@ const PARTS: &[Part] = &[
     Part::new("start", 0, "Two screens", "A server sends numbered updates to two screens."),
     Part::new("overtaken", 5, "A slow update", "Update 2 reaches Screen A before update 1 does."),
     Part::new("late", 7, "Update 1 arrives", "Screen A already shows update 2, so it ignores 1.")
-        .about(&["Screen A"])
-        .offering(&[("Switch the rule off", "off=ignore-old")]),
+        .with_focus(&["Screen A"])
+        .with_runs(&[("Switch the rule off", "off=ignore-old")]),
 ];
 
 pub(super) static STORYBOARD: Storyboard = Storyboard {

@@ -30,14 +30,14 @@ pub fn set_title(title: &str) {
 }
 
 /// Whether the tab is visible.
-pub fn visible() -> bool {
+pub fn is_visible() -> bool {
     window().document().is_some_and(|document| !document.hidden())
 }
 
 /// Yields to the browser for `ms` milliseconds. A pause of 0 is skipped in a hidden tab: the
 /// browser throttles timers there, and has no input or painting to handle.
 pub async fn pause(ms: f64) {
-    if ms == 0.0 && !visible() {
+    if ms == 0.0 && !is_visible() {
         return;
     }
     let over = Promise::new(&mut |done, _| {

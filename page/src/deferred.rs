@@ -43,7 +43,7 @@ pub fn skip_frame() {
 }
 
 /// Advances the frame counter, and redraws the most overdue region.
-pub fn spend_frame() {
+pub fn redraw_next() {
     skip_frame();
     let region = PENDING.with_borrow(|pending| {
         let due = pending.iter().filter(|redraw| redraw.due <= FRAME.get());
@@ -81,8 +81,8 @@ pub fn use_deferred(session: &Rc<Session>, region: Region) -> Rc<Session> {
     let update = use_force_update();
     let mut state = shared.borrow_mut();
     state.latest = session.clone();
-    let plays_on = session.playing && state.shown.playing;
-    if !plays_on || !Rc::ptr_eq(&session.trace, &state.shown.trace) {
+    let is_playing = session.playing && state.shown.playing;
+    if !is_playing || !Rc::ptr_eq(&session.trace, &state.shown.trace) {
         state.shown = session.clone();
     } else if !Rc::ptr_eq(&state.shown, session) && !state.is_waiting {
         state.is_waiting = true;

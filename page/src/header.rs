@@ -3,9 +3,9 @@
 
 use crate::browser::window;
 use crate::help::Help;
-use crate::keys::use_keys;
-use crate::lazy::{Lazy, Part};
+use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
+use crate::shortcuts::use_keys;
 use crate::theme::ThemeButton;
 use crate::widgets::icon::icon;
 use patternscope::session::Action;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 /// A list that can replace the story column.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Choice {
+pub enum ListKind {
     Experiments,
     Exercises,
 }
@@ -24,8 +24,8 @@ pub enum Choice {
 #[derive(Clone, PartialEq)]
 pub struct Modes {
     /// The list being browsed, if any.
-    pub browsing: Option<Choice>,
-    pub browse: Callback<Option<Choice>>,
+    pub browsing: Option<ListKind>,
+    pub browse: Callback<Option<ListKind>>,
     pub present: Callback<()>,
     /// Opens the editor of notes and exercises.
     pub prepare: Callback<()>,
@@ -36,7 +36,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
     let about = panel.session.declared.about;
     html! {
         <header class="top">
-            <button class="button skip" data-test="skip" onclick={|_: MouseEvent| to_stage()}>
+            <button class="button skip" data-test="skip" onclick={|_: MouseEvent| focus_stage()}>
                 { "Skip to the stage" }</button>
             { brand() }
             <span class="slash" aria-hidden="true">{ "/" }</span>
@@ -45,7 +45,7 @@ pub fn header(panel: &Panel, modes: &Modes) -> Html {
             { mode_tabs(panel, modes) }
             <span class="space"></span>
             <PresentButton present={modes.present.clone()} />
-            <Lazy part={Part::Share(panel.clone(), modes.prepare.clone())} />
+            <Lazy part={LazyView::Share(panel.clone(), modes.prepare.clone())} />
             <Help />
             <ThemeButton />
         </header>
@@ -59,29 +59,31 @@ fn mode_tabs(panel: &Panel, modes: &Modes) -> Html {
     let (plays, solves) = (free && browsing.is_none(), session.exercise.is_some());
     let is_following = !plays && !solves && browsing.is_none();
     let experiments = is_following && session.experiment().is_some();
-    let way =
-        |label: &'static str, test: &'static str, here: bool, does: Result<Action, Choice>| {
-            let (send, show) = (panel.send.clone(), modes.browse.clone());
-            let onclick = move |_: MouseEvent| {
-                show.emit(does.as_ref().err().copied());
-                if let Ok(action) = &does {
-                    send.emit(action.clone());
-                }
-            };
-            html! {
-                <button data-test={test} aria-current={here.then_some("page")} {onclick}>{ label }
-                </button>
+    let tab = |label: &'static str,
+               test: &'static str,
+               here: bool,
+               on_select: Result<Action, ListKind>| {
+        let (send, show) = (panel.send.clone(), modes.browse.clone());
+        let onclick = move |_: MouseEvent| {
+            show.emit(on_select.as_ref().err().copied());
+            if let Ok(action) = &on_select {
+                send.emit(action.clone());
             }
         };
+        html! {
+            <button data-test={test} aria-current={here.then_some("page")} {onclick}>{ label }
+            </button>
+        }
+    };
     html! {
         <nav class="modes" aria-label="Ways to learn">
-            { way("Story", "mode-story", is_following && !experiments,
+            { tab("Story", "mode-story", is_following && !experiments,
                 Ok(if session.is_own_run() { Action::Tell } else { Action::BackToStory })) }
-            { way("Experiments", "mode-experiments",
-                experiments || browsing == Some(Choice::Experiments), Err(Choice::Experiments)) }
-            { way("Exercises", "mode-exercises", browsing == Some(Choice::Exercises)
-                || browsing.is_none() && solves && !plays, Err(Choice::Exercises)) }
-            { way("Free play", "free-play", plays, Ok(Action::Explore)) }
+            { tab("Experiments", "mode-experiments",
+                experiments || browsing == Some(ListKind::Experiments), Err(ListKind::Experiments)) }
+            { tab("Exercises", "mode-exercises", browsing == Some(ListKind::Exercises)
+                || browsing.is_none() && solves && !plays, Err(ListKind::Exercises)) }
+            { tab("Free play", "free-play", plays, Ok(Action::Explore)) }
         </nav>
     }
 }
@@ -95,11 +97,11 @@ struct PresentProps {
 #[component]
 fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
     let handler = use_callback(present.clone(), |key: String, present| {
-        let mine = key == "f" || key == "F";
-        if mine {
+        let is_handled = key == "f" || key == "F";
+        if is_handled {
             present.emit(());
         }
-        mine
+        is_handled
     });
     use_keys(handler);
     html! {
@@ -111,7 +113,7 @@ fn PresentButton(PresentProps { present }: &PresentProps) -> Html {
 
 /// Moves the focus past the story to the stage. The usual skip link (`href="#stage"`) would not
 /// work, because the page parses the URL fragment as the link to a run.
-fn to_stage() {
+fn focus_stage() {
     let document = window().document();
     let stage = document.and_then(|it| it.query_selector("[data-test=stage]").ok().flatten());
     if let Some(stage) = stage.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {

@@ -1,7 +1,7 @@
 //! The dialog of keyboard shortcuts, opened with `?`.
 
-use crate::keys::{MAP, use_keys};
-use crate::lazy::{Lazy, Part};
+use crate::lazy::{Lazy, LazyView};
+use crate::shortcuts::{SHORTCUTS, use_keys};
 use crate::widgets::icon::icon;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -22,11 +22,11 @@ pub fn Help() -> Html {
     let handler = {
         let open = open.clone();
         use_callback((), move |key: String, ()| {
-            let mine = key == "?";
-            if mine {
+            let is_handled = key == "?";
+            if is_handled {
                 open();
             }
-            mine
+            is_handled
         })
     };
     use_keys(handler);
@@ -49,14 +49,14 @@ pub fn Help() -> Html {
                     <button class="button square small bare" aria-label="Close" onclick={close}>
                         { icon("cross") }</button>
                 </div>
-                <Lazy part={Part::Keys} />
+                <Lazy part={LazyView::Shortcuts} />
             </dialog>
         </>
     }
 }
 
 /// The table of keyboard shortcuts.
-pub fn map() -> Html {
+pub fn shortcut_table() -> Html {
     let keys = |names: &[&'static str]| {
         let key = |name: &&'static str| html! { <kbd>{ *name }</kbd> };
         html! { <>{ for names.iter().map(key) }</> }
@@ -64,7 +64,7 @@ pub fn map() -> Html {
     html! {
         <>
             <div class="columns">
-                { for MAP.iter().map(|(title, lines)| html! {
+                { for SHORTCUTS.iter().map(|(title, lines)| html! {
                     <section>
                         <h3>{ *title }</h3>
                         <dl>{ for lines.iter().map(|(names, words)| html! {

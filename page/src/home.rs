@@ -9,9 +9,9 @@ use crate::browser::set_title;
 use crate::browser::window;
 use crate::context::AppContext;
 use crate::exercise::grading::Grading;
-use crate::exercise::list::All;
+use crate::exercise::list::AllExercises;
 use crate::header::brand;
-use crate::lazy::{Lazy, Part};
+use crate::lazy::{Lazy, LazyView};
 use crate::practice::{self, Practice};
 use crate::progress::progress;
 use crate::text::raw;
@@ -19,9 +19,9 @@ use crate::theme::ThemeButton;
 use crate::worksheet::View;
 use gloo_timers::callback::Timeout;
 use patternscope::guide::home::{
-    LIVE, LIVE_PATTERN, Standing, entries, home_with_bookmarks, live_scene,
+    LIVE, LIVE_PATTERN, StoryProgress, entries, home_with_bookmarks, live_scene,
 };
-use patternscope::guide::write::Place;
+use patternscope::guide::write::UrlContext;
 use patternscope::guide::{Page, pages, pictures};
 use patternscope::lesson::Catalog;
 use patternscope::link::{Complaint, Link};
@@ -74,7 +74,7 @@ fn draw(catalog: &Catalog, name: &'static str) {
     PICTURES.with_borrow_mut(|all| all.push((name, markup.into())));
 }
 
-fn drawn(pattern: &str) -> Option<Rc<str>> {
+fn cached_picture(pattern: &str) -> Option<Rc<str>> {
     let own = |all: &Vec<(&str, Rc<str>)>| {
         all.iter().find(|(name, _)| *name == pattern).map(|(_, drawn)| drawn.clone())
     };
@@ -82,13 +82,13 @@ fn drawn(pattern: &str) -> Option<Rc<str>> {
 }
 
 /// Returns the reader's progress in `pattern`.
-fn standing(pattern: &str) -> Standing {
+fn standing(pattern: &str) -> StoryProgress {
     let progress = progress();
     match (progress.story(pattern), progress.bookmark(pattern)) {
-        (Some(story), _) if story.done => Standing::Done,
-        (_, Some(bookmark)) => Standing::Begun(bookmark.part, bookmark.of),
-        (Some(story), None) => Standing::Begun(story.part, story.of),
-        (None, None) => Standing::New,
+        (Some(story), _) if story.done => StoryProgress::Done,
+        (_, Some(bookmark)) => StoryProgress::Begun(bookmark.part, bookmark.of),
+        (Some(story), None) => StoryProgress::Begun(story.part, story.of),
+        (None, None) => StoryProgress::New,
     }
 }
 
@@ -98,7 +98,7 @@ fn bookmark(pattern: &str) -> Option<Link> {
 }
 
 /// Wraps a page that is not a pattern in the site header.
-pub fn frame(inner: Html) -> Html {
+pub fn with_header(inner: Html) -> Html {
     let link = |page: Page, words: &'static str| {
         html! { <a href={format!("#/{}", page.name())}>{ words }</a> }
     };
@@ -122,7 +122,7 @@ pub fn frame(inner: Html) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct Reading {
+pub struct GuidePageProps {
     pub context: AppContext,
     pub link: Link,
 }
@@ -130,15 +130,16 @@ pub struct Reading {
 /// The home page, which lists the catalog.
 #[component]
 pub fn Home(AppContext { catalog }: &AppContext) -> Html {
-    use_effect_with((), |()| practice::leave());
+    use_effect_with((), |()| practice::end_visit());
     let count = use_state(|| 0);
     {
         // Draw one missing picture after each render, so that the page appears without waiting for
         // all of them.
         let (catalog, count) = (catalog.clone(), count.clone());
         use_effect_with(*count, move |_| {
-            let missing = picture_names()
-                .find(|(name, pattern)| drawn(name).is_none() && crate::chunks::is_loaded(pattern));
+            let missing = picture_names().find(|(name, pattern)| {
+                cached_picture(name).is_none() && crate::chunks::is_loaded(pattern)
+            });
             let timeout = missing.map(|(name, _)| {
                 Timeout::new(0, move || {
                     draw(&catalog, name);
@@ -148,7 +149,7 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
             move || drop(timeout)
         });
     }
-    let picture = |name: &str| drawn(name).map_or_else(String::new, |it| it.to_string());
+    let picture = |name: &str| cached_picture(name).map_or_else(String::new, |it| it.to_string());
     let shown = home_with_bookmarks(&catalog_with_exercises(), standing, bookmark, picture);
     let mut markup = shown.into_string();
     DOCUMENTS.with_borrow(|links| markup.push_str(links));
@@ -156,17 +157,17 @@ pub fn Home(AppContext { catalog }: &AppContext) -> Html {
 }
 
 /// The view for `#/` and for any address that does not name a pattern.
-pub fn reading(context: &AppContext, link: &Link, complaint: Option<&Complaint>) -> Html {
+pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) -> Html {
     // Only match the name here, because the pages and their texts are loaded lazily.
     let read = match Page::named(&link.pattern) {
-        Some(Page::Log) => html! { <Lazy key="log" part={Part::Log(context.clone())} /> },
+        Some(Page::Log) => html! { <Lazy key="log" part={LazyView::Log(context.clone())} /> },
         Some(Page::WORKSHEET) => {
-            let part = Part::Worksheet(context.clone(), View::Page(link.clone()));
+            let part = LazyView::Worksheet(context.clone(), View::Page(link.clone()));
             html! { <Lazy key="worksheet" {part} /> }
         }
-        _ => html! { <Lazy part={Part::Read(context.clone(), link.clone())} /> },
+        _ => html! { <Lazy part={LazyView::Guide(context.clone(), link.clone())} /> },
     };
-    frame(html! {
+    with_header(html! {
         <>
             if let Some(complaint) = complaint {
                 <p class="notice warn" role="status" data-test="complaints">
@@ -180,7 +181,7 @@ pub fn reading(context: &AppContext, link: &Link, complaint: Option<&Complaint>)
 
 /// The guide page that `link` names, or else the home page.
 #[component]
-pub fn Read(Reading { context, link }: &Reading) -> Html {
+pub fn GuidePage(GuidePageProps { context, link }: &GuidePageProps) -> Html {
     let page = Page::named(&link.pattern);
     use_effect_with(page, |page| {
         let title = page.map(|page| format!("{} · patternscope", page.title()));
@@ -192,13 +193,13 @@ pub fn Read(Reading { context, link }: &Reading) -> Html {
             let topic = link.param("topic").unwrap_or_default().to_string();
             html! { <Practice context={context.clone()} {topic} /> }
         }
-        Page::Exercises => html! { <All /> },
+        Page::Exercises => html! { <AllExercises /> },
         Page::Mark => {
             let exercise = link.param("of").unwrap_or_default().to_string();
             html! { <Grading context={context.clone()} {exercise} /> }
         }
         page => html! {
-            <main>{ raw(pages::page(page, &context.catalog, Place::Lab).into_string()) }</main>
+            <main>{ raw(pages::page(page, &context.catalog, UrlContext::Lab).into_string()) }</main>
         },
     }
 }

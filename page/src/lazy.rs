@@ -9,7 +9,7 @@
 
 use crate::chunks::{is_loaded, when_loaded};
 use crate::context::AppContext;
-use crate::logs::save::Logged;
+use crate::logs::save::SaveLogProps;
 use crate::panel::Panel;
 use crate::worksheet::View;
 use patternscope::link::Link;
@@ -20,7 +20,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-type Renderer = fn(&Part) -> Html;
+type Renderer = fn(&LazyView) -> Html;
 
 thread_local! {
     static RENDERER: Cell<Option<Renderer>> = const { Cell::new(None) };
@@ -28,20 +28,20 @@ thread_local! {
 
 /// Sets the function that renders loaded views. It is injected at startup, because this module
 /// would otherwise have to import every view, including those that import it.
-pub fn set_renderer(render: fn(&Part) -> Html) {
+pub fn set_renderer(render: fn(&LazyView) -> Html) {
     RENDERER.set(Some(render));
 }
 
 /// The chunk's name in static/boot.js.
-pub const NAME: &str = "later";
+pub const CHUNK: &str = "later";
 /// The name of the chunk with the ring view, which draws the nodes as a ring of cards.
 pub const RING: &str = "ring";
 
 /// A lazily loaded view.
 #[derive(Clone, PartialEq)]
-pub enum Part {
+pub enum LazyView {
     /// The guide page at this address, or the home page.
-    Read(AppContext, Link),
+    Guide(AppContext, Link),
     /// The story's closing page.
     Closing(Panel),
     /// The exercises of the pattern.
@@ -64,15 +64,15 @@ pub enum Part {
     /// of `stage::toolbar::toolbar`.
     Toolbar(Panel, Side, Option<(f64, f64)>, Callback<()>),
     /// The analysis of the selected event or the cut.
-    Findings(Panel),
+    Selection(Panel),
     /// The section below the story at the last event.
     End(Panel),
     /// The list of experiments.
     Experiments(Panel),
     /// The effect of switched-off rules.
-    Without(Panel),
+    RuleOff(Panel),
     /// The keyboard shortcuts.
-    Keys,
+    Shortcuts,
     /// Saves the reader's progress. While the reader works on a worksheet, also shows the
     /// worksheet's bar.
     Progress(Rc<Session>),
@@ -87,7 +87,7 @@ pub enum Part {
     /// The log viewer, which is a separate chunk (page/src/logs).
     Log(AppContext),
     /// The log viewer's export buttons.
-    SaveLog(Logged),
+    SaveLog(SaveLogProps),
     /// A worksheet view, which is in a separate chunk (page/src/worksheet).
     Worksheet(AppContext, View),
     /// Loads the ring of cards, which is a separate chunk (page/src/stage/ring.rs), and then calls
@@ -95,21 +95,21 @@ pub enum Part {
     Ring(Callback<()>),
 }
 
-impl Part {
+impl LazyView {
     /// Returns the name of the chunk that this view needs.
-    fn name(&self) -> &'static str {
+    fn chunk(&self) -> &'static str {
         match self {
-            Part::Log(_) => imported::NAME,
-            Part::Worksheet(..) => patternscope::worksheet::NAME,
-            Part::Ring(_) => RING,
-            _ => NAME,
+            LazyView::Log(_) => imported::NAME,
+            LazyView::Worksheet(..) => patternscope::worksheet::NAME,
+            LazyView::Ring(_) => RING,
+            _ => CHUNK,
         }
     }
 }
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub part: Part,
+    pub part: LazyView,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -122,7 +122,7 @@ enum LoadState {
 /// Renders a view once its chunk is loaded, and a placeholder until then.
 #[component]
 pub fn Lazy(Props { part }: &Props) -> Html {
-    let name = part.name();
+    let name = part.chunk();
     let first = || if is_loaded(name) { LoadState::Loaded } else { LoadState::Loading };
     let state = use_state_eq(first);
     {
@@ -137,14 +137,16 @@ pub fn Lazy(Props { part }: &Props) -> Html {
     }
     // The placeholder for the stage's menu floats above the page, because the stage has no space
     // for it.
-    let class =
-        classes!("later", matches!(part, Part::Toolbar(..) | Part::Ring(_)).then_some("coming"));
+    let class = classes!(
+        "later",
+        matches!(part, LazyView::Toolbar(..) | LazyView::Ring(_)).then_some("coming")
+    );
     match (*state, part) {
         (LoadState::Loaded, part) => RENDERER.get().expect("`mount` sets the renderer")(part),
         // These views are invisible on screen, so they need no placeholder.
-        (_, Part::Print(_) | Part::Progress(_)) => html! {},
-        (LoadState::Loading, Part::Worksheet(_, View::Bar(_))) => html! {},
-        (_, Part::Share(..)) => html! {
+        (_, LazyView::Print(_) | LazyView::Progress(_)) => html! {},
+        (LoadState::Loading, LazyView::Worksheet(_, View::Bar(_))) => html! {},
+        (_, LazyView::Share(..)) => html! {
             <button class="button primary" disabled=true>{ "Share" }</button>
         },
         (LoadState::Loading, _) => html! {
@@ -165,6 +167,6 @@ pub fn Lazy(Props { part }: &Props) -> Html {
 }
 
 /// Renders a lazily loaded view that takes a panel.
-pub fn lazy(part: fn(Panel) -> Part, panel: &Panel) -> Html {
+pub fn lazy(part: fn(Panel) -> LazyView, panel: &Panel) -> Html {
     html! { <Lazy part={part(panel.clone())} /> }
 }

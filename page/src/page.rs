@@ -20,18 +20,18 @@
 use super::algorithm::Listing;
 use super::deferred::{Deferred, Region};
 use super::diagram::Diagram;
-use super::header::{Choice, Modes, header};
+use super::header::{ListKind, Modes, header};
 use super::panel::{Memo, Panel};
-use super::panels::{Base, Panels, Which};
+use super::panels::{Base, Panels, Tool};
+use super::playback_controls::playback_controls;
 use super::present::Present;
 use super::stage::caption::{caption, caption_with};
-use super::stage::{Props, Stage, hides_mechanism, lanes};
+use super::stage::{Props, Stage, lanes_style, mechanism_class};
 use super::story::{self, Column};
-use super::transport::transport;
 use super::widgets::experiment::use_experiment;
-use super::widgets::forms::node_lists;
 use super::widgets::icon::icon;
-use crate::lazy::{Lazy, Part, lazy};
+use super::widgets::node_picker::node_lists;
+use crate::lazy::{Lazy, LazyView, lazy};
 use patternscope::exercise::assignment::{is_assignment, student_of};
 use patternscope::session::{Embed, Guess, Session};
 use yew::prelude::*;
@@ -40,9 +40,9 @@ use yew::prelude::*;
 #[component]
 pub fn Page(props: &Props) -> Html {
     // The selected tab on a small screen.
-    let room = use_state(|| "story");
-    let open = use_state(|| None::<Which>);
-    let browsing = use_state(|| None::<Choice>);
+    let active_tab = use_state(|| "story");
+    let open = use_state(|| None::<Tool>);
+    let browsing = use_state(|| None::<ListKind>);
     let presenting = use_state(|| false);
     let preparing = use_state(|| false);
     let diagram = use_state(|| "auto");
@@ -64,29 +64,31 @@ pub fn Page(props: &Props) -> Html {
         use_effect_with(experiment, move |_| browsing.set(None));
     }
     let inspect = {
-        let (open, room) = (open.setter(), room.setter());
+        let (open, active_tab) = (open.setter(), active_tab.setter());
         use_callback((), move |(), ()| {
-            open.set(Some(Which::Inspect));
-            room.set("more");
+            open.set(Some(Tool::Inspect));
+            active_tab.set("more");
         })
     };
     let choose_code =
         use_callback(chosen_code.setter(), |is_whole, chosen| chosen.set(Some(is_whole)));
     let prepare = {
-        let (preparing, browsing, room) = (preparing.setter(), browsing.setter(), room.setter());
+        let (preparing, browsing, active_tab) =
+            (preparing.setter(), browsing.setter(), active_tab.setter());
         use_callback((), move |(), ()| {
             preparing.set(true);
             browsing.set(None);
-            room.set("story");
+            active_tab.set("story");
         })
     };
     let close_editor = use_callback(preparing.setter(), |(), preparing| preparing.set(false));
     let browse = {
-        let (browsing, room, close) = (browsing.setter(), room.setter(), close_editor.clone());
+        let (browsing, active_tab, close) =
+            (browsing.setter(), active_tab.setter(), close_editor.clone());
         use_callback((), move |on, ()| {
             close.emit(());
             browsing.set(on);
-            room.set("story");
+            active_tab.set("story");
         })
     };
     let present = use_callback(presenting.setter(), |(), presenting| presenting.set(true));
@@ -97,7 +99,7 @@ pub fn Page(props: &Props) -> Html {
     let panels = use_callback((*open, show), |panel: Panel, (open, show)| {
         html! { <Panels {panel} open={*open} show={show.clone()} /> }
     });
-    use_answers(session, &panel);
+    use_answer_keys(session, &panel);
     let props = Props { inspect, ..props.clone() };
     if let Some(part) = session.embed() {
         return embedded(&props, part);
@@ -114,7 +116,7 @@ pub fn Page(props: &Props) -> Html {
     let shows_story = browsing.is_none() && !*preparing;
     if session.is_closed() && shows_story {
         return html! {
-            <div class="lab closed">{ top }{ lazy(Part::Closing, &panel) }</div>
+            <div class="lab closed">{ top }{ lazy(LazyView::Closing, &panel) }</div>
         };
     }
     let is_staged = base == Base::Listing;
@@ -125,15 +127,16 @@ pub fn Page(props: &Props) -> Html {
         (is_staged && session.storyboard().is_some()).then_some("scenic"),
         (session.part().is_some() && shows_story).then_some("chaptered"),
         preparing.then_some("preparing"),
-        hides_mechanism(session),
+        mechanism_class(session),
     );
     let asked = session.question().is_some() && !*preparing;
     let tab = |(name, label): (&'static str, &'static str)| {
-        let (here, room, open, now) = (*room == name, room.setter(), open.setter(), *open);
+        let (here, active_tab, open, now) =
+            (*active_tab == name, active_tab.setter(), open.setter(), *open);
         let onclick = move |_: MouseEvent| {
-            room.set(name);
+            active_tab.set(name);
             open.set(match name {
-                "more" => now.filter(|it| *it != Which::Algorithm).or(Some(Which::Settings)),
+                "more" => now.filter(|it| *it != Tool::Algorithm).or(Some(Tool::Settings)),
                 _ => None,
             });
         };
@@ -144,30 +147,30 @@ pub fn Page(props: &Props) -> Html {
         }
     };
     let column = if *preparing { "Prepare" } else { "Story" };
-    let rooms = [
+    let tabs = [
         Some(("story", if asked { "Question" } else { column })),
         is_staged.then_some(("code", "Code")),
         Some(("diagram", "Diagram")),
         charted.then_some(("chart", "Chart")),
         Some(("more", "More")),
     ];
-    let opened = open.map(|open| open.words().1);
+    let opened = open.map(|open| open.label_and_id().1);
     html! {
-        <div class={lab} data-room={*room} data-panel={opened} style={lanes(session)}
+        <div class={lab} data-room={*active_tab} data-panel={opened} style={lanes_style(session)}
             data-code={if is_whole { "whole" } else { "handler" }} data-diagram={*diagram}>
             { top }
             <aside class="left" aria-label={column}>
                 { match *browsing {
-                    Some(Choice::Experiments) => lazy(Part::Experiments, &panel),
-                    Some(Choice::Exercises) => lazy(Part::Exercises, &panel),
+                    Some(ListKind::Experiments) => lazy(LazyView::Experiments, &panel),
+                    Some(ListKind::Exercises) => lazy(LazyView::Exercises, &panel),
                     None if *preparing => html! {
-                        <Lazy part={Part::Editor(panel.clone(), close_editor)} />
+                        <Lazy part={LazyView::Editor(panel.clone(), close_editor)} />
                     },
                     None => html! { <Column ..panel.clone() /> },
                 } }
                 if is_staged {
-                    <div class="side base" hidden={!shows_story && *room != "code"}>
-                        <Listing panel={panel.clone()} shown={*room == "code"} {is_whole}
+                    <div class="side base" hidden={!shows_story && *active_tab != "code"}>
+                        <Listing panel={panel.clone()} shown={*active_tab == "code"} {is_whole}
                             choose={choose_code} />
                     </div>
                 }
@@ -178,11 +181,11 @@ pub fn Page(props: &Props) -> Html {
                 <Diagram ..props.clone() />
             </main>
             <Deferred panel={panel.clone()} region={Region::Story} view={panels} />
-            { lazy(Part::Print, &panel) }
+            { lazy(LazyView::Print, &panel) }
             <Memo panel={panel.clone()} part={node_lists as fn(&Panel) -> Html} />
-            { line_now(&panel, &room) }
-            <nav class="tabs" aria-label="Rooms">{ for rooms.into_iter().flatten().map(tab) }</nav>
-            { transport(&panel) }
+            { running_line(&panel, &active_tab) }
+            <nav class="tabs" aria-label="Rooms">{ for tabs.into_iter().flatten().map(tab) }</nav>
+            { playback_controls(&panel) }
         </div>
     }
 }
@@ -211,14 +214,14 @@ fn diagram_size(size: &UseStateHandle<&'static str>) -> Html {
 
 /// A button with the algorithm's running line, shown below the story on a phone. Pressing it opens
 /// the Code tab.
-fn line_now(panel: &Panel, room: &UseStateHandle<&'static str>) -> Html {
+fn running_line(panel: &Panel, active_tab: &UseStateHandle<&'static str>) -> Html {
     let session = &panel.session;
     let Some(line) = session.line_now() else { return html! {} };
     let words = line.words(&session.declared.params, &session.declared.values);
-    let room = room.setter();
+    let active_tab = active_tab.setter();
     html! {
         <button class="now-line" data-test="now-line"
-            onclick={move |_: MouseEvent| room.set("code")}>
+            onclick={move |_: MouseEvent| active_tab.set("code")}>
             { icon("right") }<span class="number">{ &line.number }</span><span>{ words }</span>
         </button>
     }
@@ -226,7 +229,7 @@ fn line_now(panel: &Panel, room: &UseStateHandle<&'static str>) -> Html {
 
 /// Lets the digit keys answer the open question.
 #[hook]
-fn use_answers(session: &Session, panel: &Panel) {
+fn use_answer_keys(session: &Session, panel: &Panel) {
     let asked = session.question().map(|(part, it)| (part.name, session.option_order(it)));
     let handler = use_callback((asked, panel.send.clone()), |key: String, (asked, send)| {
         let Some((name, order)) = asked else { return false };
@@ -236,7 +239,7 @@ fn use_answers(session: &Session, panel: &Panel) {
         }
         chosen.is_some()
     });
-    super::keys::use_keys(handler);
+    super::shortcuts::use_keys(handler);
 }
 
 /// The layout for embedding in an iframe.
@@ -250,17 +253,17 @@ fn embedded(props: &Props, part: Embed) -> Html {
     // the task in place of the story.
     let exercise = session.exercise.as_ref().filter(|_| part != Embed::Story);
     html! {
-        <div {class} style={lanes(session)}>
+        <div {class} style={lanes_style(session)}>
             if exercise.is_some() || is_assigned {
                 <section class="task" aria-label="Task" data-test="task">
                     if let Some(exercise) = exercise {
                         if exercise.is_own() {
-                            { &exercise.task }{ lazy(Part::Goals, &panel) }
+                            { &exercise.task }{ lazy(LazyView::Goals, &panel) }
                         } else {
                             <b>{ &exercise.title }{ ". " }</b>{ &exercise.task }
                         }
                     }
-                    if is_assigned { { lazy(Part::Assignment, &panel) } }
+                    if is_assigned { { lazy(LazyView::Assignment, &panel) } }
                 </section>
             }
             <main class="middle">
@@ -280,7 +283,7 @@ fn embedded(props: &Props, part: Embed) -> Html {
                     Embed::Code => html! { <Listing panel={panel.clone()} shown={true} /> },
                 } }
             </main>
-            { transport(&panel) }
+            { playback_controls(&panel) }
         </div>
     }
 }

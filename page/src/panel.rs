@@ -6,7 +6,7 @@
 //! This file also has two helpers: one highlights an item on hover, and the other renders a button
 //! that goes to an event.
 
-use patternscope::session::{Action, Lit, Session};
+use patternscope::session::{Action, Emphasis, Session};
 use patternscope::view::Target;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -53,15 +53,15 @@ impl Panel {
             }
         });
         let class = lit.map(|lit| match lit {
-            Lit::Selected => "lit selected",
-            Lit::Hovered => "lit",
+            Emphasis::Selected => "lit selected",
+            Emphasis::Hovered => "lit",
         });
         Highlight { enter, leave, class }
     }
 }
 
 /// A small button that goes to an event.
-pub fn go_to(panel: &Panel, event: u32) -> Html {
+pub fn event_button(panel: &Panel, event: u32) -> Html {
     let Highlight { enter, leave, class } = panel.highlight(Some(Target::Event(event)));
     html! {
         <button class={classes!("inline", "mono", class)} onclick={panel.on(Action::Go(event))}
@@ -81,10 +81,10 @@ pub struct MemoProps {
 
 impl PartialEq for MemoProps {
     fn eq(&self, other: &MemoProps) -> bool {
-        let (mine, others) = (&self.panel.session, &other.panel.session);
+        let (ours, others) = (&self.panel.session, &other.panel.session);
         std::ptr::fn_addr_eq(self.part, other.part)
-            && Rc::ptr_eq(&mine.trace, &others.trace)
-            && Rc::ptr_eq(&mine.declared, &others.declared)
+            && Rc::ptr_eq(&ours.trace, &others.trace)
+            && Rc::ptr_eq(&ours.declared, &others.declared)
     }
 }
 

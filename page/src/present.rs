@@ -8,15 +8,15 @@
 //! on the left, and the text is on the right.
 
 use super::diagram::Diagram;
-use super::keys::{listen_first, use_keys};
+use super::shortcuts::{intercept, use_keys};
 use super::stage::caption::caption;
 use super::stage::{Props as Run, Stage};
-use super::story::{current_part, onward, progress};
-use super::widgets::scroll::show;
+use super::story::{current_part, next_button, progress};
+use super::widgets::scroll::scroll_into_view;
 use super::widgets::size::use_size;
 use crate::browser::{href, window};
-use crate::lazy::{Part, lazy};
-use crate::stage::{hides_mechanism, lanes};
+use crate::lazy::{LazyView, lazy};
+use crate::stage::{lanes_style, mechanism_class};
 use patternscope::link::Link;
 use patternscope::session::Action;
 use web_sys::Element;
@@ -44,21 +44,21 @@ pub struct Props {
 #[component]
 pub fn Present(Props { run, leave }: &Props) -> Html {
     let leaves = use_callback(leave.clone(), |key: String, leave| {
-        let mine = matches!(key.as_str(), "Escape" | "f" | "F");
-        if mine {
+        let is_handled = matches!(key.as_str(), "Escape" | "f" | "F");
+        if is_handled {
             leave.emit(());
         }
-        mine
+        is_handled
     });
     use_keys(leaves);
     let view = use_state(|| 0);
     let switch = use_callback(view.clone(), |(), view| view.set((**view + 1) % VIEWS.len()));
     let switches = use_callback(switch.clone(), |key: String, switch| {
-        let mine = matches!(key.as_str(), "d" | "D");
-        if mine {
+        let is_handled = matches!(key.as_str(), "d" | "D");
+        if is_handled {
             switch.emit(());
         }
-        mine
+        is_handled
     });
     use_keys(switches);
     let (session, panel) = (&run.session, run.panel());
@@ -66,19 +66,19 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let is_over = session.cursor == session.trace.last() && !session.playing;
     // Whether there is a Next button. A story always has one. Free play has none at the last event,
     // because nothing follows it.
-    let leads_on = session.follows() || !is_over;
-    use_space(leads_on, &run.send);
+    let has_next = session.follows() || !is_over;
+    use_space(has_next, &run.send);
     use_clicker(session.before_chapter(), &run.send);
-    let speech = use_node_ref();
-    use_size(&speech);
+    let story_area = use_node_ref();
+    use_size(&story_area);
     {
-        let speech = speech.clone();
-        use_effect(move || fit(&speech));
+        let story_area = story_area.clone();
+        use_effect(move || fit_text(&story_area));
     }
     use_effect_with((page.number, page.judged.len()), |(_, verdicts)| {
-        show(".speech .telling > :first-child", (0.0, 0.0));
+        scroll_into_view(".speech .telling > :first-child", (0.0, 0.0));
         if *verdicts > 0 {
-            show(".speech .verdict", (0.0, 12.0));
+            scroll_into_view(".speech .verdict", (0.0, 12.0));
         }
     });
     let hint = |key: &'static str, words: &'static str| {
@@ -92,7 +92,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
         return html! {
             <div class="lecture over" data-test="lecture">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
-                { lazy(Part::Closing, &panel) }
+                { lazy(LazyView::Closing, &panel) }
                 <div class="foot">{ leaving }</div>
             </div>
         };
@@ -106,9 +106,9 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
     let title = session.experiment().filter(|_| !session.hides_story()).map(|it| it.title);
     let title = title.or(is_free.then_some(session.declared.about.title));
     html! {
-        <div class={classes!("lecture", class, hides_mechanism(session))}
+        <div class={classes!("lecture", class, mechanism_class(session))}
             data-test="lecture" data-view={VIEWS[*view].0}
-            style={lanes(session)}>
+            style={lanes_style(session)}>
             <main class="run">
                 <h1 class="hidden">{ session.declared.about.title }</h1>
                 <Stage {text_px} ..run.clone() />
@@ -117,7 +117,7 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
                 }
                 <Diagram ..run.clone() />
             </main>
-            <aside ref={speech} class="speech" aria-label="Story">
+            <aside ref={story_area} class="speech" aria-label="Story">
                 if let Some(title) = title {
                     <h2 class="talk-title" data-test="talk-title">{ title }</h2>
                 } else if session.story.is_none() && !session.hides_story() {
@@ -129,8 +129,8 @@ pub fn Present(Props { run, leave }: &Props) -> Html {
                     { current_part(&panel, &page) }
                 }
                 <div class="foot">
-                    if leads_on {
-                        { onward(&panel, "next-stop") }
+                    if has_next {
+                        { next_button(&panel, "next-stop") }
                     }
                     if is_wide {
                         <button class="button" data-test="lecture-view" aria-keyshortcuts="D"
@@ -159,7 +159,7 @@ fn use_space(has_button: bool, send: &Callback<Action>) {
             }
             is_space
         };
-        let listener = has_button.then(|| listen_first(Callback::from(handler)));
+        let listener = has_button.then(|| intercept(Callback::from(handler)));
         move || drop(listener)
     });
 }
@@ -182,15 +182,15 @@ fn use_clicker(before: Option<Link>, send: &Callback<Action>) {
 
 /// Picks the largest of `SIZES` at which the story's text fits. If none fits, sets `data-tall`,
 /// which lets the text's area grow.
-fn fit(speech: &NodeRef) {
-    let Some(speech) = speech.cast::<Element>() else { return };
-    let Ok(Some(current_part)) = speech.query_selector(".telling") else { return };
-    let _ = speech.remove_attribute("data-tall");
+fn fit_text(story_area: &NodeRef) {
+    let Some(story_area) = story_area.cast::<Element>() else { return };
+    let Ok(Some(current_part)) = story_area.query_selector(".telling") else { return };
+    let _ = story_area.remove_attribute("data-tall");
     for size in SIZES {
-        let _ = speech.set_attribute("style", &format!("--words:{size}"));
+        let _ = story_area.set_attribute("style", &format!("--words:{size}"));
         if current_part.scroll_height() <= current_part.client_height() {
             return;
         }
     }
-    let _ = speech.set_attribute("data-tall", "");
+    let _ = story_area.set_attribute("data-tall", "");
 }

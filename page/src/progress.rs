@@ -11,18 +11,18 @@ const KEY: &str = "patternscope-progress";
 
 /// Returns the saved progress, which is empty if storage is blocked.
 pub fn progress() -> Progress {
-    kept().and_then(|text| Progress::read(&text)).unwrap_or_default()
+    saved_text().and_then(|text| Progress::read(&text)).unwrap_or_default()
 }
 
 /// Returns the saved progress as text.
-pub fn kept() -> Option<String> {
+pub fn saved_text() -> Option<String> {
     window().local_storage().ok()??.get_item(KEY).ok()?
 }
 
 /// Updates the saved progress. Does nothing if the saved text cannot be read, so that progress
 /// written by a newer version of the page is not overwritten.
 pub fn change(change: impl FnOnce(&mut Progress)) {
-    let kept = kept();
+    let kept = saved_text();
     let Some(mut progress) = kept.as_deref().map_or(Some(Progress::default()), Progress::read)
     else {
         return;

@@ -4,7 +4,7 @@ use crate::browser::window;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Reflect};
 use patternscope::draw::Room;
-use patternscope::export::document::Document;
+use patternscope::export::json::Document;
 use patternscope::export::mermaid::{self, mermaid};
 use patternscope::export::shiviz::shiviz;
 use patternscope::patterns::catalog;
@@ -12,7 +12,7 @@ use patternscope::run::Trace;
 use patternscope::session::Session;
 use patternscope::view::svg::raster::Pixels;
 use patternscope::view::{
-    Scene, Sheet, SpacetimeOptions, TopologyOptions, keepsake, stage, svg, topology,
+    Scene, Sheet, SpacetimeOptions, TopologyOptions, diagram_with_charts, stage, svg, topology,
 };
 use std::fmt::Write;
 use wasm_bindgen::closure::Closure;
@@ -32,7 +32,7 @@ const REVOKE_AFTER_MS: u32 = 30_000;
 
 /// An export format.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum File {
+pub enum Format {
     /// A drawing as vector graphics.
     Svg(Sheet),
     /// A drawing as a bitmap.
@@ -45,64 +45,64 @@ pub enum File {
     Shiviz,
 }
 
-impl File {
+impl Format {
     /// The format's name.
-    pub fn format(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
-            File::Svg(_) => "SVG",
-            File::Png(_) => "PNG",
-            File::Json => "JSON",
-            File::Mermaid => "Mermaid",
-            File::Shiviz => "ShiViz",
+            Format::Svg(_) => "SVG",
+            Format::Png(_) => "PNG",
+            Format::Json => "JSON",
+            Format::Mermaid => "Mermaid",
+            Format::Shiviz => "ShiViz",
         }
     }
 
     /// Returns the accessible label of the format's button.
-    pub fn words(self) -> String {
+    pub fn label(self) -> String {
         match self {
-            File::Svg(sheet) | File::Png(sheet) => {
-                format!("Save {} as {}", sheet.word(), self.format())
+            Format::Svg(sheet) | Format::Png(sheet) => {
+                format!("Save {} as {}", sheet.word(), self.name())
             }
-            _ => format!("Download {}", self.format()),
+            _ => format!("Download {}", self.name()),
         }
     }
 
     /// Returns the suffix of the file name.
-    pub fn ending(self) -> String {
+    pub fn suffix(self) -> String {
         match self {
-            File::Svg(sheet) => format!("{}.svg", sheet.word()),
-            File::Png(sheet) => format!("{}.png", sheet.word()),
-            File::Json => "json".to_string(),
-            File::Mermaid => "mmd".to_string(),
-            File::Shiviz => "shiviz.log".to_string(),
+            Format::Svg(sheet) => format!("{}.svg", sheet.word()),
+            Format::Png(sheet) => format!("{}.png", sheet.word()),
+            Format::Json => "json".to_string(),
+            Format::Mermaid => "mmd".to_string(),
+            Format::Shiviz => "shiviz.log".to_string(),
         }
     }
 }
 
 /// Exports the session in the given format, and calls `notify` with a status message.
-pub fn save(session: &Session, file: File, notify: Callback<String>) {
-    let name = format!("{}.{}", session.link.pattern, file.ending());
+pub fn save(session: &Session, file: Format, notify: Callback<String>) {
+    let name = format!("{}.{}", session.link.pattern, file.suffix());
     let (link, trace) = (&session.link, &session.trace);
     let (kind, text) = match file {
-        File::Svg(sheet) | File::Png(sheet) => {
+        Format::Svg(sheet) | Format::Png(sheet) => {
             if let Some(scene) = session.scene(Room::Wide).filter(|_| sheet == Sheet::Stage) {
                 let (text, area) = (stage::to_svg(&scene, &drawing_css()), scene.room.area());
                 return save_svg(name, text, (area.width, area.height), notify);
             }
             return save_drawing(name, &scene(session, sheet), sheet, notify);
         }
-        File::Json => {
+        Format::Json => {
             // In a chapter, export a fresh run of the link that has no chapter attached. The JSON
             // then equals the command line's output.
             let plain = session.chapter().and_then(|_| catalog().run(link));
             let text = serde_json::to_string(&Document::new(link, plain.as_ref().unwrap_or(trace)));
             ("application/json", text.unwrap_or_default())
         }
-        File::Mermaid => ("text/plain", mermaid(link, trace)),
-        File::Shiviz => ("text/plain", shiviz(trace)),
+        Format::Mermaid => ("text/plain", mermaid(link, trace)),
+        Format::Shiviz => ("text/plain", shiviz(trace)),
     };
     let saved = blob(kind, &text).and_then(|blob| download(&name, &blob));
-    notify.emit(outcome(&name, saved.is_ok()));
+    notify.emit(status_message(&name, saved.is_ok()));
 }
 
 /// Saves a drawing as SVG or PNG, depending on `name`, and calls `notify` with a status message.
@@ -120,24 +120,24 @@ fn save_svg(name: String, text: String, (width, height): (f64, f64), notify: Cal
 }
 
 /// Returns the options for a diagram of the whole run, sized by its number of events.
-pub fn whole(trace: &Trace) -> SpacetimeOptions {
+pub fn whole_run_options(trace: &Trace) -> SpacetimeOptions {
     let width = trace.records.len() as f64 * EVENT_WIDTH;
     SpacetimeOptions { width: width.clamp(WIDTHS.0, WIDTHS.1), ..SpacetimeOptions::default() }
 }
 
 /// Returns a warning about this run's Mermaid export, if there is one.
-pub fn caution(session: &Session) -> Option<String> {
-    mermaid::caution(&mermaid(&session.link, &session.trace))
+pub fn mermaid_warning(session: &Session) -> Option<String> {
+    mermaid::size_warning(&mermaid(&session.link, &session.trace))
 }
 
 /// Saves text as a file and returns a status message.
 pub fn save_text(name: &str, kind: &str, text: &str) -> String {
     let saved = blob(kind, text).and_then(|blob| download(name, &blob));
-    outcome(name, saved.is_ok())
+    status_message(name, saved.is_ok())
 }
 
 /// Returns the status message for a download.
-pub fn outcome(name: &str, saved: bool) -> String {
+pub fn status_message(name: &str, saved: bool) -> String {
     match saved {
         true => format!("Saved as {name}."),
         false => format!("The browser does not let the page save {name}."),
@@ -155,8 +155,8 @@ fn scene(session: &Session, sheet: Sheet) -> Scene {
         }
         Sheet::Diagram => {
             let clocks = session.clocks();
-            let options = SpacetimeOptions { selected, clocks, ..whole(trace) };
-            keepsake(trace, trace.last(), &options)
+            let options = SpacetimeOptions { selected, clocks, ..whole_run_options(trace) };
+            diagram_with_charts(trace, trace.last(), &options)
         }
     }
 }
@@ -220,7 +220,7 @@ fn png(name: String, text: String, size: Pixels, notify: Callback<String>) {
         context.draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, width, height)?;
         let done = Closure::once_into_js(move |blob: Option<Blob>| {
             let saved = blob.is_some_and(|blob| download(&name, &blob).is_ok());
-            let mut status = outcome(&name, saved);
+            let mut status = status_message(&name, saved);
             if saved && size.fewer {
                 let _ = write!(
                     status,
@@ -233,7 +233,7 @@ fn png(name: String, text: String, size: Pixels, notify: Callback<String>) {
         });
         canvas.to_blob(done.unchecked_ref())
     };
-    let refused = move || failed.1.emit(outcome(&failed.0, false));
+    let refused = move || failed.1.emit(status_message(&failed.0, false));
     let begun = blob("image/svg+xml", &text).and_then(|blob| {
         let url = Url::create_object_url_with_blob(&blob)?;
         Ok((url, HtmlImageElement::new()?))

@@ -8,7 +8,7 @@ use crate::browser::window;
 use crate::exercise::editor::is_custom_exercise;
 use crate::film::Film;
 use crate::panel::Panel;
-use crate::save::{self, File};
+use crate::save::{self, Format};
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
 use patternscope::session::{Embed, Session};
@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 /// The state of the open dialog.
 #[derive(Clone, PartialEq)]
-struct Open {
+struct DialogState {
     /// The session as it was when the dialog was opened.
     session: Rc<Session>,
     /// The kind of link that is shown.
@@ -42,7 +42,7 @@ enum CopyKind {
 }
 
 impl CopyKind {
-    fn words(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
             CopyKind::Moment => "link to this moment",
             CopyKind::Start => "link to the start",
@@ -68,7 +68,7 @@ type Button = (Effect, &'static str);
 #[derive(Copy, Clone, PartialEq)]
 enum Effect {
     Copy(CopyKind),
-    Save(File),
+    Save(Format),
 }
 
 const LINKS: &[Button] = &[
@@ -80,23 +80,23 @@ const FILES: &[(&str, &[Button])] = &[
     (
         "Diagram",
         &[
-            (Effect::Save(File::Svg(Sheet::Diagram)), "save-diagram-svg"),
-            (Effect::Save(File::Png(Sheet::Diagram)), "save-diagram-png"),
+            (Effect::Save(Format::Svg(Sheet::Diagram)), "save-diagram-svg"),
+            (Effect::Save(Format::Png(Sheet::Diagram)), "save-diagram-png"),
         ],
     ),
     (
         "Stage",
         &[
-            (Effect::Save(File::Svg(Sheet::Stage)), "save-stage-svg"),
-            (Effect::Save(File::Png(Sheet::Stage)), "save-stage-png"),
+            (Effect::Save(Format::Svg(Sheet::Stage)), "save-stage-svg"),
+            (Effect::Save(Format::Png(Sheet::Stage)), "save-stage-png"),
         ],
     ),
     (
         "Run",
         &[
-            (Effect::Save(File::Json), "save-json"),
-            (Effect::Save(File::Mermaid), "save-mermaid"),
-            (Effect::Save(File::Shiviz), "save-shiviz"),
+            (Effect::Save(Format::Json), "save-json"),
+            (Effect::Save(Format::Mermaid), "save-mermaid"),
+            (Effect::Save(Format::Shiviz), "save-shiviz"),
         ],
     ),
 ];
@@ -111,9 +111,9 @@ pub struct Props {
 /// The button, and the dialog that it opens.
 #[component]
 pub fn Share(Props { panel, prepare }: &Props) -> Html {
-    let open = use_state(|| None::<Open>);
+    let open = use_state(|| None::<DialogState>);
     let dialog = use_node_ref();
-    use_own_keys(open.is_some());
+    use_block_shortcuts(open.is_some());
     {
         let dialog = dialog.clone();
         use_effect_with(open.is_some(), move |open| {
@@ -127,7 +127,7 @@ pub fn Share(Props { panel, prepare }: &Props) -> Html {
         move |_: MouseEvent| {
             let session = session.clone();
             let (link, part) = (CopyKind::Moment, Embed::Run);
-            open.set(Some(Open { session, link, part, status: String::new() }));
+            open.set(Some(DialogState { session, link, part, status: String::new() }));
         }
     };
     let onclose = {
@@ -178,7 +178,7 @@ pub fn Share(Props { panel, prepare }: &Props) -> Html {
 /// After the focused button is removed, key events have a target outside the dialog. Without this
 /// hook, the page would consume Escape and the dialog would stay open.
 #[hook]
-fn use_own_keys(is_open: bool) {
+fn use_block_shortcuts(is_open: bool) {
     use_effect_with(is_open, |is_open| {
         let keep = |event: KeyboardEvent| {
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -206,7 +206,7 @@ fn is_some(element: Option<Element>) -> bool {
     element.is_some()
 }
 
-fn menu(state: &UseStateHandle<Option<Open>>, prepare: Callback<MouseEvent>) -> Html {
+fn menu(state: &UseStateHandle<Option<DialogState>>, prepare: Callback<MouseEvent>) -> Html {
     let Some(open) = state.as_ref() else {
         return Html::default();
     };
@@ -226,7 +226,7 @@ fn menu(state: &UseStateHandle<Option<Open>>, prepare: Callback<MouseEvent>) -> 
             { field("share-link", "shared-link", open.link, open) }
             { row(state, open, "", LINKS) }
             { field("share-embed", "embed-code", CopyKind::Embed, open) }
-            { parts(state, open) }
+            { embed_selector(state, open) }
             { row(state, open, "", EMBED) }
             <h3>{ "For a course" }</h3>
             <div class="row">
@@ -240,7 +240,7 @@ fn menu(state: &UseStateHandle<Option<Open>>, prepare: Callback<MouseEvent>) -> 
                 <a href="#/your-log" data-test="own-log">{ "Open a log of your own system" }</a>
                 { " in the same diagram." }
             </p>
-            if let Some(caution) = save::caution(&open.session) {
+            if let Some(caution) = save::mermaid_warning(&open.session) {
                 <p class="hint" data-test="caution">{ caution }</p>
             }
             <p role="status" data-test="share-status">{ &open.status }</p>
@@ -249,8 +249,8 @@ fn menu(state: &UseStateHandle<Option<Open>>, prepare: Callback<MouseEvent>) -> 
 }
 
 /// A read-only field that selects its text on focus, for copying by hand.
-fn field(id: &'static str, test: &'static str, what: CopyKind, open: &Open) -> Html {
-    let label = match what {
+fn field(id: &'static str, test: &'static str, kind: CopyKind, open: &DialogState) -> Html {
+    let label = match kind {
         CopyKind::Embed => "Embed code, for another page",
         CopyKind::Moment => "Link to this moment",
         CopyKind::Start => "Link to the start",
@@ -259,14 +259,14 @@ fn field(id: &'static str, test: &'static str, what: CopyKind, open: &Open) -> H
         <>
             <label for={id}>{ label }</label>
             <input {id} class="text mono" readonly=true onfocus={select_all}
-                autofocus={what != CopyKind::Embed} value={what.text(&open.session, open.part)}
+                autofocus={kind != CopyKind::Embed} value={kind.text(&open.session, open.part)}
                 data-test={test} />
         </>
     }
 }
 
 /// The selector for the view that an embed shows beside the stage.
-fn parts(state: &UseStateHandle<Option<Open>>, open: &Open) -> Html {
+fn embed_selector(state: &UseStateHandle<Option<DialogState>>, open: &DialogState) -> Html {
     let trace = &open.session.trace;
     let offered = [
         (Embed::Run, "Diagram", true),
@@ -275,7 +275,7 @@ fn parts(state: &UseStateHandle<Option<Open>>, open: &Open) -> Html {
         (Embed::Chart, "Chart", !trace.charts.is_empty()),
     ];
     let part = |(part, word, _): (Embed, &'static str, bool)| {
-        let (set, next) = (state.setter(), Open { part, ..open.clone() });
+        let (set, next) = (state.setter(), DialogState { part, ..open.clone() });
         html! {
             <button class="chip" aria-pressed={(open.part == part).to_string()}
                 data-test={format!("embed-{}", part.word())}
@@ -291,18 +291,18 @@ fn parts(state: &UseStateHandle<Option<Open>>, open: &Open) -> Html {
 }
 
 fn row(
-    state: &UseStateHandle<Option<Open>>,
-    open: &Open,
+    state: &UseStateHandle<Option<DialogState>>,
+    open: &DialogState,
     name: &'static str,
     buttons: &'static [Button],
 ) -> Html {
-    let button = |(does, test): &Button| {
-        let (text, label) = match does {
-            Effect::Copy(what) => (format!("Copy {}", what.words()), None),
-            Effect::Save(file) => (file.format().to_string(), Some(file.words())),
+    let button = |(effect, test): &Button| {
+        let (text, label) = match effect {
+            Effect::Copy(kind) => (format!("Copy {}", kind.label()), None),
+            Effect::Save(file) => (file.name().to_string(), Some(file.label())),
         };
-        let (does, state, open) = (*does, state.clone(), open.clone());
-        let onclick = move |_: MouseEvent| act(does, &state, &open);
+        let (effect, state, open) = (*effect, state.clone(), open.clone());
+        let onclick = move |_: MouseEvent| run_effect(effect, &state, &open);
         html! {
             <button class="button small" data-test={*test} aria-label={label} {onclick}>
                 { text }
@@ -319,40 +319,40 @@ fn row(
     }
 }
 
-fn act(does: Effect, state: &UseStateHandle<Option<Open>>, open: &Open) {
+fn run_effect(effect: Effect, state: &UseStateHandle<Option<DialogState>>, open: &DialogState) {
     let (state, mut next) = (state.setter(), open.clone());
-    let what = match does {
-        Effect::Copy(what) => what,
+    let kind = match effect {
+        Effect::Copy(kind) => kind,
         Effect::Save(file) => {
-            let notify = move |status| state.set(Some(Open { status, ..next.clone() }));
+            let notify = move |status| state.set(Some(DialogState { status, ..next.clone() }));
             return save::save(&open.session, file, Callback::from(notify));
         }
     };
-    if what != CopyKind::Embed {
-        next.link = what;
+    if kind != CopyKind::Embed {
+        next.link = kind;
     }
-    let text = what.text(&open.session, open.part);
+    let text = kind.text(&open.session, open.part);
     let shown = text.clone();
     save::copy(
         &text,
         Callback::from(move |copied| {
-            let words = what.words();
+            let words = kind.label();
             let status = match copied {
                 true => format!("The {words} is copied."),
                 false => {
-                    select(what, &shown);
+                    select(kind, &shown);
                     format!("The browser does not let the page copy. The {words} is selected.")
                 }
             };
-            state.set(Some(Open { status, ..next.clone() }));
+            state.set(Some(DialogState { status, ..next.clone() }));
         }),
     );
 }
 
 /// Selects `text` in its field after the browser refused to copy it, so that the user can copy it
 /// by hand. Sets the field's value directly, because the next render has not happened yet.
-fn select(what: CopyKind, text: &str) {
-    let id = if what == CopyKind::Embed { "share-embed" } else { "share-link" };
+fn select(kind: CopyKind, text: &str) {
+    let id = if kind == CopyKind::Embed { "share-embed" } else { "share-link" };
     let element = window().document().and_then(|document| document.get_element_by_id(id));
     if let Some(field) = element.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
         field.set_value(text);

@@ -1,6 +1,6 @@
 //! Text and time formatting that all panels share.
 
-pub use patternscope::lesson::text::capital;
+pub use patternscope::lesson::text::capitalize;
 use patternscope::lesson::text::split_vectors;
 use patternscope::session::{LocalTime, Time};
 use yew::prelude::*;

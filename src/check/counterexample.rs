@@ -36,8 +36,8 @@
 //! finished link is returned only if its run violates the checked property.
 
 use crate::link::Link;
-use crate::run::recorder::{Glimpse, Letter, Rest};
-use crate::run::trace::{Actor, RecordKind, Standing, Verdict};
+use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage};
+use crate::run::trace::{Actor, PropertyStatus, RecordKind, Verdict};
 use crate::sim::fault::{Fault, MessageName};
 use crate::sim::protocol::Protocol;
 use crate::sim::search::Move;
@@ -103,16 +103,16 @@ impl LinkMove {
 type Name = String;
 
 /// A type-erased interface for running the links of one pattern.
-pub(crate) trait Runner {
+pub(crate) trait LinkRunner {
     /// Returns the nodes.
     fn cast(&self) -> &[Actor];
     /// Runs `link` until `keep_going` returns false, and returns the messages sent so far.
     fn glimpse(
         &self,
         link: &Link,
-        rest: Rest,
-        keep_going: &mut dyn FnMut(Glimpse) -> bool,
-    ) -> Vec<Letter>;
+        rest: OtherMessages,
+        keep_going: &mut dyn FnMut(ProbeEvent) -> bool,
+    ) -> Vec<ProbeMessage>;
     /// Runs `link` to the end and returns its verdicts.
     fn verdicts(&self, link: &Link) -> Vec<Verdict>;
 }
@@ -120,15 +120,15 @@ pub(crate) trait Runner {
 /// A link under construction.
 struct LinkBuilder<'d> {
     base: Link,
-    runner: &'d dyn Runner,
+    runner: &'d dyn LinkRunner,
     /// Interventions with their times. Simultaneous ones keep their order.
     interventions: Vec<(Time, String)>,
     /// The send time and arrival times of each message. A duplicated message arrives twice.
     arrivals: SortedMap<Name, (Time, Vec<Time>)>,
-    lost: SortedSet<Name>,
+    dropped: SortedSet<Name>,
     /// The disks and clocks that are slowed down to postpone an fsync or a timer, as (node code,
     /// kind of postponed event).
-    slow: SortedSet<(String, RecordKind)>,
+    slowed: SortedSet<(String, RecordKind)>,
     early: EarlyPolicy,
     now: Time,
     /// The times of the previous and the current tick. `None` unless the path is from the timed
@@ -168,7 +168,7 @@ const TIMED_STEPS_US: [u64; 2] = [100, 10];
 /// Builds a link whose run follows `path` and violates `property`. Returns the link, the index of
 /// the violating event and a description of the violation, or `None` if no such link is found.
 pub(crate) fn build_link(
-    runner: &dyn Runner,
+    runner: &dyn LinkRunner,
     base: &Link,
     commands: &[&str],
     path: &[LinkMove],
@@ -176,11 +176,11 @@ pub(crate) fn build_link(
 ) -> Option<(Link, u32, String)> {
     let is_timed = path.iter().any(|mv| matches!(mv, LinkMove::Tick(_)));
     let steps = if is_timed { &TIMED_STEPS_US[..] } else { &STEPS_US };
-    let all = |early| {
+    let attempts = |early| {
         SEEDS.flat_map(move |seed| steps.iter().map(move |step_us| (early, seed, *step_us)))
     };
-    let waiting = all(EarlyPolicy::Postpone).filter(|_| !is_timed);
-    waiting.chain(all(EarlyPolicy::Allow)).find_map(|(early, seed, step_us)| {
+    let postponed = attempts(EarlyPolicy::Postpone).filter(|_| !is_timed);
+    postponed.chain(attempts(EarlyPolicy::Allow)).find_map(|(early, seed, step_us)| {
         let mut base = Link { skips: vec!["all".to_string()], ..base.clone() };
         if seed != *SEEDS.start() {
             base.params.push(("seed".to_string(), seed.to_string()));
@@ -190,8 +190,8 @@ pub(crate) fn build_link(
             runner,
             interventions: Vec::new(),
             arrivals: SortedMap::new(),
-            lost: SortedSet::new(),
-            slow: SortedSet::new(),
+            dropped: SortedSet::new(),
+            slowed: SortedSet::new(),
             early,
             now: Time(0),
             ticks: None,
@@ -211,7 +211,7 @@ fn try_path(
     for mv in path {
         builder.add_move(mv, &mut commands)?;
     }
-    for (code, kind) in std::mem::take(&mut builder.slow) {
+    for (code, kind) in std::mem::take(&mut builder.slowed) {
         let (verb, [_, usual]) = slowdown(kind);
         builder.interventions.push((builder.now, format!("{verb}.{code}.{usual}")));
     }
@@ -219,7 +219,7 @@ fn try_path(
     let verdicts = builder.runner.verdicts(&link);
     let broken = verdicts.into_iter().find(|verdict| verdict.name == property)?;
     match broken.standing {
-        Standing::Broken(event, why) => Some((link, event, why)),
+        PropertyStatus::Broken(event, why) => Some((link, event, why)),
         _ => None,
     }
 }
@@ -231,10 +231,10 @@ impl LinkBuilder<'_> {
         commands: &mut impl Iterator<Item = &'c &'c str>,
     ) -> Option<()> {
         let next = Time(self.now.0 + self.step_us);
-        let own = match mv {
+        let local_event = match mv {
             LinkMove::Duplicate => return Some(()),
             LinkMove::Local(code, kind) => {
-                if self.slow.remove(&(code.clone(), *kind)) {
+                if self.slowed.remove(&(code.clone(), *kind)) {
                     let (verb, [_, usual]) = slowdown(*kind);
                     self.interventions.push((next, format!("{verb}.{code}.{usual}")));
                 }
@@ -242,7 +242,7 @@ impl LinkBuilder<'_> {
             }
             _ => None,
         };
-        let (next, messages) = self.schedule(own, next)?;
+        let (next, messages) = self.schedule(local_event, next)?;
         match mv {
             LinkMove::Command => self.interventions.push((next, commands.next()?.to_string())),
             LinkMove::Fault(verb, code) => {
@@ -263,7 +263,7 @@ impl LinkBuilder<'_> {
             }
             LinkMove::Drop(from, to, label) => {
                 let (name, _) = self.find_pending(&messages, from, to, label)?;
-                self.lost.insert(name);
+                self.dropped.insert(name);
             }
             // In a timed path, a timer or fsync happens when it is due. Previous moves may already
             // have been given later times, so make sure that `now` does not go back.
@@ -284,37 +284,40 @@ impl LinkBuilder<'_> {
     /// would complete earlier are postponed by slowing down their clocks and disks.
     fn schedule(
         &mut self,
-        own: Option<(&str, RecordKind)>,
+        local_event: Option<(&str, RecordKind)>,
         next: Time,
-    ) -> Option<(Time, Vec<Letter>)> {
+    ) -> Option<(Time, Vec<ProbeMessage>)> {
         // In a timed path, `local_event` happens between the previous tick and the current one. So
         // start searching for it at the previous tick.
-        let from = match (own, self.ticks) {
+        let from = match (local_event, self.ticks) {
             (Some(_), Some((before, _))) => before,
             _ => self.now,
         };
         loop {
             let cast = self.runner.cast();
-            let mut turn = own.is_none().then_some(next);
+            let mut turn = local_event.is_none().then_some(next);
             let mut early = None;
-            let mut keep_going = |seen: Glimpse| {
+            let mut keep_going = |seen: ProbeEvent| {
                 if turn.is_some_and(|turn| seen.time > turn) {
                     return false;
                 }
-                let moved = seen.own.filter(|_| seen.time > from);
-                match moved.map(|(node, kind)| (cast[node.index()].code.as_str(), kind)) {
-                    Some(moved) if own == Some(moved) => turn = turn.or(Some(seen.time)),
-                    moved => early = early.or(moved),
+                let fired = seen.local_event.filter(|_| seen.time > from);
+                match fired.map(|(node, kind)| (cast[node.index()].code.as_str(), kind)) {
+                    Some(fired) if local_event == Some(fired) => turn = turn.or(Some(seen.time)),
+                    fired => early = early.or(fired),
                 }
                 true
             };
-            let messages =
-                self.runner.glimpse(&self.link(&SortedSet::new()), Rest::Held, &mut keep_going);
+            let messages = self.runner.glimpse(
+                &self.link(&SortedSet::new()),
+                OtherMessages::Held,
+                &mut keep_going,
+            );
             let turn = turn?;
             let Some((code, kind)) = early.filter(|_| self.early == EarlyPolicy::Postpone) else {
                 return Some((turn, messages));
             };
-            if !self.slow.insert((code.to_string(), kind)) {
+            if !self.slowed.insert((code.to_string(), kind)) {
                 return None;
             }
             let (verb, [slow, _]) = slowdown(kind);
@@ -327,18 +330,18 @@ impl LinkBuilder<'_> {
     /// one can still be duplicated.
     fn find_pending(
         &self,
-        messages: &[Letter],
+        messages: &[ProbeMessage],
         from: &str,
         to: &str,
         label: &str,
     ) -> Option<(Name, Time)> {
-        let fits = messages.iter().filter(|message| {
+        let matching = messages.iter().filter(|message| {
             let ends = (self.code(message.name.from), self.code(message.name.to));
             ends == (from, to) && message.label == label && message.sent <= self.now
         });
-        let names: Vec<(Name, Time)> = fits
+        let names: Vec<(Name, Time)> = matching
             .map(|message| (self.name(message), message.sent))
-            .filter(|(name, _)| !self.lost.contains(name))
+            .filter(|(name, _)| !self.dropped.contains(name))
             .collect();
         let times = |name: &Name| self.arrivals.get(name).map_or(0, |(_, times)| times.len());
         let with = |count: usize| names.iter().find(|(name, _)| times(name) == count);
@@ -349,7 +352,7 @@ impl LinkBuilder<'_> {
         &self.runner.cast()[node.index()].code
     }
 
-    fn name(&self, message: &Letter) -> Name {
+    fn name(&self, message: &ProbeMessage) -> Name {
         let MessageName { from, to, ordinal } = message.name;
         format!("{}-{}.{ordinal}", self.code(from), self.code(to))
     }
@@ -360,12 +363,14 @@ impl LinkBuilder<'_> {
         let mut held: SortedSet<Name> = SortedSet::new();
         loop {
             let link = self.link(&held);
-            let mut keep_going = |seen: Glimpse| seen.time <= self.now;
-            let messages = self.runner.glimpse(&link, Rest::Free, &mut keep_going);
+            let mut keep_going = |seen: ProbeEvent| seen.time <= self.now;
+            let messages = self.runner.glimpse(&link, OtherMessages::Delivered, &mut keep_going);
             let sent = messages.into_iter().filter(|message| message.sent <= self.now);
             let names = sent.map(|message| self.name(&message));
             let known = |name: &Name| {
-                held.contains(name) || self.lost.contains(name) || self.arrivals.contains_key(name)
+                held.contains(name)
+                    || self.dropped.contains(name)
+                    || self.arrivals.contains_key(name)
             };
             let new: Vec<Name> = names.filter(|name| !known(name)).collect();
             if new.is_empty() {
@@ -379,7 +384,7 @@ impl LinkBuilder<'_> {
     fn link(&self, held: &SortedSet<Name>) -> Link {
         let mut acts = Vec::new();
         let all = held.iter().map(|name| format!("0.hold.{name}"));
-        acts.extend(all.chain(self.lost.iter().map(|name| format!("0.drop.{name}"))));
+        acts.extend(all.chain(self.dropped.iter().map(|name| format!("0.drop.{name}"))));
         for (name, (sent, times)) in &self.arrivals {
             match times.as_slice() {
                 [once] => acts.push(format!("0.delay.{name}.{}", once.since(*sent).exact())),

@@ -11,21 +11,24 @@ mod spec;
 
 use crate::lesson::Lesson;
 use crate::lesson::intervention;
-use crate::lesson::text::words;
+use crate::lesson::text::describe_intervention;
 use crate::link::Link;
-use crate::run::recorder::{Glimpse, Letter, Rest, glimpse, measure};
+use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage, measure, run_probe};
 use crate::run::trace::{Actor, Verdict};
 use crate::sim::checker::Checker;
-pub use crate::sim::checker::Mail;
+pub use crate::sim::checker::DeliveryMode;
 use crate::sim::fault::Intervention;
-use crate::sim::search::{Explored, Move, Recalling, Search, Space};
+use crate::sim::search::{Explored, Memoized, Move, Search, Space};
 use crate::sim::time::NodeId;
 use crate::sim::timed_checker::TimedChecker;
-use counterexample::{LinkMove, Runner, build_link};
+use counterexample::{LinkMove, LinkRunner, build_link};
 #[cfg(not(target_arch = "wasm32"))]
 pub use parallel::run_on_threads;
 use serde::{Deserialize, Serialize};
 pub use spec::{Bounds, Check, Expected, Pace, Timers};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::check::*;
 
 /// The progress of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]
@@ -35,12 +38,12 @@ pub struct Checked {
     /// The search depth: the distance to the farthest visited state, in moves.
     pub depth: u32,
     /// The result, or `None` while the search is still running.
-    pub found: Option<Found>,
+    pub found: Option<CheckResult>,
 }
 
 /// The result of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]
-pub enum Found {
+pub enum CheckResult {
     /// The property holds in every execution within the bounds.
     Holds,
     /// The search reached its state limit without finding a violation.
@@ -79,12 +82,12 @@ pub trait Checking {
 pub const STATES_MAX: u32 = 200_000;
 
 /// Returns a description of each command in `check`.
-pub fn asked<L: Lesson>(check: &Check) -> Vec<String> {
+pub fn describe_commands<L: Lesson>(check: &Check) -> Vec<String> {
     let base = Link::parse(&format!("{}?{}", L::about().name, check.params));
     let lesson = L::new(&L::params().resolve(&base.params).0);
     let cast = crate::run::recorder::cast(&lesson);
     let describe = |text: &&str| match intervention::parse(&lesson, &cast, &format!("0.{text}")) {
-        Ok((_, act)) => words(&act, &cast),
+        Ok((_, act)) => describe_intervention(&act, &cast),
         Err(why) => why,
     };
     check.commands.iter().map(describe).collect()
@@ -127,7 +130,7 @@ fn plan<L: Lesson>(check: &Check) -> Plan<L> {
 /// # Panics
 ///
 /// If the check is timed, or its settings, commands or property are invalid. Unlike this function,
-/// [`asked`] returns the error text for an invalid command.
+/// [`describe_commands`] returns the error text for an invalid command.
 pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let plan = plan::<L>(check);
     let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
@@ -154,7 +157,7 @@ pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
 /// Starts `check` on `L`, with the timed checker if the check's bounds ask for it. A lesson that
 /// depends on timing overrides [`Lesson::begin_check`] with this function. Other lessons keep the
 /// default, so their WebAssembly does not include the timed checker.
-pub fn begin_counted<L: Lesson>(check: &Check) -> Box<dyn Checking> {
+pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let Timers::Counted(pace) = check.bounds.timers else { return begin::<L>(check) };
     let plan = plan::<L>(check);
     let node = |code: &str| {
@@ -164,7 +167,7 @@ pub fn begin_counted<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     };
     let rates = pace.rates.iter().map(|(code, rates)| (node(code), rates.to_vec())).collect();
     let Bounds { crashes, restarts, drops, .. } = check.bounds;
-    let counted = TimedChecker {
+    let checker = TimedChecker {
         tick: pace.tick,
         ticks: pace.ticks,
         longest: pace.longest,
@@ -177,16 +180,16 @@ pub fn begin_counted<L: Lesson>(check: &Check) -> Box<dyn Checking> {
         states_max: STATES_MAX,
         ..TimedChecker::new(plan.lesson.clone(), plan.commands.clone())
     };
-    plan.begin(Search::new(Recalling::new(counted), &[check.property]))
+    plan.begin(Search::new(Memoized::new(checker), &[check.property]))
 }
 
-struct Run<L: Lesson, S: Space<Protocol = L>> {
+struct RunningCheck<L: Lesson, S: Space<Protocol = L>> {
     plan: Plan<L>,
     search: Search<S>,
-    found: Option<Found>,
+    found: Option<CheckResult>,
 }
 
-impl<L: Lesson, S: Space<Protocol = L> + 'static> Checking for Run<L, S> {
+impl<L: Lesson, S: Space<Protocol = L> + 'static> Checking for RunningCheck<L, S> {
     fn go(&mut self, more: u32) -> Checked {
         if self.found.is_none() && self.search.go(more) {
             self.found = Some(self.plan.judge(&self.search.explored));
@@ -207,12 +210,12 @@ impl<L: Lesson, S: Space<Protocol = L> + 'static> Checking for Run<L, S> {
 
 impl<L: Lesson> Plan<L> {
     fn begin<S: Space<Protocol = L> + 'static>(self, search: Search<S>) -> Box<dyn Checking> {
-        Box::new(Run { plan: self, search, found: None })
+        Box::new(RunningCheck { plan: self, search, found: None })
     }
 
-    fn judge(&self, explored: &Explored<L>) -> Found {
+    fn judge(&self, explored: &Explored<L>) -> CheckResult {
         let Some(violation) = &explored.violation else {
-            return if explored.complete { Found::Holds } else { Found::TooMany };
+            return if explored.complete { CheckResult::Holds } else { CheckResult::TooMany };
         };
         let link_moves: Vec<LinkMove> =
             violation.path.iter().map(|mv| self.link_move(mv)).collect();
@@ -225,7 +228,7 @@ impl<L: Lesson> Plan<L> {
             Some((link, event, why)) => (Some((link, event)), why),
             None => (None, violation.why.clone()),
         };
-        Found::Broken(Box::new(Counterexample { why, moves, run }))
+        CheckResult::Broken(Box::new(Counterexample { why, moves, run }))
     }
 
     fn link_move(&self, mv: &Move<L>) -> LinkMove {
@@ -233,7 +236,7 @@ impl<L: Lesson> Plan<L> {
     }
 }
 
-impl<L: Lesson> Runner for Plan<L> {
+impl<L: Lesson> LinkRunner for Plan<L> {
     fn cast(&self) -> &[Actor] {
         &self.cast
     }
@@ -241,10 +244,10 @@ impl<L: Lesson> Runner for Plan<L> {
     fn glimpse(
         &self,
         link: &Link,
-        rest: Rest,
-        keep_going: &mut dyn FnMut(Glimpse) -> bool,
-    ) -> Vec<Letter> {
-        glimpse::<L>(link, rest, keep_going)
+        rest: OtherMessages,
+        keep_going: &mut dyn FnMut(ProbeEvent) -> bool,
+    ) -> Vec<ProbeMessage> {
+        run_probe::<L>(link, rest, keep_going)
     }
 
     fn verdicts(&self, link: &Link) -> Vec<Verdict> {

@@ -21,7 +21,7 @@ use std::thread::{self, Scope};
 
 /// Minimum number of states per thread in a round. With fewer, waking a thread costs more time than
 /// it saves.
-const SHARE_MIN: usize = 32;
+const STATES_PER_THREAD_MIN: usize = 32;
 
 const NO_PANIC: &str = "no thread of the check has panicked";
 
@@ -66,12 +66,12 @@ pub fn run_on_threads(
     threads: NonZeroUsize,
 ) -> Checked {
     match threads.get() - 1 {
-        0 => run_alone(lesson, check, states_max),
+        0 => run_single_threaded(lesson, check, states_max),
         spare => run_with_spare(lesson, check, states_max, &AtomicUsize::new(spare)),
     }
 }
 
-fn run_alone(lesson: &dyn AnyLesson, check: &Check, states_max: u32) -> Checked {
+fn run_single_threaded(lesson: &dyn AnyLesson, check: &Check, states_max: u32) -> Checked {
     let mut checking = lesson.check(check);
     checking.allow(states_max);
     checking.go(u32::MAX)
@@ -86,7 +86,7 @@ pub(crate) fn run_with_spare(
     spare: &AtomicUsize,
 ) -> Checked {
     let Some(mut worker) = lesson.check(check).into_worker() else {
-        return run_alone(lesson, check, states_max);
+        return run_single_threaded(lesson, check, states_max);
     };
     let shared = RwLock::new(Round::new(worker.tree(), states_max));
     let claim_core = || spare.fetch_update(Relaxed, Relaxed, |it| it.checked_sub(1)).is_ok();
@@ -94,7 +94,7 @@ pub(crate) fn run_with_spare(
         let (mut helpers, mut batches) = (Vec::new(), vec![Batch::default()]);
         let ending = loop {
             let mut round = shared.write().expect(NO_PANIC);
-            let useful = (round.advance() / SHARE_MIN).max(1);
+            let useful = (round.advance() / STATES_PER_THREAD_MIN).max(1);
             while batches.len() < useful && claim_core() {
                 let helper = Helper::spawn(scope, lesson, check, &shared, batches.len());
                 let Some(helper) = helper else { break };
@@ -142,13 +142,13 @@ impl Helper {
         lesson: &'scope dyn AnyLesson,
         check: &'scope Check,
         shared: &'scope RwLock<Round>,
-        own: usize,
+        index: usize,
     ) -> Option<Helper> {
         let ((requests, inbox), (outbox, results)) = (channel(), channel());
         let help = move || {
             let mut worker = lesson.check(check).into_worker().expect("the same check as before");
             for mut batch in inbox {
-                shared.read().expect(NO_PANIC).work(&mut *worker, own, &mut batch);
+                shared.read().expect(NO_PANIC).work(&mut *worker, index, &mut batch);
                 if outbox.send(batch).is_err() {
                     return;
                 }

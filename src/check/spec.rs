@@ -1,6 +1,6 @@
 //! The declaration of a model check: its settings, commands, bounds and expected result.
 
-use crate::sim::checker::Mail;
+use crate::sim::checker::DeliveryMode;
 use crate::sim::time::Span;
 
 /// A bounded model check of one property.
@@ -37,7 +37,7 @@ pub struct Bounds {
     /// Maximum number of duplicated messages.
     pub duplicates: u8,
     /// Whether a delivered message stays in the network.
-    pub mail: Mail,
+    pub mail: DeliveryMode,
     /// The timer model.
     pub timers: Timers,
 }
@@ -81,7 +81,7 @@ impl Bounds {
         restarts: 0,
         drops: 0,
         duplicates: 0,
-        mail: Mail::Taken,
+        mail: DeliveryMode::Taken,
         timers: Timers::Never,
     };
 }

@@ -1,13 +1,19 @@
 //! Re-exports items that have moved out of `patternscope::lesson`, so that code written for earlier
 //! releases still compiles.
 
-pub use crate::export::{document, mermaid, shiviz};
+pub use crate::export::{json as document, mermaid, shiviz};
 #[allow(deprecated, reason = "the old name of `Durability`")]
 pub use crate::lesson::inspect::Keep;
+pub use crate::lesson::{
+    AlternateAnswer as Elsewhere, CatalogEntry as Listed, CheckResult as Found,
+    DeliveryMode as Mail, MessageRole as Look, MetricKind as Figures, format_number as figure,
+    format_rounded as reading, pluralize as many,
+};
 pub use crate::link::{Complaint, Link, complaint, intervention as act, params};
 pub use crate::run::{
-    Cut, Deriving, Judged, Summary, Trace, Wait, clocks as dials, cut, digest,
-    imported as recorded, in_slices, intervals as lasted, statistics as sample, trace,
+    Countdown as Wait, Cut, CutVerdict as Judged, IncrementalRun as Deriving, Summary, Trace,
+    clocks as dials, cut, digest, imported as recorded, in_slices, intervals as lasted,
+    statistics as sample, trace,
 };
 pub use crate::{check, encoding as file, exercise, link};
 

@@ -7,4 +7,5 @@
 
 pub mod intervention;
 pub mod lesson;
+pub mod renamed;
 pub mod view;

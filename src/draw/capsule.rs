@@ -15,7 +15,7 @@ const CELL: f64 = 20.0;
 /// Room for the arrowhead or the cross in front of a capsule.
 const TIP: f64 = 17.0;
 /// Number of equal steps into which a track is divided when searching for a free position.
-const PLACES: u32 = 24;
+const SEARCH_STEPS: u32 = 24;
 
 /// The delivery status of a message.
 #[derive(Copy, Clone, Debug, PartialEq)]
@@ -32,7 +32,7 @@ pub enum Progress {
     Lost,
 }
 
-/// The id and delivery status of a message that is drawn in a scene. `Cargo` has its content.
+/// The id and delivery status of a message that is drawn in a scene. `CapsuleContent` has its content.
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct Flight {
     /// Its index in the trace.
@@ -45,14 +45,14 @@ pub struct Flight {
 
 impl Flight {
     /// Returns whether the message has neither arrived nor been lost.
-    pub fn is_under_way(&self) -> bool {
+    pub fn is_in_transit(&self) -> bool {
         !matches!(self.progress, Progress::Arrived | Progress::Lost)
     }
 }
 
 /// The content that a capsule shows.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Cargo {
+pub struct CapsuleContent {
     /// The full label. Routine traffic has none and is drawn as a dot.
     pub label: String,
     /// The label to use when the full one does not fit.
@@ -65,15 +65,15 @@ pub struct Cargo {
     pub color: Option<Color>,
 }
 
-impl Cargo {
+impl CapsuleContent {
     /// Creates content with a full and a short label.
-    pub fn new(label: impl Into<String>, short: impl Into<String>) -> Cargo {
-        Cargo { label: label.into(), short: short.into(), ..Cargo::default() }
+    pub fn new(label: impl Into<String>, short: impl Into<String>) -> CapsuleContent {
+        CapsuleContent { label: label.into(), short: short.into(), ..CapsuleContent::default() }
     }
 
     /// Sets the color.
-    pub fn colored(self, color: Color) -> Cargo {
-        Cargo { color: Some(color), ..self }
+    pub fn colored(self, color: Color) -> CapsuleContent {
+        CapsuleContent { color: Some(color), ..self }
     }
 }
 
@@ -96,7 +96,7 @@ pub struct Capsule {
     /// Its path from the sender to the receiver.
     pub track: Track,
     /// Its content.
-    pub cargo: Cargo,
+    pub cargo: CapsuleContent,
     /// Its level of detail.
     pub form: Form,
     /// Its position, as a fraction of the track's length.
@@ -111,7 +111,7 @@ impl Capsule {
     ///
     /// If the track has a fixed position for messages (`Track::rest`), moving, held and arrived
     /// messages are placed there instead.
-    pub(super) fn new(flight: Flight, track: Track, cargo: Cargo) -> Capsule {
+    pub(super) fn new(flight: Flight, track: Track, cargo: CapsuleContent) -> Capsule {
         let share = match flight.progress {
             Progress::Moving(elapsed) => track.rest().unwrap_or(0.45 + 0.35 * elapsed),
             Progress::Held => track.rest().unwrap_or(0.5),
@@ -124,16 +124,20 @@ impl Capsule {
 
     /// Returns whether the message has disappeared into its receiver. It is then visible only
     /// during the arrival animation.
-    pub fn is_absorbed(&self) -> bool {
+    pub fn is_hidden(&self) -> bool {
         self.opacity == 0.0
     }
 
     /// Moves the capsule to the nearest free position on its track. Tries `forms` in order, and
     /// uses the first one that fits somewhere. If none fits, turns the capsule into a dot near its
     /// preferred position and returns false.
-    pub(super) fn settle(&mut self, forms: &[Form], is_free: impl Fn(Rect) -> bool) -> bool {
+    pub(super) fn move_to_free_spot(
+        &mut self,
+        forms: &[Form],
+        is_free: impl Fn(Rect) -> bool,
+    ) -> bool {
         let preferred = self.share;
-        let steps = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES));
+        let steps = (0..=SEARCH_STEPS).map(|step| f64::from(step) / f64::from(SEARCH_STEPS));
         let shares = steps.flat_map(|step| [preferred + step, preferred - step]);
         let shares = shares.filter(|share| (0.0..=1.0).contains(share));
         for &form in forms {
@@ -176,13 +180,14 @@ impl Capsule {
     pub fn item(&self) -> Item {
         let (body, color) = (self.body(), self.color());
         let is_filled = !self.flight.is_reply && !self.is_stopped();
-        let mut hull = Shape::rect(body, body.height / 2.0).tinted(color).stroke(color, 1.8);
+        let mut outline = Shape::rect(body, body.height / 2.0).tinted(color).stroke(color, 1.8);
         if is_filled {
-            hull = hull.fill(color);
+            outline = outline.fill(color);
         } else if self.is_stopped() {
-            hull = hull.dash(Dash::Dashed);
+            outline = outline.dash(Dash::Dashed);
         }
-        let mut item = Item::new(format!("message-{}", self.flight.id), self.bounds()).shape(hull);
+        let mut item =
+            Item::new(format!("message-{}", self.flight.id), self.bounds()).shape(outline);
         if self.form != Form::Dot {
             let ink = if is_filled { Color::On } else { color };
             item = item.shape(self.tip_shape()).shapes(self.content(body, ink));

@@ -21,7 +21,7 @@
 //! ```
 
 mod capsule;
-mod check;
+mod layout_check;
 mod color;
 mod geometry;
 mod item;
@@ -32,11 +32,11 @@ pub mod text;
 pub mod things;
 mod track;
 
-pub use capsule::{Capsule, Cargo, Flight, Form, Progress};
-pub use check::layout_problems;
+pub use capsule::{Capsule, CapsuleContent, Flight, Form, Progress};
 pub use color::Color;
 pub use geometry::{Anchor, Point, Rect};
 pub use item::{Item, Subject};
+pub use layout_check::layout_problems;
 pub use scene::{POSTER, Room, Scene};
 pub use shape::{Dash, Geometry, Shape, Text};
 pub use sign::Sign;

@@ -3,7 +3,7 @@
 //! A scene holds items (groups of shapes), messages, and the tracks along which the messages
 //! travel.
 
-use super::capsule::{Capsule, Cargo, Flight, Form, Progress};
+use super::capsule::{Capsule, CapsuleContent, Flight, Form, Progress};
 use super::color::Color;
 use super::geometry::Rect;
 use super::item::{Item, Subject};
@@ -67,8 +67,8 @@ impl Room {
         sort_by_key(&mut rooms, |room| {
             // Penalize the narrow room: it omits detail, so slightly larger text is no reason to
             // choose it.
-            let worth = size(room) * if *room == Room::Narrow { 0.85 } else { 1.0 };
-            if size(room) >= text_px { i64::MIN } else { -(worth * 100.0) as i64 }
+            let score = size(room) * if *room == Room::Narrow { 0.85 } else { 1.0 };
+            if size(room) >= text_px { i64::MIN } else { -(score * 100.0) as i64 }
         });
         rooms
     }
@@ -112,13 +112,13 @@ impl Scene {
     }
 
     /// Puts a message on `track`, which leads from its sender to its receiver.
-    pub fn send(&mut self, flight: Flight, track: Track, cargo: Cargo) {
+    pub fn send(&mut self, flight: Flight, track: Track, cargo: CapsuleContent) {
         self.capsules.push(Capsule::new(flight, track, cargo));
     }
 
     /// Like [`send`](Scene::send), but a message that has arrived disappears into its receiver. Use
     /// this where the receiver shows the arrival.
-    pub fn deliver(&mut self, flight: Flight, track: Track, cargo: Cargo) {
+    pub fn deliver(&mut self, flight: Flight, track: Track, cargo: CapsuleContent) {
         let capsule = Capsule::new(flight, track, cargo);
         let has_arrived = flight.progress == Progress::Arrived;
         self.capsules.push(if has_arrived {
@@ -130,7 +130,7 @@ impl Scene {
 
     /// Returns the messages that can be seen.
     pub fn visible_capsules(&self) -> impl Iterator<Item = &Capsule> {
-        self.capsules.iter().filter(|capsule| !capsule.is_absorbed())
+        self.capsules.iter().filter(|capsule| !capsule.is_hidden())
     }
 
     /// Returns the top-level item with this key.
@@ -184,12 +184,12 @@ impl Scene {
         let solid = self.items.iter().filter(|item| !item.is_backdrop);
         let mut taken: Vec<Rect> = solid.map(|item| item.bounds.grown(1.0)).collect();
         let mut capsules = self.capsules.clone();
-        for (rank, capsule) in capsules.iter_mut().filter(|it| !it.is_absorbed()).enumerate() {
+        for (rank, capsule) in capsules.iter_mut().filter(|it| !it.is_hidden()).enumerate() {
             let is_dot = capsule.form == Form::Dot || rank >= LABELED_MAX;
             let is_free = |bounds: Rect| {
                 self.room.area().contains(bounds) && !taken.iter().any(|it| it.overlaps(bounds))
             };
-            if capsule.settle(if is_dot { &[Form::Dot] } else { forms }, is_free) {
+            if capsule.move_to_free_spot(if is_dot { &[Form::Dot] } else { forms }, is_free) {
                 taken.push(capsule.bounds().grown(1.0));
             }
         }

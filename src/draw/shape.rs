@@ -194,9 +194,9 @@ impl Shape {
     }
 
     /// Shrinks a text until it is at most `max_width` wide, but not below [`text::MIN_SIZE`].
-    pub fn fit(self, room: f64) -> Shape {
+    pub fn fit(self, max_width: f64) -> Shape {
         self.with_text(|text| {
-            let fitting = (text.size * room / text.bounds().width.max(1.0)).floor();
+            let fitting = (text.size * max_width / text.bounds().width.max(1.0)).floor();
             text.size = text.size.min(fitting).max(text::MIN_SIZE);
         })
     }

@@ -27,21 +27,21 @@ pub fn width(text: &str, size: f64) -> f64 {
 
 /// Returns the first of `wordings` that is at most `max_width` wide at font size `size`, or the
 /// last one if none is.
-pub fn first_fitting<S: AsRef<str>>(wordings: &[S], size: f64, room: f64) -> &str {
+pub fn first_fitting<S: AsRef<str>>(wordings: &[S], size: f64, max_width: f64) -> &str {
     let mut all = wordings.iter().map(AsRef::as_ref);
     let shortest = all.clone().next_back().unwrap_or_default();
-    all.find(|text| width(text, size) <= room).unwrap_or(shortest)
+    all.find(|text| width(text, size) <= max_width).unwrap_or(shortest)
 }
 
 /// Breaks `text` into lines that are at most `max_width` wide, at spaces and at every `\n`. A word
 /// that is wider than that gets a line of its own.
-pub fn wrap(text: &str, size: f64, room: f64) -> Vec<String> {
+pub fn wrap(text: &str, size: f64, max_width: f64) -> Vec<String> {
     let mut lines = Vec::new();
     for paragraph in text.split('\n') {
         let mut line = String::new();
         for word in paragraph.split(' ') {
             let longer = if line.is_empty() { word.to_string() } else { format!("{line} {word}") };
-            if line.is_empty() || width(&longer, size) <= room {
+            if line.is_empty() || width(&longer, size) <= max_width {
                 line = longer;
             } else {
                 lines.push(std::mem::replace(&mut line, word.to_string()));
@@ -58,8 +58,11 @@ mod tests {
 
     #[test]
     fn wrapping_keeps_every_word_and_respects_line_breaks() {
-        let room = width("Where did it", 14.0);
-        assert_eq!(wrap("Paid.\nWhere did it go?", 14.0, room), ["Paid.", "Where did it", "go?"]);
+        let max_width = width("Where did it", 14.0);
+        assert_eq!(
+            wrap("Paid.\nWhere did it go?", 14.0, max_width),
+            ["Paid.", "Where did it", "go?"]
+        );
         assert_eq!(wrap("unbreakable", 14.0, 1.0), ["unbreakable"]);
     }
 

@@ -36,8 +36,8 @@ pub enum Outfit {
 
 /// Returns a figure of a person, 56 units high, who stands at the point `feet`. The name takes
 /// another 22 units below that point.
-pub fn person(key: &str, feet: Point, name: &str, look: (Color, Outfit), mood: Mood) -> Item {
-    let (color, outfit) = look;
+pub fn person(key: &str, feet: Point, name: &str, appearance: (Color, Outfit), mood: Mood) -> Item {
+    let (color, outfit) = appearance;
     let width = text::width(name, MIN_SIZE).max(44.0);
     let mouth = match mood {
         Mood::Plain => "M-3-30h6",
@@ -72,10 +72,10 @@ pub enum Tail {
 
 /// Returns a speech bubble as wide as `slot` and as high as its wrapped `label` needs. The tail
 /// reaches 10 units beyond the slot.
-pub fn bubble(key: &str, slot: Rect, words: &str, color: Color, tail: Tail) -> Item {
+pub fn bubble(key: &str, slot: Rect, label: &str, color: Color, tail: Tail) -> Item {
     const SIZE: f64 = 14.0;
     const LINE: f64 = 19.0;
-    let lines = text::wrap(words, SIZE, slot.width - 12.0);
+    let lines = text::wrap(label, SIZE, slot.width - 12.0);
     let height = 14.0 + LINE * lines.len() as f64;
     let frame = match tail {
         Tail::Left | Tail::Right => Rect::around(slot.center(), slot.width, height),
@@ -86,9 +86,9 @@ pub fn bubble(key: &str, slot: Rect, words: &str, color: Color, tail: Tail) -> I
         Tail::Right => Shape::path(frame.at(frame.width - 1.0, height / 2.0), "M0-6l11 6-11 6"),
         Tail::Down => Shape::path(frame.at(frame.width / 2.0, height - 1.0), "M-6 0l6 11 6-11"),
     };
-    let line = |(row, words): (u32, String)| {
+    let line = |(row, label): (u32, String)| {
         let center = frame.at(frame.width / 2.0, 7.0 + LINE * (f64::from(row) + 0.5));
-        Shape::label(center, words, SIZE).fill(color)
+        Shape::label(center, label, SIZE).fill(color)
     };
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 12.0).tinted(color), tail.tinted(color)])
@@ -134,17 +134,17 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
 
 /// Returns the status indicator at the right end of a title bar. It takes at most `max_width` units
 /// to the left of `end`.
-fn status_light(end: Point, room: f64, status: Status) -> Item {
+fn status_light(end: Point, max_width: f64, status: Status) -> Item {
     let frame = |width: f64| Rect::new(end.x - width, end.y - 11.0, width, 22.0);
     let Some((word, color, sign)) = outage(status) else {
         let light = Shape::circle(end.offset(-17.0, 0.0), 4.5).solid(Color::Answer);
         let vents = Shape::path(end, "M-54-4h22M-54 4h22").stroke(Color::Edge, 2.0);
         return Item::new("running", frame(26.0))
             .shape(light)
-            .shapes((room > 64.0).then_some(vents));
+            .shapes((max_width > 64.0).then_some(vents));
     };
     let width = text::width(word, MIN_SIZE) + 28.0;
-    if room < width + 2.0 {
+    if max_width < width + 2.0 {
         return Item::new(word, frame(26.0)).shape(sign.shape(end.offset(-16.0, 0.0), color, 0.85));
     }
     Item::new(word, frame(width)).shapes([
@@ -154,17 +154,17 @@ fn status_light(end: Point, room: f64, status: Status) -> Item {
 }
 
 /// Returns the width of a [`chip`].
-pub fn chip_width(words: &str, sign: Option<Sign>) -> f64 {
-    text::width(words, MIN_SIZE) + if sign.is_some() { 34.0 } else { 16.0 }
+pub fn chip_width(label: &str, sign: Option<Sign>) -> f64 {
+    text::width(label, MIN_SIZE) + if sign.is_some() { 34.0 } else { 16.0 }
 }
 
 /// Returns a small status label with an optional sign, centered on `center`.
-pub fn chip(key: &str, center: Point, words: &str, color: Color, sign: Option<Sign>) -> Item {
-    let frame = Rect::around(center, chip_width(words, sign), CHIP_HEIGHT);
+pub fn chip(key: &str, center: Point, label: &str, color: Color, sign: Option<Sign>) -> Item {
+    let frame = Rect::around(center, chip_width(label, sign), CHIP_HEIGHT);
     let shift = if sign.is_some() { 9.0 } else { 0.0 };
     Item::new(key, frame)
         .shape(Shape::rect(frame, 7.0).tinted(color).stroke(color, 1.0))
-        .shape(Shape::label(center.offset(shift, 0.0), words, MIN_SIZE).fill(color).counting())
+        .shape(Shape::label(center.offset(shift, 0.0), label, MIN_SIZE).fill(color).counting())
         .shapes(sign.map(|sign| sign.shape(frame.at(14.0, CHIP_HEIGHT / 2.0), color, 0.8)))
 }
 
@@ -178,13 +178,13 @@ pub enum Storage {
 }
 
 /// Returns the width of a log [`record`].
-pub fn record_width(words: &str) -> f64 {
-    text::width(words, MIN_SIZE) + 14.0
+pub fn record_width(label: &str) -> f64 {
+    text::width(label, MIN_SIZE) + 14.0
 }
 
 /// Returns one record of a log, with its top left corner at `corner`.
-pub fn record(key: &str, corner: Point, words: &str, color: Color, storage: Storage) -> Item {
-    let frame = Rect::new(corner.x, corner.y, record_width(words), CHIP_HEIGHT);
+pub fn record(key: &str, corner: Point, label: &str, color: Color, storage: Storage) -> Item {
+    let frame = Rect::new(corner.x, corner.y, record_width(label), CHIP_HEIGHT);
     let (fill, dash) = match storage {
         Storage::Memory => (Color::Panel, Dash::Dashed),
         Storage::Disk if color == Color::Ink => (Color::METAL, Dash::Solid),
@@ -192,7 +192,7 @@ pub fn record(key: &str, corner: Point, words: &str, color: Color, storage: Stor
     };
     Item::new(key, frame)
         .shape(Shape::rect(frame, 5.0).fill(fill).stroke(color, 1.3).dash(dash))
-        .shape(Shape::label(frame.center(), words, MIN_SIZE).fill(color))
+        .shape(Shape::label(frame.center(), label, MIN_SIZE).fill(color))
 }
 
 /// Returns an empty titled panel, for a side calculation that shows the pattern's idea with the

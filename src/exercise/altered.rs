@@ -35,7 +35,7 @@ impl Altered {
 
     /// Returns the changed parts for a sentence, such as "goal and budget", if there are any.
     pub fn parts(self) -> Option<String> {
-        let parts: Vec<&str> = self.changed().map(|(_, words)| words).collect();
+        let parts: Vec<&str> = self.changed().map(|(_, label)| label).collect();
         let (last, others) = parts.split_last()?;
         Some(match others {
             [] => (*last).to_string(),
@@ -80,11 +80,11 @@ impl Exercise {
         // A link that has a goal and names no built-in exercise must spell out the whole
         // definition. For such a link, a missing `may` or `given` is a change too.
         let is_complete = has_goal && link.exercise.is_none();
-        let said = Exercise::said(link);
+        let defined = Exercise::said(link);
         let Altered([goal, may, given]) = Altered::recorded(link);
         Altered([
-            goal || has_goal && differ(&said.goals, &self.goals),
-            may || (is_complete || link.may.is_some()) && differ(&said.may, &self.may),
+            goal || has_goal && differ(&defined.goals, &self.goals),
+            may || (is_complete || link.may.is_some()) && differ(&defined.may, &self.may),
             given
                 || (is_complete || !link.given.is_empty())
                     && differ(&link.given, &self.start.given),

@@ -96,7 +96,7 @@ pub fn is_practice_only(text: &str, name: &str) -> bool {
 
 /// Returns a sentence that says why the exercise `name` is for practice only, if it is.
 pub fn practice_reason<'t>(text: &'t str, name: &str) -> Option<&'t str> {
-    Section::find(text, base_name(name))?.every("practice").next()
+    Section::find(text, base_name(name))?.values("practice").next()
 }
 
 /// Returns the link to a run that solves a variant, or `None` if `exercise` declares no solution.

@@ -35,7 +35,7 @@ impl Attempt {
 
     /// Checks the extra conditions (`need` lines) of `exercise`, if its goals are reached. The
     /// trace is passed as a closure, because it is expensive and only these conditions need it.
-    pub(super) fn checked<T: Borrow<Trace>>(
+    pub(super) fn check_conditions<T: Borrow<Trace>>(
         self,
         exercise: &Exercise,
         trace: impl FnOnce() -> T,
@@ -65,11 +65,11 @@ pub(super) fn attempt(
         End::Time => Some("time"),
         End::Quiet | End::Settled | End::Waiting => None,
     };
-    let bound = bound.map(|what| format!("not judged: the run reached its limit of {what}"));
-    let wrong = exercise.wrong.first().map(|why| format!("the exercise cannot be judged: {why}"));
+    let bound = bound.map(|limit| format!("not judged: the run reached its limit of {limit}"));
+    let error = exercise.wrong.first().map(|why| format!("the exercise cannot be judged: {why}"));
     let refused = spent.refused.first().cloned();
     let goals =
         || exercise.goals.iter().find_map(|goal| goal.unmet(outcome, statements, &exercise.goals));
-    let missing = wrong.or(complaint).or(refused).or(bound).or_else(goals);
+    let missing = error.or(complaint).or(refused).or(bound).or_else(goals);
     Attempt { spent, missing }
 }

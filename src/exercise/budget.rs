@@ -34,7 +34,7 @@ pub struct Allowed {
 
 /// The vocabulary needed to parse a run's settings and interventions.
 #[derive(Copy, Clone)]
-pub struct Words<'p> {
+pub struct Vocabulary<'p> {
     /// The pattern's settings.
     pub params: &'p Params,
     /// The pattern's commands.
@@ -112,14 +112,14 @@ impl Allowed {
         if verb == "set" {
             return Ok(Allowed { verb: verb.to_string(), most: None, only: names(rest) });
         }
-        let (count, who) = rest.split_once('.').unwrap_or((rest, ""));
+        let (count, targets) = rest.split_once('.').unwrap_or((rest, ""));
         let most = match count {
             "" => None,
             count => Some(count.parse().map_err(|_| {
                 format!("“{text}” does not say how often; one writes crash.2 or crash.1.A,B")
             })?),
         };
-        Ok(Allowed { verb: verb.to_string(), most, only: names(who) })
+        Ok(Allowed { verb: verb.to_string(), most, only: names(targets) })
     }
 
     /// Returns the settings that may be changed, each with its original value if the entry gives
@@ -133,7 +133,7 @@ impl Allowed {
     }
 
     /// Whether this entry covers an intervention with `verb` and `args`.
-    fn fits(&self, verb: &str, args: &str, cast: &[Actor]) -> bool {
+    fn covers(&self, verb: &str, args: &str, cast: &[Actor]) -> bool {
         if self.verb != verb {
             return false;
         }
@@ -172,15 +172,16 @@ impl Exercise {
     }
 
     /// Returns the part of the budget that `link` uses, without running it.
-    pub fn spent(&self, link: &Link, words: &Words<'_>) -> Spent {
+    pub fn spent(&self, link: &Link, vocabulary: &Vocabulary<'_>) -> Spent {
         let mut spent = Spent { each: vec![0; self.may.len()], ..Spent::default() };
-        let exact = |text: &String| intervention::exactly(words.commands, words.cast, text);
+        let exact =
+            |text: &String| intervention::canonicalize(vocabulary.commands, vocabulary.cast, text);
         let texts: Vec<String> = link.acts.iter().map(exact).collect();
         let acts: Vec<(&str, &str)> = texts.iter().filter_map(|it| verb_and_args(it)).collect();
         for act in &acts {
-            spent.act(self, *act, &acts, words);
+            spent.charge(self, *act, &acts, vocabulary);
         }
-        for name in self.changed(link, words.params) {
+        for name in self.changed_settings(link, vocabulary.params) {
             let allowed = self.may.iter().position(|one| one.settings().any(|(it, _)| it == name));
             spent.count += 1;
             match allowed {
@@ -196,7 +197,7 @@ impl Exercise {
     }
 
     /// Returns the settings whose values differ from the exercise's.
-    fn changed(&self, link: &Link, params: &Params) -> Vec<&'static str> {
+    fn changed_settings(&self, link: &Link, params: &Params) -> Vec<&'static str> {
         let (now, _) = params.resolve(&link.params);
         let (was, _) = params.resolve(&self.start.params);
         // Consider only settings that one of the two links sets explicitly. Any other setting can
@@ -210,14 +211,14 @@ impl Exercise {
 }
 
 impl Spent {
-    fn act(
+    fn charge(
         &mut self,
         exercise: &Exercise,
         (verb, args): (&str, &str),
         acts: &[(&str, &str)],
-        words: &Words<'_>,
+        vocabulary: &Vocabulary<'_>,
     ) {
-        let fits = |one: &Allowed| one.fits(verb, args, words.cast);
+        let fits = |one: &Allowed| one.covers(verb, args, vocabulary.cast);
         let mut fitting = (0..).zip(&exercise.may).filter(|(_, one)| fits(one));
         let has_room =
             |(at, one): &(usize, &Allowed)| one.most.is_none_or(|most| self.each[*at] < most);
@@ -228,7 +229,7 @@ impl Spent {
             self.count += 1;
             if self.each[*at] > most {
                 let [used, most] =
-                    [self.each[*at], most].map(|count| noun(verb, count, words.commands));
+                    [self.each[*at], most].map(|count| noun(verb, count, vocabulary.commands));
                 self.refused.push(format!("this run has {used}, but the task allows {most}"));
             }
             return;
@@ -246,7 +247,7 @@ impl Spent {
         }
         self.count += 1;
         let name = |code: &String| {
-            let actor = words.cast.iter().find(|actor| actor.code == *code);
+            let actor = vocabulary.cast.iter().find(|actor| actor.code == *code);
             actor.map_or_else(|| code.clone(), |actor| actor.name.clone())
         };
         let allowed = exercise.may.iter().filter(|one| one.verb == verb);
@@ -260,14 +261,14 @@ impl Spent {
 
     /// Adds `refused`, if any: a violation of the budget that could only be detected by running the
     /// link.
-    pub(super) fn with(mut self, refused: Option<String>) -> Spent {
+    pub(super) fn with_violation(mut self, refused: Option<String>) -> Spent {
         self.refused.extend(refused);
         self
     }
 }
 
 /// Returns an error message if the student repaired a fault that the exercise itself injects.
-pub(super) fn repaired(exercise: &Exercise, trace: &Trace) -> Option<String> {
+pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<String> {
     let source = |event: u32| {
         let act = trace.record(event).act?;
         trace.acts.get(act as usize).map(|planned| planned.source)

@@ -10,9 +10,9 @@
 //! ```
 
 use super::attempt::Outcome;
-use crate::lesson::metric::figure;
+use crate::lesson::metric::format_number;
 use crate::lesson::statement::Statements;
-use crate::run::trace::{Standing, Verdict};
+use crate::run::trace::{PropertyStatus, Verdict};
 use std::fmt;
 
 /// A goal. An attempt must reach all the goals of its exercise.
@@ -35,7 +35,7 @@ impl Goal {
         let (kind, rest) = text.split_once('.').ok_or_else(form)?;
         let amount = || {
             let (name, amount) = rest.split_once('.')?;
-            Some((name.to_string(), decimal(amount)?))
+            Some((name.to_string(), parse_decimal(amount)?))
         };
         let goal = match kind {
             "break" => Some(Goal::Break(rest.to_string())),
@@ -63,8 +63,10 @@ impl Goal {
         all: &[Goal],
     ) -> Option<String> {
         let (name, bound) = match self {
-            Goal::Break(name) => return guarantee(name, outcome, |it| unbroken(it, statements)),
-            Goal::Keep(name) => return guarantee(name, outcome, |it| unkept(it, statements)),
+            Goal::Break(name) => {
+                return guarantee(name, outcome, |it| why_not_broken(it, statements));
+            }
+            Goal::Keep(name) => return guarantee(name, outcome, |it| why_not_kept(it, statements)),
             Goal::Least(name, bound) | Goal::Most(name, bound) => (name, *bound),
         };
         let Some(metric) = outcome.metrics.iter().find(|metric| metric.name == name) else {
@@ -82,7 +84,7 @@ impl Goal {
         };
         let demand = if all.contains(&opposite) { "needs exactly" } else { demand };
         let Some(quantity) = quantity else {
-            let [value, bound] = [value, bound].map(|it| figure(Some(it)));
+            let [value, bound] = [value, bound].map(|it| format_number(Some(it)));
             let label = metric.label;
             return Some(format!(
                 "this run has {value} for “{label}”, but the task {demand} {bound}"
@@ -99,7 +101,7 @@ impl Goal {
 
 /// Parses a decimal such as `12`, `-3` or `0.25`. With at most 15 digits, the numerator and the
 /// denominator are exact as floats, so their quotient is correctly rounded.
-fn decimal(text: &str) -> Option<f64> {
+fn parse_decimal(text: &str) -> Option<f64> {
     let (sign, number) = text.strip_prefix('-').map_or((1.0, text), |number| (-1.0, number));
     let (whole, places) = number.split_once('.').unwrap_or((number, ""));
     let digits = format!("{whole}{places}");
@@ -121,22 +123,24 @@ fn guarantee(
 }
 
 /// Returns why a `break` goal is not reached.
-fn unbroken(verdict: &Verdict, statements: Statements) -> Option<String> {
+fn why_not_broken(verdict: &Verdict, statements: Statements) -> Option<String> {
     let title = verdict.title;
     Some(match (&verdict.standing, statements.absent(verdict.name)) {
-        (Standing::Broken(..), _) => return None,
-        (Standing::Unjudged(why), _) => format!("this run cannot be judged: {why}"),
-        (Standing::Reached(_) | Standing::NeverReached, _) => {
+        (PropertyStatus::Broken(..), _) => return None,
+        (PropertyStatus::Unjudged(why), _) => format!("this run cannot be judged: {why}"),
+        (PropertyStatus::Reached(_) | PropertyStatus::NeverReached, _) => {
             format!("the goal names something that no run can break (“{title}”)")
         }
-        (Standing::Held, Some(absent)) if verdict.when == "finally" => absent.to_string(),
-        (Standing::Held, Some(absent)) => format!("{absent} yet"),
-        (Standing::Held, None) => format!("the guarantee has not been broken yet (“{title}”)"),
+        (PropertyStatus::Held, Some(absent)) if verdict.when == "finally" => absent.to_string(),
+        (PropertyStatus::Held, Some(absent)) => format!("{absent} yet"),
+        (PropertyStatus::Held, None) => {
+            format!("the guarantee has not been broken yet (“{title}”)")
+        }
     })
 }
 
 /// Returns why a `keep` goal is not reached.
-fn unkept(verdict: &Verdict, statements: Statements) -> Option<String> {
+fn why_not_kept(verdict: &Verdict, statements: Statements) -> Option<String> {
     let (name, title) = (verdict.name, verdict.title);
     let by_chance = |fact: Option<&str>| {
         let fact =
@@ -144,14 +148,16 @@ fn unkept(verdict: &Verdict, statements: Statements) -> Option<String> {
         verdict.promised.is_err().then(|| format!("{fact}, but that is not guaranteed here"))
     };
     match &verdict.standing {
-        Standing::Broken(_, why) => Some(format!("{}: {why}", statements.violation(name, title))),
-        Standing::Unjudged(why) => Some(format!("this run cannot be judged: {why}")),
-        Standing::NeverReached => Some(match statements.absent(name) {
+        PropertyStatus::Broken(_, why) => {
+            Some(format!("{}: {why}", statements.violation(name, title)))
+        }
+        PropertyStatus::Unjudged(why) => Some(format!("this run cannot be judged: {why}")),
+        PropertyStatus::NeverReached => Some(match statements.absent(name) {
             Some(absent) => format!("{absent} yet"),
             None => format!("the goal has not been reached yet (“{title}”)"),
         }),
-        Standing::Reached(_) => by_chance(statements.happened(name)),
-        Standing::Held => by_chance(statements.absent(name)),
+        PropertyStatus::Reached(_) => by_chance(statements.happened(name)),
+        PropertyStatus::Held => by_chance(statements.absent(name)),
     }
 }
 

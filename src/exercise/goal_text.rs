@@ -1,7 +1,7 @@
 //! An exercise's goals in plain words, for the student.
 
 use super::Goal;
-use crate::lesson::metric::figure;
+use crate::lesson::metric::format_number;
 use crate::run::trace::{Trace, Verdict};
 
 /// Describes `goals` as clauses that complete "Make a run in which …". Equal lower and upper bounds
@@ -13,13 +13,13 @@ pub fn describe_goals(goals: &[Goal], trace: &Trace) -> Vec<String> {
             let verdict = verdict(trace, name)?;
             Some(trace.statements().violation(verdict.name, verdict.title))
         }
-        Goal::Keep(name) => Some(kept(trace, verdict(trace, name)?)),
+        Goal::Keep(name) => Some(describe_keep(trace, verdict(trace, name)?)),
         Goal::Least(name, bound) => {
             let is_exact = goals.contains(&Goal::Most(name.clone(), *bound));
-            bounded(trace, name, if is_exact { "exactly" } else { "at least" }, *bound)
+            describe_bound(trace, name, if is_exact { "exactly" } else { "at least" }, *bound)
         }
         Goal::Most(name, bound) if goals.contains(&Goal::Least(name.clone(), *bound)) => None,
-        Goal::Most(name, bound) => bounded(trace, name, "at most", *bound),
+        Goal::Most(name, bound) => describe_bound(trace, name, "at most", *bound),
     };
     goals.iter().filter_map(describe).collect()
 }
@@ -29,7 +29,7 @@ pub(crate) fn verdict<'t>(trace: &'t Trace, name: &str) -> Option<&'t Verdict> {
     trace.verdicts.iter().find(|it| it.id == Some(name) || it.name == name)
 }
 
-fn kept(trace: &Trace, verdict: &Verdict) -> String {
+fn describe_keep(trace: &Trace, verdict: &Verdict) -> String {
     let statements = trace.statements();
     let fact = match verdict.when {
         "sometimes" => statements.happened(verdict.name),
@@ -39,10 +39,12 @@ fn kept(trace: &Trace, verdict: &Verdict) -> String {
     format!("{fact}, and the settings guarantee that")
 }
 
-fn bounded(trace: &Trace, name: &str, qualifier: &str, bound: f64) -> Option<String> {
+fn describe_bound(trace: &Trace, name: &str, qualifier: &str, bound: f64) -> Option<String> {
     let metric = trace.metrics.iter().find(|metric| metric.name == name)?;
     Some(match trace.statements().quantity(name) {
         Some(quantity) => quantity.describe_bound(qualifier, bound),
-        None => format!("the figure “{}” is {qualifier} {}", metric.label, figure(Some(bound))),
+        None => {
+            format!("the figure “{}” is {qualifier} {}", metric.label, format_number(Some(bound)))
+        }
     })
 }

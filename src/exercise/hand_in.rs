@@ -37,6 +37,9 @@ use list::List;
 pub(crate) use judge::{Judge, Judgment};
 pub use list::HandIn;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::exercise_hand_in::*;
+
 /// Maximum number of hand-ins that are graded.
 pub const LINES_MAX: usize = 10_000;
 
@@ -75,17 +78,17 @@ impl Row {
 
 /// Grades the hand-ins for one exercise, one at a time. For several exercises, worksheets and near
 /// copies, see [`gradebook`](super::gradebook).
-pub struct Marker {
+pub struct ExerciseGrader {
     judge: Judge,
     cast: Vec<Actor>,
 }
 
-impl Marker {
+impl ExerciseGrader {
     /// Creates a grader for the exercise that `link` names or defines. The error is a message for
     /// the user.
-    pub fn new(catalog: &Catalog, link: &Link) -> Result<Marker, String> {
+    pub fn new(catalog: &Catalog, link: &Link) -> Result<ExerciseGrader, String> {
         let judge = Judge::new(catalog, link)?;
-        Ok(Marker { cast: judge.cast(catalog), judge })
+        Ok(ExerciseGrader { cast: judge.cast(catalog), judge })
     }
 
     /// Returns the exercise being graded.
@@ -103,7 +106,7 @@ impl Marker {
     }
 
     /// Grades a single line; returns `None` for a blank one. For a whole list, use
-    /// [`Marker::read`].
+    /// [`ExerciseGrader::read`].
     pub fn mark(&mut self, catalog: &Catalog, line: u32, text: &str) -> Option<Row> {
         let hand_in = list::read_one(line, text, &self.cast)?;
         Some(self.mark_hand_in(catalog, &hand_in))

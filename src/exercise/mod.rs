@@ -33,13 +33,16 @@ use condition::Condition;
 pub use altered::Altered;
 pub use attempt::{Attempt, Outcome};
 pub(crate) use budget::is_repair;
-pub use budget::{Allowed, Spent, Words, noun};
+pub use budget::{Allowed, Spent, Vocabulary, noun};
 pub use goal::Goal;
 pub use goal_text::describe_goals;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::exercise::*;
+
 /// The par of an exercise: the fewest interventions known to solve it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Least {
+pub struct Par {
     /// Number of interventions in the best known solution.
     pub count: u32,
     /// Whether a [`proof`] shows that one fewer is not enough.
@@ -62,7 +65,7 @@ pub struct Exercise {
     /// The standard term for what the solution demonstrates, such as "stale read".
     pub known: String,
     /// The fewest interventions that solve the exercise, if known.
-    pub least: Option<Least>,
+    pub least: Option<Par>,
     /// The run before the learner intervenes.
     pub start: Link,
     /// The goals, all of which must be reached.
@@ -130,27 +133,28 @@ impl<'t> Section<'t> {
         Section::all(text).into_iter().find(|one| one.id == name)
     }
 
-    fn every(&self, name: &str) -> impl Iterator<Item = &'t str> {
-        self.lines.iter().filter(move |(word, _)| *word == name).map(|(_, text)| *text)
+    fn values(&self, name: &str) -> impl Iterator<Item = &'t str> {
+        self.lines.iter().filter(move |(keyword, _)| *keyword == name).map(|(_, text)| *text)
     }
 
-    fn one(&self, name: &str) -> &'t str {
-        self.every(name).next().unwrap_or_default()
+    fn value(&self, name: &str) -> &'t str {
+        self.values(name).next().unwrap_or_default()
     }
 
     /// Returns the `like` line and the seed of practice variant number `variant`, counted from 1.
     /// The variants cycle through the `like` lines, with a new seed in each cycle.
     fn like(&self, variant: u32) -> Option<(&'t str, usize)> {
-        let likes: Vec<&str> = self.every("like").collect();
-        let turn = variant.checked_sub(1)? as usize;
-        Some((*likes.get(turn % likes.len().max(1))?, 2 + turn / likes.len()))
+        let likes: Vec<&str> = self.values("like").collect();
+        let index = variant.checked_sub(1)? as usize;
+        Some((*likes.get(index % likes.len().max(1))?, 2 + index / likes.len()))
     }
 
     /// Builds the exercise, or the given variant of it.
     fn exercise(&self, pattern: &str, variant: Option<u32>) -> Exercise {
         let run = |query: &str| Link::parse(&format!("{pattern}?{query}"));
-        let mut link = run(self.one("run"));
-        let (mut task, mut solution) = (self.one("task"), self.every("solution").next().map(run));
+        let mut link = run(self.value("run"));
+        let (mut task, mut solution) =
+            (self.value("task"), self.values("solution").next().map(run));
         if let Some((like, seed)) = variant.and_then(|number| self.like(number)) {
             let mut parts = like.split('|').map(str::trim);
             let mut part = || parts.next().filter(|part| !part.is_empty());
@@ -170,12 +174,12 @@ impl<'t> Section<'t> {
             link.may = like.may.or(link.may);
             link = link.with_param("seed", Some(&seed.to_string()));
         }
-        let least = self.one("least");
+        let least = self.value("least");
         let count = least.split(' ').next().and_then(|count| count.parse().ok());
-        let least = count.map(|count| Least { count, proved: least.ends_with("proved") });
+        let least = count.map(|count| Par { count, proved: least.ends_with("proved") });
         let par = solution.as_ref().map(|solution| solution.acts.len() as u32).or(count);
         let mut exercise = Exercise::said(&link);
-        for line in self.every("need") {
+        for line in self.values("need") {
             match Condition::parse(line, par) {
                 Some(condition) => exercise.conditions.push(condition),
                 None => exercise.wrong.push(format!("“{line}” is not a valid condition")),
@@ -189,9 +193,9 @@ impl<'t> Section<'t> {
             id,
             title: self.title.to_string(),
             task: task.to_string(),
-            hints: self.every("hint").map(str::to_string).collect(),
-            solved: self.one("solved").to_string(),
-            known: self.one("known").to_string(),
+            hints: self.values("hint").map(str::to_string).collect(),
+            solved: self.value("solved").to_string(),
+            known: self.value("known").to_string(),
             // `least` was determined for the original exercise, so it does not apply to a variant.
             least: least.filter(|_| variant.is_none()),
             solution,
@@ -216,14 +220,14 @@ pub fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
         None => (id, None),
     };
     let one = Section::find(text, name)?;
-    (variant.is_none() || one.every("like").next().is_some())
+    (variant.is_none() || one.values("like").next().is_some())
         .then(|| one.exercise(pattern, variant))
 }
 
 /// Whether the exercise `id` has practice variants, which `like` lines in `text` declare.
-pub fn has_more(text: &str, id: &str) -> bool {
+pub fn has_practice_variants(text: &str, id: &str) -> bool {
     let one = Section::find(text, assignment::base_name(id));
-    one.is_some_and(|one| one.every("like").next().is_some())
+    one.is_some_and(|one| one.values("like").next().is_some())
 }
 
 impl Exercise {
@@ -346,12 +350,13 @@ impl Exercise {
     }
 
     /// Grades the attempt `link`, whose run is `trace`.
-    pub fn judge(&self, link: &Link, trace: &Trace, words: &Words<'_>) -> Attempt {
-        let spent = self.spent(link, words).with(budget::repaired(self, trace));
+    pub fn judge(&self, link: &Link, trace: &Trace, vocabulary: &Vocabulary<'_>) -> Attempt {
+        let spent =
+            self.spent(link, vocabulary).with_violation(budget::forbidden_repair(self, trace));
         let complaint = trace.complaints.first().map(|it| format!("not understood: {it}"));
         let outcome =
             Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end };
         attempt::attempt(self, spent, complaint, &outcome, trace.statements())
-            .checked(self, || trace)
+            .check_conditions(self, || trace)
     }
 }

@@ -5,13 +5,13 @@
 //! of them. If only commands and message faults are allowed, the `interleavings` module runs a
 //! model check for every sequence of commands.
 
-mod orders;
+mod interleavings;
 mod settings;
 
 use super::Exercise;
-use crate::check::{Check, Checked, Checking, Found};
+use crate::check::{Check, CheckResult, Checked, Checking};
 use crate::lesson::AnyLesson;
-use orders::Orders;
+use interleavings::Interleavings;
 
 /// The kind of search that a proof makes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -29,11 +29,11 @@ pub enum Method {
 pub fn method(lesson: &dyn AnyLesson, exercise: &Exercise) -> Option<Method> {
     match settings::applies(lesson, exercise) {
         true => Some(Method::Settings),
-        false => Orders::new(lesson, exercise).map(|_| Method::Orders),
+        false => Interleavings::new(lesson, exercise).map(|_| Method::Orders),
     }
 }
 
-/// Starts a search that ends with [`Found::Holds`] only if `count` or fewer interventions cannot
+/// Starts a search that ends with [`CheckResult::Holds`] only if `count` or fewer interventions cannot
 /// solve `exercise`. Returns `None` if there is no [`method`] for it.
 pub fn begin(
     lesson: &'static dyn AnyLesson,
@@ -47,7 +47,7 @@ pub fn begin(
             Cases::boxed(links, move |link| settings::grade(lesson, &exercise, link))
         }
         Method::Orders => {
-            let checks = Orders::new(lesson, exercise)?.checks(count);
+            let checks = Interleavings::new(lesson, exercise)?.checks(count);
             Cases::boxed(checks, move |check| lesson.check(&check))
         }
     })
@@ -57,7 +57,7 @@ pub fn begin(
 /// Returns `None` if one check is not enough. [`begin`] also handles proofs that need several
 /// checks.
 pub fn check(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> Option<Check> {
-    match Orders::new(lesson, exercise)?.checks(count)?[..] {
+    match Interleavings::new(lesson, exercise)?.checks(count)?[..] {
         [check] => Some(check),
         _ => None,
     }
@@ -68,7 +68,7 @@ const STATES_MAX: u32 = 20_000_000;
 
 /// A proof by cases, each of which must hold.
 struct Cases {
-    waiting: Box<dyn Iterator<Item = Box<dyn Checking>>>,
+    pending: Box<dyn Iterator<Item = Box<dyn Checking>>>,
     current: Option<Box<dyn Checking>>,
     /// The totals of the finished cases, and the result.
     done: Checked,
@@ -80,9 +80,13 @@ impl Cases {
         cases: Option<Vec<T>>,
         begin: impl FnMut(T) -> Box<dyn Checking> + 'static,
     ) -> Box<dyn Checking> {
-        let found = cases.is_none().then_some(Found::TooMany);
+        let found = cases.is_none().then_some(CheckResult::TooMany);
         let waiting = Box::new(cases.into_iter().flatten().map(begin));
-        Box::new(Cases { waiting, current: None, done: Checked { states: 0, depth: 0, found } })
+        Box::new(Cases {
+            pending: waiting,
+            current: None,
+            done: Checked { states: 0, depth: 0, found },
+        })
     }
 }
 
@@ -92,8 +96,8 @@ impl Checking for Cases {
         if self.done.found.is_some() {
             return self.done.clone();
         }
-        let Some(mut case) = self.current.take().or_else(|| self.waiting.next()) else {
-            self.done.found = Some(Found::Holds);
+        let Some(mut case) = self.current.take().or_else(|| self.pending.next()) else {
+            self.done.found = Some(CheckResult::Holds);
             return self.done.clone();
         };
         let checked = case.go(more);
@@ -104,7 +108,7 @@ impl Checking for Cases {
                 self.current = Some(case);
                 return Checked { states, depth, found: None };
             }
-            Some(Found::Holds) => (states > STATES_MAX).then_some(Found::TooMany),
+            Some(CheckResult::Holds) => (states > STATES_MAX).then_some(CheckResult::TooMany),
             found => found,
         };
         self.done = Checked { states, depth, found };

@@ -6,7 +6,7 @@
 //! rarely matters where exactly an intervention falls between two consecutive events, so the search
 //! tries at most one moment in each such gap.
 
-use super::{Allowed, Exercise, Outcome, Words, attempt};
+use super::{Allowed, Exercise, Outcome, Vocabulary, attempt};
 use crate::lesson::AnyLesson;
 use crate::lesson::metric::Measured;
 use crate::link::Link;
@@ -98,10 +98,10 @@ impl Solver {
             return false;
         }
         // Try every pair if there are few, and a random sample otherwise.
-        let turn = at - count;
+        let pair_index = at - count;
         let (one, other) = match count.saturating_mul(count) {
             pairs if pairs > RUNS_MAX => (self.random_index(), self.random_index()),
-            pairs if turn < pairs => (turn / count, turn % count),
+            pairs if pair_index < pairs => (pair_index / count, pair_index % count),
             _ => return false,
         };
         if one != other {
@@ -137,15 +137,16 @@ impl Solver {
                 link = link.with_param(name, Some(value));
             }
         }
-        let words = Words { params: &self.params, commands: &self.commands, cast: &self.cast };
-        let spent = self.exercise.spent(&link, &words);
+        let vocabulary =
+            Vocabulary { params: &self.params, commands: &self.commands, cast: &self.cast };
+        let spent = self.exercise.spent(&link, &vocabulary);
         if !spent.refused.is_empty() {
             return None;
         }
         let Measured { metrics, verdicts, end } = lesson.measure(&link);
         let outcome = Outcome { metrics: &metrics, verdicts: &verdicts, end };
         let attempt = attempt::attempt(&self.exercise, spent, None, &outcome, lesson.statements());
-        let attempt = attempt.checked(&self.exercise, || lesson.run(&link));
+        let attempt = attempt.check_conditions(&self.exercise, || lesson.run(&link));
         attempt.is_solved().then_some((attempt.spent.count, link))
     }
 }
@@ -167,7 +168,7 @@ impl Generator<'_> {
         match verb {
             "set" => {
                 for (name, _) in allowed.settings() {
-                    let values = self.params.get(name).map(|it| choices(it, self.values));
+                    let values = self.params.get(name).map(|it| sample_values(it, self.values));
                     all.extend(values.unwrap_or_default().into_iter().map(|value| Candidate {
                         settings: vec![(name.to_string(), value)],
                         ..Candidate::default()
@@ -265,8 +266,10 @@ impl Generator<'_> {
         let mut all: Vec<String> =
             of(spec.to).into_iter().map(|code| format!("{}.{code}", spec.verb)).collect();
         for arg in spec.args {
-            let words = match arg.kind {
-                ArgKind::Word(words) => words.iter().take(2).map(|it| (*it).to_string()).collect(),
+            let values = match arg.kind {
+                ArgKind::Word(values) => {
+                    values.iter().take(2).map(|it| (*it).to_string()).collect()
+                }
                 ArgKind::Number(least, most, usual) => {
                     let mut numbers = vec![usual, least, most];
                     numbers.dedup();
@@ -276,7 +279,7 @@ impl Generator<'_> {
                 ArgKind::Row(..) => Vec::new(),
             };
             let with = |text: &String| {
-                words.iter().map(|word| format!("{text}.{word}")).collect::<Vec<_>>()
+                values.iter().map(|word| format!("{text}.{word}")).collect::<Vec<_>>()
             };
             all = all.iter().flat_map(with).collect();
         }
@@ -285,7 +288,7 @@ impl Generator<'_> {
 }
 
 /// Returns the values of a setting that are worth trying.
-fn choices(param: &Param, values: &Values) -> Vec<String> {
+fn sample_values(param: &Param, values: &Values) -> Vec<String> {
     let (least, most) = param.range_for(values);
     let amounts = |all: &[i64]| -> Vec<String> {
         let within = all.iter().filter(|it| (least..=most).contains(it));

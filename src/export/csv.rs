@@ -50,7 +50,7 @@ fn line(fields: &[String]) -> String {
 }
 
 /// Removes the apostrophe that [`escape`] puts before a formula.
-pub(crate) fn unguard(field: &str) -> &str {
+pub(crate) fn unescape_formula(field: &str) -> &str {
     field.strip_prefix('\'').filter(|rest| is_formula(rest)).unwrap_or(field)
 }
 
@@ -157,15 +157,15 @@ mod tests {
 
     #[test]
     fn formulas_are_guarded_and_read_back() {
-        let signs = ["=", "+", "-", "@", "＝", "＋", "－", "＠", "\t", "\r", "\n", "\n=", " ="];
-        for sign in signs {
+        let prefixes = ["=", "+", "-", "@", "＝", "＋", "－", "＠", "\t", "\r", "\n", "\n=", " ="];
+        for sign in prefixes {
             let text = format!("{sign}SUM(\"a\";1,2)");
             let records = read(&escape(&text));
             assert_eq!(records, [(1, vec![format!("'{text}")])], "{sign:?}");
-            assert_eq!(unguard(&records[0].1[0]), text);
+            assert_eq!(unescape_formula(&records[0].1[0]), text);
         }
         for plain in ["Zoë", "a=b", "'t Hart", ""] {
-            assert_eq!((escape(plain).as_str(), unguard(plain)), (plain, plain));
+            assert_eq!((escape(plain).as_str(), unescape_formula(plain)), (plain, plain));
         }
     }
 
@@ -174,7 +174,8 @@ mod tests {
         for text in ["a;b", "a,b", "a\tb", "a\r\nb", "a\rb", "\"a\"", "=1+1", "", "Zoë"] {
             let written = table([vec![text.to_string(), "x".to_string()]]);
             let fields = Reader::new(&written).record(&[',', ';', '\t']).expect("a record");
-            let texts: Vec<&str> = fields.iter().map(|field| unguard(&field.text)).collect();
+            let texts: Vec<&str> =
+                fields.iter().map(|field| unescape_formula(&field.text)).collect();
             assert_eq!(texts, [text, "x"]);
             assert!(written.starts_with(&format!("{BOM}{}", escape(text))), "{written:?}");
         }

@@ -14,13 +14,16 @@
 //! The arrow of a lost message ends in `x` instead.
 //!
 //! The diagram shows every event in order. It omits messages that are still in flight when the run
-//! ends. By default, Mermaid rejects a source of more than 50,000 characters: see [`caution`].
+//! ends. By default, Mermaid rejects a source of more than 50,000 characters: see [`size_warning`].
 
-use super::document::{end_word, loss_word};
+use super::json::{end_word, loss_word};
 use crate::link::Link;
-use crate::run::trace::{Ending, Look, Message, RecordKind, Standing, Trace};
+use crate::run::trace::{Ending, Message, MessageRole, PropertyStatus, RecordKind, Trace};
 use crate::sim::time::NodeId;
 use std::fmt::Write;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::export_mermaid::*;
 
 /// Keywords of Mermaid's sequence diagrams, which are case-insensitive.
 const RESERVED: &[&str] = &[
@@ -64,7 +67,7 @@ const RESERVED: &[&str] = &[
 const TEXT_MAX: usize = 50_000;
 
 /// Returns a warning, with remedies, if `text` exceeds Mermaid's default size limit.
-pub fn caution(text: &str) -> Option<String> {
+pub fn size_warning(text: &str) -> Option<String> {
     // Mermaid counts UTF-16 code units.
     let length = text.encode_utf16().count();
     (length > TEXT_MAX).then(|| {
@@ -72,13 +75,13 @@ pub fn caution(text: &str) -> Option<String> {
             "This run makes a Mermaid text of {} characters, but Mermaid refuses more than 50,000. \
              Make the run shorter, use fewer nodes, or raise maxTextSize where the diagram is \
              shown.",
-            grouped(length),
+            with_thousands_separators(length),
         )
     })
 }
 
 /// Formats a number with thousands separators: "1,234,567".
-fn grouped(number: usize) -> String {
+fn with_thousands_separators(number: usize) -> String {
     let digits = number.to_string();
     let comma = |at: usize| at > 0 && (digits.len() - at).is_multiple_of(3);
     let parts = digits.char_indices().flat_map(|(at, c)| [comma(at).then_some(','), Some(c)]);
@@ -87,11 +90,11 @@ fn grouped(number: usize) -> String {
 
 /// Returns the Mermaid source for `trace`, which is the run of `link`.
 pub fn mermaid(link: &Link, trace: &Trace) -> String {
-    let mut drawing = Drawing { trace, ids: ids(trace), out: String::new() };
-    drawing.put("sequenceDiagram");
-    drawing.put(&format!("    %% {link}"));
+    let mut drawing = Writer { trace, ids: ids(trace), out: String::new() };
+    drawing.push_line("sequenceDiagram");
+    drawing.push_line(&format!("    %% {link}"));
     for (id, actor) in drawing.ids.clone().iter().zip(&trace.cast) {
-        drawing.put(&format!("    participant {id} as {}", escaped(&actor.name)));
+        drawing.push_line(&format!("    participant {id} as {}", escaped(&actor.name)));
     }
     if trace.is_recorded() {
         drawing.imported_events();
@@ -113,14 +116,14 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
     drawing.out
 }
 
-struct Drawing<'t> {
+struct Writer<'t> {
     trace: &'t Trace,
     ids: Vec<String>,
     out: String,
 }
 
-impl Drawing<'_> {
-    fn put(&mut self, line: &str) {
+impl Writer<'_> {
+    fn push_line(&mut self, line: &str) {
         self.out.push_str(line);
         self.out.push('\n');
     }
@@ -141,7 +144,7 @@ impl Drawing<'_> {
         }
         for number in &record.breaks {
             let verdict = &trace.verdicts[*number as usize];
-            if let Standing::Broken(_, why) = &verdict.standing {
+            if let PropertyStatus::Broken(_, why) = &verdict.standing {
                 self.note(record.node, &format!("Broken: {}: {why}", verdict.title));
             }
         }
@@ -168,9 +171,9 @@ impl Drawing<'_> {
 
     fn arrow(&mut self, message: &Message) {
         let (line, head) = match message.look {
-            Look::Request => ("-", ">>"),
-            Look::Answer => ("--", ">>"),
-            Look::Question => ("-", ")"),
+            MessageRole::Request => ("-", ">>"),
+            MessageRole::Answer => ("--", ">>"),
+            MessageRole::Question => ("-", ")"),
         };
         // Print the send and arrival times to the microsecond, because a message may be in flight
         // only briefly.
@@ -191,19 +194,19 @@ impl Drawing<'_> {
         let label = escaped(&message.label);
         let when = if self.trace.is_timed() { format!(" ({when}{copy})") } else { String::new() };
         let line = format!("    {from}{line}{head}{to}: {label}{when}");
-        self.put(&line);
+        self.push_line(&line);
     }
 
     /// Writes a note over `node`, or over all nodes for `None`.
     fn note(&mut self, node: Option<NodeId>, text: &str) {
-        let place = match (node, self.ids.as_slice()) {
+        let participants = match (node, self.ids.as_slice()) {
             (Some(node), ids) => ids[node.index()].clone(),
             (None, [first, .., last]) => format!("{first},{last}"),
             (None, ids) => ids.concat(),
         };
         // A diagram without participants has no place for a note.
-        if !place.is_empty() {
-            self.put(&format!("    Note over {place}: {}", escaped(text)));
+        if !participants.is_empty() {
+            self.push_line(&format!("    Note over {participants}: {}", escaped(text)));
         }
     }
 }
@@ -214,7 +217,7 @@ fn ids(trace: &Trace) -> Vec<String> {
     for actor in &trace.cast {
         let safe = |c: char| if c.is_ascii_alphanumeric() { c } else { '_' };
         let mut id: String = actor.code.chars().map(safe).collect();
-        while id.is_empty() || ids.contains(&id) || reserved(&id) {
+        while id.is_empty() || ids.contains(&id) || is_reserved(&id) {
             id.push('_');
         }
         ids.push(id);
@@ -222,7 +225,7 @@ fn ids(trace: &Trace) -> Vec<String> {
     ids
 }
 
-fn reserved(id: &str) -> bool {
+fn is_reserved(id: &str) -> bool {
     RESERVED.iter().any(|word| word.eq_ignore_ascii_case(id))
 }
 

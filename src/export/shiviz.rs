@@ -18,7 +18,7 @@
 //! logged at the sender. A lost message has no event of its own: the sending event mentions the
 //! loss.
 
-use super::document::loss_word;
+use super::json::loss_word;
 use crate::run::trace::{Ending, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
 use std::fmt::Write;
@@ -43,12 +43,12 @@ pub fn shiviz(trace: &Trace) -> String {
             if record.kind == RecordKind::Lost { 0..0 } else { event_hosts(trace, record) };
         for host in event_hosts {
             if let Some(id) = arrived {
-                for (mine, theirs) in clocks[host].iter_mut().zip(&sender_clocks[id as usize]) {
-                    *mine = (*mine).max(*theirs);
+                for (own, theirs) in clocks[host].iter_mut().zip(&sender_clocks[id as usize]) {
+                    *own = (*own).max(*theirs);
                 }
             }
             clocks[host][host] += 1;
-            let text = line(&describe(trace, record, host));
+            let text = single_line(&describe(trace, record, host));
             // Writing to a String cannot fail.
             let _ = writeln!(out, "event {index} at {}: {text}", record.time.exact());
             let _ = writeln!(out, "{} {}", hosts[host], json(&hosts, &clocks[host]));
@@ -67,8 +67,8 @@ pub fn shiviz(trace: &Trace) -> String {
 /// Returns the indices of the hosts at which an event is logged: the event's node, or else the
 /// sender of its message, or else all hosts.
 fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
-    let decided = record.message.map(|id| trace.letters[id as usize].name.from);
-    match record.node.or(decided) {
+    let sender = record.message.map(|id| trace.letters[id as usize].name.from);
+    match record.node.or(sender) {
         Some(node) => node.index()..node.index() + 1,
         None => 0..trace.cast.len(),
     }
@@ -111,7 +111,7 @@ fn describe(trace: &Trace, record: &Record, host: usize) -> String {
 
 /// Joins `text` into one line, because `.` in ShiViz's regex stops at any JavaScript line
 /// terminator.
-fn line(text: &str) -> String {
+fn single_line(text: &str) -> String {
     let ends = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
     text.replace(ends, " ")
 }

@@ -44,7 +44,7 @@ pub(super) const HOME: &str = joined!(home(&PATH));
 pub(super) const WHICH: &str = joined!(which(PROFILES));
 pub(super) const CLOSINGS: &[(&str, &str)] = &by_name!(closing);
 pub(super) const RECAPS: &[(&str, &str)] = &by_name!(recap);
-pub(super) const PROMISE: &str = joined!(promise(COUNT));
+pub(super) const TAGLINE: &str = joined!(tagline(COUNT));
 
 const fn learning_path() -> [&'static Profile; COUNT] {
     let (mut path, mut sorted) = ([&PROFILES[0]; COUNT], 0);
@@ -108,7 +108,7 @@ const fn parse_rank(heading: &str) -> u32 {
 }
 
 /// Builds the tagline below the home page's headline, for `count` patterns.
-const fn promise(count: usize) -> Pieces {
+const fn tagline(count: usize) -> Pieces {
     const NUMBERS: [&str; 13] = [
         "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
         "eleven", "twelve",
@@ -205,8 +205,8 @@ mod tests {
     }
 
     #[test]
-    fn the_promise_counts_the_patterns() {
-        assert!(joined!(promise(9)).contains(" nine "));
-        assert!(joined!(promise(13)).contains(" over a dozen "));
+    fn the_tagline_counts_the_patterns() {
+        assert!(joined!(tagline(9)).contains(" nine "));
+        assert!(joined!(tagline(13)).contains(" over a dozen "));
     }
 }

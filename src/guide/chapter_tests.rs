@@ -1,7 +1,7 @@
 //! Tests that the home page and each story's closing page agree with the chapters that the patterns
 //! declare.
 
-use super::home::{CHAPTERS, Standing, entries, home_with_bookmarks};
+use super::home::{CHAPTERS, StoryProgress, entries, home_with_bookmarks};
 use super::recap::{lines, recaps};
 use crate::draw::Room;
 use crate::patterns::catalog;
@@ -29,10 +29,10 @@ fn a_card_shows_the_chapter_of_its_bookmark() {
             // Open a session to get the link, because a real bookmark stores the session's link,
             // which may differ from the one that the chapter declares.
             let link = Session::open(&catalog, chapter.link(name)).expect(name).link;
-            let standing =
-                |it: &str| if it == name { Standing::Begun(1, 9) } else { Standing::New };
+            let progress =
+                |it: &str| if it == name { StoryProgress::Begun(1, 9) } else { StoryProgress::New };
             let bookmark = |_: &str| Some(link.clone());
-            let page = home_with_bookmarks(&catalog, standing, bookmark, |_| String::new()).0;
+            let page = home_with_bookmarks(&catalog, progress, bookmark, |_| String::new()).0;
             assert!(page.contains(&format!("Continue chapter {}", index + 1)), "{link}");
             assert_eq!(page.matches("<i class=\"read").count(), index, "{link}");
         }

@@ -5,14 +5,17 @@
 //! the command line for a static page.
 
 use super::read::{Item, Section};
-use super::write::{Place, plain, question, seen, sentences, sources};
+use super::write::{UrlContext, question, run_links, sentences, sources, strip_citations};
 use super::{closing, next};
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::guide_closing::*;
+
 /// A key moment of the story, which the closing page recaps.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Seen {
+pub struct KeyMoment {
     /// A short title.
     pub title: String,
     /// A one-sentence summary.
@@ -22,20 +25,20 @@ pub struct Seen {
 }
 
 /// Returns the key moments of the default run of `pattern`, each with the id of its story part.
-pub fn seen_parts(pattern: &str) -> Vec<(Seen, &'static str)> {
+pub fn key_moments(pattern: &str) -> Vec<(KeyMoment, &'static str)> {
     let all = closing(pattern);
     let items = all.iter().filter(|section| section.kind == "seen").flat_map(|it| &it.items);
     let part = |item: &Item<'static>| {
         let link = crate::link::Link::parse(item.shown.first()?.link);
         let at = link.at?.parse().ok()?;
         let [title, text] = [0, 1].map(|part| item.part(part).to_string());
-        Some((Seen { title, text, at }, item.part(2)))
+        Some((KeyMoment { title, text, at }, item.part(2)))
     };
     items.filter_map(part).collect()
 }
 
 /// Renders the interview questions: the first one prominently, then the rest.
-pub fn asked(pattern: &str, place: Place) -> Markup {
+pub fn interview_questions(pattern: &str, place: UrlContext) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
     html! {
@@ -66,7 +69,7 @@ fn title(catalog: &Catalog, name: &str) -> Option<&'static str> {
 }
 
 /// Renders the advice on when to use the pattern, and when to use another.
-pub fn when(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
+pub fn when_to_use(catalog: &Catalog, pattern: &str, place: UrlContext) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
     if of("use").chain(of("instead")).next().is_none() {
@@ -97,19 +100,19 @@ pub fn when(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
 }
 
 /// Returns the URL of the first chapter of `pattern`.
-pub(crate) fn story(pattern: &str, place: Place) -> String {
+pub(crate) fn story_url(pattern: &str, place: UrlContext) -> String {
     let entry = super::home::entries().into_iter().find(|entry| entry.pattern == pattern);
     place.run(&entry.map_or_else(|| pattern.to_string(), |entry| entry.start().to_string()))
 }
 
 /// Renders the link to the next pattern.
-pub fn onward(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
+pub fn next_pattern_link(catalog: &Catalog, pattern: &str, place: UrlContext) -> Markup {
     let next = next(pattern).and_then(|name| Some((name, title(catalog, name)?)));
     html! {
         @if let Some((name, title)) = next {
             a.card.next-pattern href=(match place {
-                Place::Lab => story(name, place),
-                Place::Document => place.pattern(name),
+                UrlContext::Lab => story_url(name, place),
+                UrlContext::Document => place.pattern(name),
             }) data-test="next-pattern" {
                 span.eyebrow { "Next pattern" }
                 strong { (title) }
@@ -125,15 +128,15 @@ fn reason(item: &Item<'_>, instead: Option<Markup>) -> Markup {
     let systems = item.part(if instead.is_some() { 2 } else { 1 });
     html! {
         li {
-            (plain(item.part(0)))
+            (strip_citations(item.part(0)))
             @if let Some(instead) = instead { ": " (instead) }
-            @if !systems.is_empty() { small { (plain(systems)) } }
+            @if !systems.is_empty() { small { (strip_citations(systems)) } }
         }
     }
 }
 
 /// Renders the common misconceptions, the key figures and the sources.
-pub fn more(pattern: &str, place: Place) -> Markup {
+pub fn misconceptions_and_figures(pattern: &str, place: UrlContext) -> Markup {
     let all = closing(pattern);
     let of = |kind: &'static str| all.iter().filter(move |section| section.kind == kind);
     html! {
@@ -151,7 +154,7 @@ pub fn more(pattern: &str, place: Place) -> Markup {
     }
 }
 
-fn figures(place: Place, section: &Section<'_>) -> Markup {
+fn figures(place: UrlContext, section: &Section<'_>) -> Markup {
     html! {
         section.card.figures {
             h2 { "Figures worth knowing" }
@@ -161,9 +164,9 @@ fn figures(place: Place, section: &Section<'_>) -> Markup {
                 tbody {
                     @for item in &section.items {
                         tr {
-                            th scope="row" { (plain(item.part(0))) }
-                            td { (plain(item.part(1))) }
-                            td { (plain(item.part(2))) (seen(place, item)) }
+                            th scope="row" { (strip_citations(item.part(0))) }
+                            td { (strip_citations(item.part(1))) }
+                            td { (strip_citations(item.part(2))) (run_links(place, item)) }
                         }
                     }
                 }

@@ -5,7 +5,7 @@
 
 mod flipbook;
 mod live;
-mod more;
+mod footer_links;
 
 pub use live::{LIVE, LIVE_PATTERN, live_scene};
 
@@ -17,10 +17,13 @@ use crate::run::Trace;
 use crate::sim::sorted::sort_by_key;
 use maud::{Markup, PreEscaped, html};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::guide_home::*;
+
 /// The headline of the home page.
 pub const HEADLINE: &str = "Run distributed systems, and see what breaks them";
 /// The sentence below the headline.
-pub const PROMISE: &str = super::assemble::PROMISE;
+pub const TAGLINE: &str = super::assemble::TAGLINE;
 /// The number of chapters in every story.
 pub(super) const CHAPTERS: usize = 3;
 
@@ -62,7 +65,7 @@ impl Entry {
 
 /// The reader's progress in a pattern's story.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub enum Standing {
+pub enum StoryProgress {
     /// Not started.
     #[default]
     New,
@@ -105,33 +108,33 @@ pub fn picture(_entry: &Entry, trace: &Trace) -> Markup {
 /// [`LIVE`], and must then return the live scene.
 pub fn home(
     catalog: &Catalog,
-    standing: impl Fn(&str) -> Standing,
+    progress: impl Fn(&str) -> StoryProgress,
     picture: impl Fn(&str) -> String,
 ) -> Markup {
-    home_with_bookmarks(catalog, standing, |_| None, picture)
+    home_with_bookmarks(catalog, progress, |_| None, picture)
 }
 
 /// Like [`home`], but `bookmark` returns the link at which an unfinished story resumes.
 pub fn home_with_bookmarks(
     catalog: &Catalog,
-    standing: impl Fn(&str) -> Standing,
+    progress: impl Fn(&str) -> StoryProgress,
     bookmark: impl Fn(&str) -> Option<Link>,
     picture: impl Fn(&str) -> String,
 ) -> Markup {
     let card = |entry: Entry| {
         let listed = catalog.listed().iter().find(|listed| listed.about.name == entry.pattern);
-        let standing = standing(entry.pattern);
-        let link = match standing {
-            Standing::Begun(..) => bookmark(entry.pattern).unwrap_or(Link::of(entry.pattern)),
-            Standing::New | Standing::Done => entry.start(),
+        let progress = progress(entry.pattern);
+        let link = match progress {
+            StoryProgress::Begun(..) => bookmark(entry.pattern).unwrap_or(Link::of(entry.pattern)),
+            StoryProgress::New | StoryProgress::Done => entry.start(),
         };
-        Card { entry, title: listed.map_or("", |listed| listed.about.title), standing, link }
+        Card { entry, title: listed.map_or("", |listed| listed.about.title), progress, link }
     };
     let cards: Vec<Card> = entries().into_iter().map(card).collect();
     html! {
         div.hero {
             h1 { (HEADLINE) }
-            div.way-in { p { (PROMISE) } (start(&cards)) }
+            div.way-in { p { (TAGLINE) } (start_button(&cards)) }
             div.live data-picture=(LIVE) data-test="live" { (PreEscaped(picture(LIVE))) }
         }
         div.catalog data-test="catalog" {
@@ -142,21 +145,21 @@ pub fn home_with_bookmarks(
                 }
             }
         }
-        (more::links(catalog))
+        (footer_links::links(catalog))
     }
 }
 
 /// Renders the main button. It continues the first story that is in progress, or else starts the
 /// first one that is new. Renders nothing if all stories are finished.
-fn start(cards: &[Card]) -> Markup {
-    let is_new = |card: &&Card| card.standing == Standing::New;
-    let begun = cards.iter().find(|card| matches!(card.standing, Standing::Begun(..)));
+fn start_button(cards: &[Card]) -> Markup {
+    let is_new = |card: &&Card| card.progress == StoryProgress::New;
+    let begun = cards.iter().find(|card| matches!(card.progress, StoryProgress::Begun(..)));
     let is_first_visit = cards.iter().all(|card| is_new(&card));
     html! {
         @if let Some(card) = begun.or_else(|| cards.iter().find(is_new)) {
             @let href = format!("#{}", card.link);
             a.button.go.primary[!is_first_visit] href=(href) data-test="start" {
-                @if let Standing::Begun(part, of) = card.standing {
+                @if let StoryProgress::Begun(part, of) = card.progress {
                     strong { "Continue with " (card.title) }
                     span { "Part " (part) " of " (of) }
                 } @else {
@@ -174,18 +177,18 @@ fn start(cards: &[Card]) -> Markup {
 struct Card {
     entry: Entry,
     title: &'static str,
-    standing: Standing,
+    progress: StoryProgress,
     /// The link that a click opens.
     link: Link,
 }
 
 impl Card {
     fn markup(&self, poster: &str) -> Markup {
-        let Card { entry, title, standing, link } = self;
-        let (finished, is_begun) = match standing {
-            Standing::New => (0, false),
-            Standing::Begun(..) => (entry.chapter(link), true),
-            Standing::Done => (CHAPTERS, false),
+        let Card { entry, title, progress, link } = self;
+        let (finished, is_begun) = match progress {
+            StoryProgress::New => (0, false),
+            StoryProgress::Begun(..) => (entry.chapter(link), true),
+            StoryProgress::Done => (CHAPTERS, false),
         };
         html! {
             a.entry href={ "#" (link.to_string()) } data-test={ "entry-" (entry.pattern) } {
@@ -198,10 +201,10 @@ impl Card {
                             i.read[chapter < finished].open[is_begun && chapter == finished] {}
                         }
                     }
-                    @match standing {
-                        Standing::New => { span { "Not started" } }
-                        Standing::Begun(..) => { span.begun { "Continue chapter " (finished + 1) } }
-                        Standing::Done => { span.done { "Done ✓" } }
+                    @match progress {
+                        StoryProgress::New => { span { "Not started" } }
+                        StoryProgress::Begun(..) => { span.begun { "Continue chapter " (finished + 1) } }
+                        StoryProgress::Done => { span.done { "Done ✓" } }
                     }
                     span { (entry.minutes) " min" }
                 }

@@ -3,19 +3,19 @@
 
 use super::home::entries;
 use super::read::{Item, sections};
-use super::write::{Place, plain, question, seen, sources};
+use super::write::{UrlContext, question, run_links, sources, strip_citations};
 use super::{COMPARISONS, GLOSSARY, Page, WHICH, closing, designs};
 use crate::exercise::declared;
 use crate::lesson::Catalog;
 use maud::{Markup, html};
 
 /// Renders the content of `page`.
-pub fn page(page: Page, catalog: &Catalog, place: Place) -> Markup {
+pub fn page(page: Page, catalog: &Catalog, place: UrlContext) -> Markup {
     html! {
         article.guide data-page=(page.name()) {
             h1 { (page.title()) }
             @match page {
-                Page::Which => { (which(place)) }
+                Page::Which => { (pattern_chooser(place)) }
                 Page::Interview => { (interview(catalog, place)) }
                 Page::Exercises => { (exercises(catalog, place)) }
                 Page::Mark | Page::WORKSHEET | Page::Log => {
@@ -29,7 +29,7 @@ pub fn page(page: Page, catalog: &Catalog, place: Place) -> Markup {
     }
 }
 
-fn which(place: Place) -> Markup {
+fn pattern_chooser(place: UrlContext) -> Markup {
     let all = sections(WHICH);
     html! {
         p.lead { "Start from your problem. ▷ opens a run in which the pattern solves it." }
@@ -38,10 +38,10 @@ fn which(place: Place) -> Markup {
                 li.card {
                     h2 { (item.part(0)) }
                     p { a.pattern href=(place.pattern(item.part(1))) { (item.part(2)) }
-                        (seen(place, item)) }
-                    p { (plain(item.part(3))) "." }
-                    p.soft { "The price: " (plain(item.part(4))) "." }
-                    p { small { (plain(item.part(5))) } }
+                        (run_links(place, item)) }
+                    p { (strip_citations(item.part(3))) "." }
+                    p.soft { "The price: " (strip_citations(item.part(4))) "." }
+                    p { small { (strip_citations(item.part(5))) } }
                 }
             }
         }
@@ -50,7 +50,7 @@ fn which(place: Place) -> Markup {
 }
 
 /// Renders every interview question, with its answer collapsed.
-fn interview(catalog: &Catalog, place: Place) -> Markup {
+fn interview(catalog: &Catalog, place: UrlContext) -> Markup {
     html! {
         p.lead { "Say your answer aloud, then compare. ▷ shows a run in which a sentence happens." }
         @for entry in entries().iter().filter(|entry| !closing(entry.pattern).is_empty()) {
@@ -71,7 +71,7 @@ fn interview(catalog: &Catalog, place: Place) -> Markup {
 }
 
 /// Renders every exercise with its task.
-fn exercises(catalog: &Catalog, place: Place) -> Markup {
+fn exercises(catalog: &Catalog, place: UrlContext) -> Markup {
     html! {
         p.lead { (Page::Exercises.description()) }
         @for entry in entries() {
@@ -92,33 +92,33 @@ fn exercises(catalog: &Catalog, place: Place) -> Markup {
 
 /// Returns the URL fragment of a term in the glossary.
 pub fn anchor(term: &str) -> String {
-    let letter = |c: char| if c.is_alphanumeric() { c.to_ascii_lowercase() } else { '-' };
-    let text: String = term.chars().map(letter).collect();
+    let slug_char = |c: char| if c.is_alphanumeric() { c.to_ascii_lowercase() } else { '-' };
+    let text: String = term.chars().map(slug_char).collect();
     text.trim_matches('-').to_string()
 }
 
-fn glossary(place: Place) -> Markup {
+fn glossary(place: UrlContext) -> Markup {
     let all = sections(GLOSSARY);
     html! {
         dl.terms {
             @for item in all.iter().flat_map(|section| &section.items) {
                 div id=(anchor(item.part(0))) {
                     dt { (item.part(0)) }
-                    dd { (plain(item.part(1))) (seen(place, item)) }
+                    dd { (strip_citations(item.part(1))) (run_links(place, item)) }
                 }
             }
         }
     }
 }
 
-fn comparison(id: &str, place: Place) -> Markup {
+fn comparison(id: &str, place: UrlContext) -> Markup {
     let all = sections(COMPARISONS);
     let at = all.iter().position(|section| section.id == id).unwrap_or(0);
     let side = all.get(at + 1).filter(|section| section.kind == "side");
     html! {
         @if let Some(section) = all.get(at) {
             @if let Some(answer) = section.items.first() {
-                p.lead { (plain(answer.part(0))) (seen(place, answer)) }
+                p.lead { (strip_citations(answer.part(0))) (run_links(place, answer)) }
             }
             @if let Some(side) = side {
                 div.beside { @for item in &side.items { (embedded_run(place, item)) } }
@@ -126,7 +126,7 @@ fn comparison(id: &str, place: Place) -> Markup {
             section.card {
                 ul.said {
                     @for item in section.items.iter().skip(1) {
-                        li { (plain(item.part(0))) (seen(place, item)) }
+                        li { (strip_citations(item.part(0))) (run_links(place, item)) }
                     }
                 }
             }
@@ -144,13 +144,13 @@ fn comparison(id: &str, place: Place) -> Markup {
 }
 
 /// Renders one side of a comparison, as a playable run in an `iframe`.
-fn embedded_run(place: Place, item: &Item<'_>) -> Markup {
+fn embedded_run(place: UrlContext, item: &Item<'_>) -> Markup {
     html! {
         @if let Some(run) = item.shown.first() {
             @let address = place.run(&format!("{}&embed=1", run.link));
             figure {
-                figcaption { (plain(item.part(1))) }
-                iframe src=(address) title=(plain(item.part(1))) loading="lazy" {}
+                figcaption { (strip_citations(item.part(1))) }
+                iframe src=(address) title=(strip_citations(item.part(1))) loading="lazy" {}
                 a href=(place.run(run.link)) { "Open this run" }
             }
         }

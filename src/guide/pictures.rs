@@ -5,7 +5,7 @@ use crate::draw::{Item, POSTER, Rect, Room, Shape};
 use crate::lesson::{AnyLesson, Direction};
 use crate::run::Trace;
 use crate::view::stage::{self, Element, element};
-use crate::view::{Sheet, number, svg, tableau};
+use crate::view::{Sheet, number, svg, thumbnail};
 use maud::{Markup, PreEscaped, html};
 
 /// The width and height of the row of node cards that is drawn for a run without a scene.
@@ -23,7 +23,7 @@ pub fn poster(lesson: &dyn AnyLesson) -> Markup {
 pub fn still(trace: &Trace, event: u32, direction: &Direction) -> Markup {
     match stage::scene(trace, event, Room::Narrow, direction) {
         Some(scene) => canvas(scene.room.area().grown(MARGIN), "", &items(&scene.layers())),
-        None => PreEscaped(svg(&tableau(trace, event, &[], CARDS), Sheet::Stage, "")),
+        None => PreEscaped(svg(&thumbnail(trace, event, &[], CARDS), Sheet::Stage, "")),
     }
 }
 

@@ -17,6 +17,9 @@
 //!
 //! `tests/guide` opens every run and checks its expected facts.
 
+#[doc(hidden)]
+pub use crate::compat::renamed::guide_read::*;
+
 /// A heading and the items below it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Section<'t> {
@@ -37,12 +40,12 @@ pub struct Item<'t> {
     /// The fields of the line. There is at least one.
     pub parts: Vec<&'t str>,
     /// The runs that demonstrate the line.
-    pub shown: Vec<Shown<'t>>,
+    pub shown: Vec<ExampleRun<'t>>,
 }
 
 /// A run that demonstrates an item.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Shown<'t> {
+pub struct ExampleRun<'t> {
     /// The run, as a link without `#/`.
     pub link: &'t str,
     /// The expected facts, which `tests/guide` checks.
@@ -70,7 +73,7 @@ pub fn sections(text: &str) -> Vec<Section<'_>> {
         match (line.strip_prefix("> "), section.items.last_mut()) {
             (Some(run), Some(item)) => {
                 let (link, facts) = run.split_once(" | ").unwrap_or((run, ""));
-                item.shown.push(Shown { link, facts });
+                item.shown.push(ExampleRun { link, facts });
             }
             _ => section.items.push(Item {
                 parts: line.split(" | ").map(str::trim).collect(),
@@ -96,8 +99,8 @@ mod tests {
         assert_eq!((all[1].id, all[1].title), ("how", "How?"));
         assert_eq!((item.part(0), item.part(1), item.part(2)), ("So.", "Or so.", ""));
         let shown = [
-            Shown { link: "quorum?at=2", facts: "answered; E is down" },
-            Shown { link: "lease", facts: "" },
+            ExampleRun { link: "quorum?at=2", facts: "answered; E is down" },
+            ExampleRun { link: "lease", facts: "" },
         ];
         assert_eq!(item.shown, shown);
         assert_eq!(sections(""), []);

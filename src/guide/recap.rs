@@ -8,7 +8,7 @@
 use super::assemble::RECAPS;
 use super::pictures;
 use super::read::{Item, sections};
-use super::write::Place;
+use super::write::UrlContext;
 use crate::lesson::Catalog;
 use crate::lesson::storyboard::Chapter;
 use crate::link::Link;
@@ -66,7 +66,7 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
 
 /// Renders a card for each chapter of `pattern`. A card shows the scene of one story part, and
 /// links to that part.
-pub fn cards(catalog: &Catalog, pattern: &str, place: Place) -> Markup {
+pub fn cards(catalog: &Catalog, pattern: &str, place: UrlContext) -> Markup {
     html! {
         @for (number, recap) in (1..).zip(recaps(catalog, pattern)) {
             a.card.seen href=(place.run(&recap.link.to_string())) data-test="seen" {

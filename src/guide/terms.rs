@@ -93,13 +93,13 @@ mod tests {
         let found: Vec<(&str, &str)> = pieces(text)
             .into_iter()
             .filter_map(|piece| match piece {
-                Piece::Term(words, term) => Some((words, term.name)),
+                Piece::Term(spelling, term) => Some((spelling, term.name)),
                 Piece::Words(_) => None,
             })
             .collect();
         assert_eq!(found, [("lease", "lease"), ("fencing token", "fencing token")]);
         let whole = |piece: &Piece<'_>| match piece {
-            Piece::Term(words, _) | Piece::Words(words) => words.to_string(),
+            Piece::Term(spelling, _) | Piece::Words(spelling) => spelling.to_string(),
         };
         assert_eq!(pieces(text).iter().map(whole).collect::<String>(), text);
         assert_eq!(pieces(""), []);

@@ -2,7 +2,7 @@
 
 use super::home::entries;
 use super::read::sections;
-use super::write::plain;
+use super::write::strip_citations;
 use super::*;
 use crate::patterns::catalog;
 
@@ -60,7 +60,7 @@ fn every_closing_has_the_required_sections() {
         ] {
             assert!(count(kind) >= least, "{name}: {} of {kind}", count(kind));
         }
-        let seen = closing::seen_parts(name);
+        let seen = closing::key_moments(name);
         assert_eq!((seen.len(), of("seen").map_or(0, |it| it.items.len())), (3, 3), "{name}");
         let known = ["seen", "ask", "senior", "use", "instead", "wrong", "figures"];
         for section in &all {
@@ -91,12 +91,16 @@ fn answers_take_a_minute() {
 
 #[test]
 fn every_citation_key_has_a_source() {
-    assert_eq!(plain("Riak [riak], Syncthing [syncthing-bep]"), "Riak, Syncthing");
-    assert_eq!(plain("here [1, 0] met [0, 1]"), "here [1, 0] met [0, 1]", "a vector is no key");
+    assert_eq!(strip_citations("Riak [riak], Syncthing [syncthing-bep]"), "Riak, Syncthing");
+    assert_eq!(
+        strip_citations("here [1, 0] met [0, 1]"),
+        "here [1, 0] met [0, 1]",
+        "a vector is no key"
+    );
     for (name, text) in texts() {
         for section in sections(text) {
             for part in section.items.iter().flat_map(|item| &item.parts) {
-                let left = plain(part);
+                let left = strip_citations(part);
                 let key = left.split('[').skip(1).find_map(|rest| rest.split_once(']'));
                 let is_word = |(key, _): &(&str, &str)| key.chars().any(|c| c.is_ascii_lowercase());
                 assert!(

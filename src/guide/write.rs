@@ -5,34 +5,37 @@ use super::document;
 use super::read::{Item, Section};
 use maud::{Markup, html};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::guide_write::*;
+
 /// The URL of the lab, relative to a static page. It names `index.html` explicitly, because some
 /// web hosts do not serve that file for the URL of its folder.
 pub(crate) const LAB: &str = "./index.html";
 
 /// The context in which a page is rendered, which determines the form of its URLs.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum UrlContext {
     /// Inside the lab, under `#/`.
     Lab,
     /// A static HTML file next to the lab.
     Document,
 }
 
-impl Place {
+impl UrlContext {
     /// Returns the URL of a run.
     pub fn run(self, link: &str) -> String {
         let link = crate::link::Link::parse(link).address();
         match self {
-            Place::Lab => format!("#{link}"),
-            Place::Document => format!("{LAB}#{link}"),
+            UrlContext::Lab => format!("#{link}"),
+            UrlContext::Document => format!("{LAB}#{link}"),
         }
     }
 
     /// Returns the URL of a page of the guide.
     pub fn page(self, name: &str) -> String {
         match self {
-            Place::Lab => format!("#/{name}"),
-            Place::Document => format!("{name}.html"),
+            UrlContext::Lab => format!("#/{name}"),
+            UrlContext::Document => format!("{name}.html"),
         }
     }
 
@@ -43,7 +46,7 @@ impl Place {
 }
 
 /// Renders a ▷ link for each run that demonstrates `item`.
-pub fn seen(place: Place, item: &Item<'_>) -> Markup {
+pub fn run_links(place: UrlContext, item: &Item<'_>) -> Markup {
     html! {
         @for run in &item.shown {
             " "
@@ -55,7 +58,7 @@ pub fn seen(place: Place, item: &Item<'_>) -> Markup {
 }
 
 /// Returns `text` without its citations, such as `[riak]`.
-pub fn plain(text: &str) -> String {
+pub fn strip_citations(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, key, after)) = split_citation(rest) {
@@ -83,7 +86,7 @@ fn split_citation(text: &str) -> Option<(&str, &str, &str)> {
 }
 
 /// Returns the names of the sources that the sections cite, in order and without duplicates.
-pub fn documents(all: &[Section<'_>]) -> Vec<&'static str> {
+pub fn cited_sources(all: &[Section<'_>]) -> Vec<&'static str> {
     let parts = all.iter().flat_map(|section| &section.items).flat_map(|item| &item.parts);
     let mut found = Vec::new();
     for part in parts {
@@ -102,7 +105,7 @@ pub fn documents(all: &[Section<'_>]) -> Vec<&'static str> {
 
 /// Renders the list of sources for a page's statements about real systems.
 pub fn sources(all: &[Section<'_>]) -> Markup {
-    let documents = documents(all);
+    let documents = cited_sources(all);
     html! {
         @if !documents.is_empty() {
             details.sources {
@@ -114,16 +117,16 @@ pub fn sources(all: &[Section<'_>]) -> Markup {
 }
 
 /// Renders a section's items as a list of sentences, each with links to its runs.
-pub fn sentences(place: Place, section: &Section<'_>) -> Markup {
+pub fn sentences(place: UrlContext, section: &Section<'_>) -> Markup {
     html! {
         ul.said {
-            @for item in &section.items { li { (plain(item.part(0))) (seen(place, item)) } }
+            @for item in &section.items { li { (strip_citations(item.part(0))) (run_links(place, item)) } }
         }
     }
 }
 
 /// Renders an interview question, with its answer collapsed.
-pub fn question(place: Place, section: &Section<'_>) -> Markup {
+pub fn question(place: UrlContext, section: &Section<'_>) -> Markup {
     html! {
         details.question data-question=(section.id) {
             summary { "“" (section.title) "”" }

@@ -37,16 +37,19 @@ use crate::sim::lines::Lines;
 use crate::sim::sorted::sort_by_key;
 use std::fmt::Write;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::lesson_algorithm::*;
+
 /// A marker bit, not a real line, for pseudocode that lists the same line in two handlers. If a
 /// step reports this marker along with that line, the second occurrence is highlighted instead of
 /// the first. The marker has no id, so exports never show it.
-pub(crate) const SECOND_PLACE: Lines = Lines::at(63);
+pub(crate) const SECOND_OCCURRENCE: Lines = Lines::at(63);
 /// A marker bit for a pseudocode line that is never highlighted. These are the lines tagged `~id`
 /// or `-id` (see `algorithm/pseudocode.rs`). A line tagged `~id` is switched off together with the
 /// line `id`. A line tagged `-id` replaces the line `id` while that line is switched off.
-const NEVER_LIT: Lines = Lines::at(62);
+const NEVER_HIGHLIGHTED: Lines = Lines::at(62);
 /// The comment that is appended to a line that runs in place of a switched-off rule.
-const INSTEAD: &str = "  // instead";
+const REPLACEMENT_COMMENT: &str = "  // instead";
 
 /// An enum of a listing's lines, from top to bottom. Declare it with [`lines!`].
 pub trait Named: Copy + Into<Lines> + 'static {
@@ -154,7 +157,7 @@ pub struct Rule {
 }
 
 /// Returns the id and purpose of each rule, as the options for [`Param::off`](super::Param::off).
-pub const fn words<const N: usize>(rules: &[Rule; N]) -> [(&'static str, &'static str); N] {
+pub const fn rule_options<const N: usize>(rules: &[Rule; N]) -> [(&'static str, &'static str); N] {
     let mut words = [("", ""); N];
     let mut at = 0;
     while at < N {
@@ -268,47 +271,49 @@ impl Algorithm {
 
     /// Returns `line` if it has an id, or else the line whose id it is tagged with.
     pub fn owner(&self, line: &Line) -> Option<&Line> {
-        let owns = |it: &&Line| it.line == line.line || it.line.with(NEVER_LIT) == line.line;
+        let owns =
+            |it: &&Line| it.line == line.line || it.line.with(NEVER_HIGHLIGHTED) == line.line;
         self.all_lines().filter(|it| it.is_named()).find(owns)
     }
 
     /// Returns whether `line` is switched off, either directly or because its
     /// [owner](Algorithm::owner) is.
     pub fn is_off(&self, line: &Line) -> bool {
-        let is_switchable = line.is_named() || !line.line.meets(SECOND_PLACE);
+        let is_switchable = line.is_named() || !line.line.meets(SECOND_OCCURRENCE);
         is_switchable && !line.is_replacement() && self.off.meets(line.line)
     }
 
     /// Returns the lines to highlight for several steps. Each item of `steps` is the set of lines
     /// that one step reached.
-    pub(crate) fn lit(&self, steps: impl IntoIterator<Item = Lines>) -> Lit {
-        let twice = self.all_lines().filter(|it| !it.is_named() && it.line.meets(SECOND_PLACE));
+    pub(crate) fn highlights(&self, steps: impl IntoIterator<Item = Lines>) -> Highlights {
+        let twice =
+            self.all_lines().filter(|it| !it.is_named() && it.line.meets(SECOND_OCCURRENCE));
         let twice = twice.fold(Lines::NONE, |all, line| all.with(line.line));
-        let mut lit = Lit { first: Lines::NONE, second: Lines::NONE };
-        for came in steps {
-            let ran = came.without(self.off);
-            let first = if came.meets(SECOND_PLACE) { ran.without(twice) } else { ran };
-            lit.first = lit.first.with(first);
-            lit.second = lit.second.with(ran.without(first));
+        let mut highlights = Highlights { first: Lines::NONE, second: Lines::NONE };
+        for reached in steps {
+            let ran = reached.without(self.off);
+            let first = if reached.meets(SECOND_OCCURRENCE) { ran.without(twice) } else { ran };
+            highlights.first = highlights.first.with(first);
+            highlights.second = highlights.second.with(ran.without(first));
         }
-        lit
+        highlights
     }
 
     /// Like [`present`](Algorithm::present), but returns the line's second occurrence if `reached`
     /// contains `SECOND_OCCURRENCE`.
-    pub(crate) fn current(&self, came: Lines) -> Option<&Line> {
-        let line = self.present(came)?;
-        let is_second = |it: &&Line| it.line == line.line.with(SECOND_PLACE);
-        self.all_lines().find(is_second).filter(|_| came.meets(SECOND_PLACE)).or(Some(line))
+    pub(crate) fn current(&self, reached: Lines) -> Option<&Line> {
+        let line = self.present(reached)?;
+        let is_second = |it: &&Line| it.line == line.line.with(SECOND_OCCURRENCE);
+        self.all_lines().find(is_second).filter(|_| reached.meets(SECOND_OCCURRENCE)).or(Some(line))
     }
 
     /// Returns the current line of a step. `reached` holds the lines that the step reached. Lines
     /// that are switched off are ignored, and minor lines count only if no other line ran. The
     /// current line is the last remaining one, in the order of `lines`.
-    pub fn present(&self, came: Lines) -> Option<&Line> {
-        let ran = came.without(self.off);
-        let apart = ran.without(self.asides);
-        let ran = if apart.is_empty() { ran } else { apart };
+    pub fn present(&self, reached: Lines) -> Option<&Line> {
+        let ran = reached.without(self.off);
+        let major = ran.without(self.asides);
+        let ran = if major.is_empty() { ran } else { major };
         self.lines().filter(|line| ran.meets(line.line)).last()
     }
 
@@ -322,16 +327,16 @@ impl Algorithm {
                 Row::Role(role, who) => writeln!(out, "{role}: {who}"),
                 Row::Line(line) => {
                     let is_on = !self.off.meets(line.line);
-                    let sign = match line.rule {
+                    let marker = match line.rule {
                         None => ' ',
                         Some(_) if is_on => '●',
                         Some(_) => '○',
                     };
                     let indent = usize::from(line.depth) * 2;
-                    let words = line.words(params, values);
+                    let code = line.words(params, values);
                     let width = ID_OFFSET.saturating_sub(indent);
                     let (number, id) = (&line.number, line.id);
-                    let text = format!("{number:>3} {sign} {:indent$}{words:width$} {id}", "");
+                    let text = format!("{number:>3} {marker} {:indent$}{code:width$} {id}", "");
                     writeln!(out, "{}", text.trim_end())
                 }
             };
@@ -342,21 +347,21 @@ impl Algorithm {
 
 /// The lines of a listing to highlight, because the given steps ran them.
 #[derive(Copy, Clone, Debug)]
-pub struct Lit {
+pub struct Highlights {
     first: Lines,
     /// Lines that ran at their second occurrence.
     second: Lines,
 }
 
-impl Lit {
+impl Highlights {
     /// Returns whether `line` is highlighted.
     pub fn contains(self, line: &Line) -> bool {
         if line.is_named() {
             self.first.meets(line.line)
-        } else if line.line.meets(SECOND_PLACE) {
-            self.second.meets(line.line.without(SECOND_PLACE))
+        } else if line.line.meets(SECOND_OCCURRENCE) {
+            self.second.meets(line.line.without(SECOND_OCCURRENCE))
         } else {
-            !line.line.meets(NEVER_LIT) && self.first.meets(line.line)
+            !line.line.meets(NEVER_HIGHLIGHTED) && self.first.meets(line.line)
         }
     }
 }
@@ -375,7 +380,7 @@ impl Line {
 
     /// Returns whether this is the code that runs in place of a rule that is off.
     pub fn is_replacement(&self) -> bool {
-        matches!(self.parts.last(), Some(Part::Text(text)) if text == INSTEAD)
+        matches!(self.parts.last(), Some(Part::Text(text)) if text == REPLACEMENT_COMMENT)
     }
 
     /// Returns the line's text, with parameter values substituted.
@@ -391,7 +396,7 @@ impl Line {
     }
 }
 
-fn find(rows: &mut [Row], line: Lines) -> &mut Line {
+fn find_line(rows: &mut [Row], line: Lines) -> &mut Line {
     let found = rows.iter_mut().find_map(|row| match row {
         Row::Line(it) if it.is_named() && it.line == line => Some(it),
         _ => None,

@@ -4,13 +4,13 @@ use super::{About, AnyLesson, Entry, Lesson, Preset};
 use crate::exercise::{self, Exercise};
 use crate::link::Link;
 use crate::link::complaint::Complaint;
-use crate::link::spelling::{fold, nearest, same};
+use crate::link::spelling::{find_equivalent, fold, nearest};
 use crate::run::trace::Trace;
 use std::cell::RefCell;
 
 /// A catalog entry: a pattern's summary, and a function that returns its lesson. In the page, the
 /// lesson's code may not be loaded yet.
-pub struct Listed {
+pub struct CatalogEntry {
     /// The pattern's metadata.
     pub about: About,
     /// The pattern's experiments.
@@ -22,48 +22,48 @@ pub struct Listed {
     lesson: fn() -> &'static dyn AnyLesson,
 }
 
-impl Listed {
+impl CatalogEntry {
     /// Creates the entry for `L`, whose lesson is obtained by calling `lesson`.
-    pub fn found_by<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> Listed {
+    pub fn found_by<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> CatalogEntry {
         let (about, presets, exercises) = (L::about(), L::presets(), L::exercises());
-        Listed { about, presets, also: &[], exercises, lesson }
+        CatalogEntry { about, presets, also: &[], exercises, lesson }
     }
 
     /// Drops the details: the pattern's simplifications, trade-offs, sources and experiments. They
     /// are displayed only after the pattern has been opened, so the page loads them with the
     /// pattern's code.
-    pub fn in_short(self) -> Listed {
+    pub fn in_short(self) -> CatalogEntry {
         let about = About { omitted: "", trade_offs: &[], sources: &[], ..self.about };
-        Listed { about, presets: &[], ..self }
+        CatalogEntry { about, presets: &[], ..self }
     }
 
     /// Sets the aliases, each with the settings that it implies, if any.
-    pub fn also(self, also: &'static [(&'static str, &'static str)]) -> Listed {
-        Listed { also, ..self }
+    pub fn also(self, also: &'static [(&'static str, &'static str)]) -> CatalogEntry {
+        CatalogEntry { also, ..self }
     }
 
     /// Drops the exercises. In the page, they load with the lesson.
-    pub fn without_exercises(self) -> Listed {
-        Listed { exercises: "", ..self }
+    pub fn without_exercises(self) -> CatalogEntry {
+        CatalogEntry { exercises: "", ..self }
     }
 
     /// Creates the entry for `L`.
-    pub fn new<L: Lesson>() -> Listed {
-        Listed::found_by::<L>(|| const { &Entry::<L>::new() })
+    pub fn new<L: Lesson>() -> CatalogEntry {
+        CatalogEntry::found_by::<L>(|| const { &Entry::<L>::new() })
     }
 }
 
 /// All patterns, in teaching order.
 pub struct Catalog {
-    listed: Vec<Listed>,
+    entries: Vec<CatalogEntry>,
     /// A link and its trace, which `keep` stored for the next call of `run`.
     prefetched: RefCell<Option<(Link, Trace)>>,
 }
 
 impl Catalog {
     /// Creates a catalog from its entries.
-    pub fn new(listed: Vec<Listed>) -> Catalog {
-        Catalog { listed, prefetched: RefCell::new(None) }
+    pub fn new(listed: Vec<CatalogEntry>) -> Catalog {
+        Catalog { entries: listed, prefetched: RefCell::new(None) }
     }
 
     /// Returns the trace of `link`, or `None` if the pattern is unknown. If `keep` has stored a
@@ -80,14 +80,14 @@ impl Catalog {
     }
 
     /// Returns the entries, without loading any lesson.
-    pub fn listed(&self) -> &[Listed] {
-        &self.listed
+    pub fn listed(&self) -> &[CatalogEntry] {
+        &self.entries
     }
 
-    /// Returns every lesson. The page uses [`Catalog::listed`] instead, because some lessons may
+    /// Returns every lesson. The page uses [`Catalog::entries`] instead, because some lessons may
     /// not be loaded.
     pub fn iter(&self) -> impl Iterator<Item = &dyn AnyLesson> {
-        self.listed.iter().map(|listed| (listed.lesson)())
+        self.entries.iter().map(|listed| (listed.lesson)())
     }
 
     /// Returns the lesson with this name or alias.
@@ -124,7 +124,7 @@ impl Catalog {
     pub fn exercise(&self, link: &Link) -> Option<Exercise> {
         match &link.exercise {
             Some(id) => {
-                let listed = self.listed.iter().find(|it| it.about.name == link.pattern)?;
+                let listed = self.entries.iter().find(|it| it.about.name == link.pattern)?;
                 exercise::named(listed.about.name, (listed.lesson)().exercises(), id)
             }
             None => link.goal.is_some().then(|| Exercise::said(link)),
@@ -132,24 +132,30 @@ impl Catalog {
     }
 
     /// Returns the pattern that `name` refers to, and the settings that the name implies.
-    fn lookup(&self, name: &str) -> Option<(&Listed, &'static str)> {
-        if let Some(listed) = self.listed.iter().find(|listed| listed.about.name == name) {
+    fn lookup(&self, name: &str) -> Option<(&CatalogEntry, &'static str)> {
+        if let Some(listed) = self.entries.iter().find(|listed| listed.about.name == name) {
             return Some((listed, ""));
         }
         // Ignore case, punctuation and a plural s. Overlong names are rejected to save time.
-        let one = |word: &str| fold(word).trim_end_matches('s').to_string();
-        let own = |listed: &&Listed| {
-            [listed.about.name, listed.about.title].iter().any(|own| one(own) == one(name))
+        let normalize = |word: &str| fold(word).trim_end_matches('s').to_string();
+        let has_name = |listed: &&CatalogEntry| {
+            [listed.about.name, listed.about.title]
+                .iter()
+                .any(|has_name| normalize(has_name) == normalize(name))
         };
-        let name = Some(name).filter(|name| name.len() < 200 && !one(name).is_empty())?;
-        if let Some(listed) = self.listed.iter().find(own) {
+        let name = Some(name).filter(|name| name.len() < 200 && !normalize(name).is_empty())?;
+        if let Some(listed) = self.entries.iter().find(has_name) {
             return Some((listed, ""));
         }
-        let also = |listed: &'_ Listed| {
-            let word = same(name, listed.also.iter().map(|(word, _)| *word))?;
-            listed.also.iter().find(|(also, _)| *also == word).map(|(_, settings)| *settings)
+        let alias_settings = |listed: &'_ CatalogEntry| {
+            let word = find_equivalent(name, listed.also.iter().map(|(word, _)| *word))?;
+            listed
+                .also
+                .iter()
+                .find(|(alias_settings, _)| *alias_settings == word)
+                .map(|(_, settings)| *settings)
         };
-        let found = self.listed.iter().find_map(|listed| Some((listed, also(listed)?)));
+        let found = self.entries.iter().find_map(|listed| Some((listed, alias_settings(listed)?)));
         // Fall back to the last word of `name`. If the user pasted a sentence that ends with a
         // link, the whole sentence up to the `?` was parsed as the pattern's name.
         found.or_else(|| self.lookup(name.trim().rsplit_once(' ')?.1))
@@ -157,9 +163,10 @@ impl Catalog {
 
     /// Returns the name or alias of which `name` is most likely a typo.
     pub fn nearest(&self, name: &str) -> Option<&'static str> {
-        let names = self.listed.iter().map(|listed| listed.about.name);
-        let also = self.listed.iter().flat_map(|listed| listed.also.iter().map(|(word, _)| *word));
-        nearest(name, names.chain(also))
+        let names = self.entries.iter().map(|listed| listed.about.name);
+        let aliases =
+            self.entries.iter().flat_map(|listed| listed.also.iter().map(|(word, _)| *word));
+        nearest(name, names.chain(aliases))
     }
 
     /// Returns the complaint for an unknown pattern `name`.

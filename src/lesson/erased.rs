@@ -17,7 +17,7 @@ use crate::check::{Check, Checking};
 use crate::link::Link;
 use crate::link::intervention::CommandSpec;
 use crate::link::params::{Params, Values};
-use crate::run::Deriving;
+use crate::run::IncrementalRun;
 use crate::run::limits::EVENTS_MAX;
 use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
@@ -115,7 +115,7 @@ pub trait AnyLesson: Sync {
         let _ = (seeds.0..=seeds.1).all(|seed| take(seed, self.measure(&run(seed))));
     }
     /// Starts simulating `link` in small slices, so that the caller can do other work in between.
-    fn derive(&self, link: &Link) -> Deriving;
+    fn derive(&self, link: &Link) -> IncrementalRun;
     /// Simulates only the first `events` events of `link`. `events` must be between 1 and
     /// [`EVENTS_MAX`]. Tests use this when many whole runs would take too long.
     fn run_within(&self, link: &Link, events: u32) -> Trace;
@@ -220,14 +220,14 @@ impl<L: Lesson> AnyLesson for Entry<L> {
     }
 
     fn asked(&self, check: &Check) -> Vec<String> {
-        crate::check::asked::<L>(check)
+        crate::check::describe_commands::<L>(check)
     }
 
     fn check(&self, check: &Check) -> Box<dyn Checking> {
         (self.begin_check)(check)
     }
 
-    fn derive(&self, link: &Link) -> Deriving {
+    fn derive(&self, link: &Link) -> IncrementalRun {
         crate::run::recorder::derive::<L>(link, EVENTS_MAX)
     }
 

@@ -6,6 +6,9 @@
 use crate::sim::time::Time;
 use serde::{Deserialize, Serialize};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::lesson_inspect::*;
+
 /// The semantic status of an element, which determines its border, color and symbol.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -116,7 +119,7 @@ pub enum Symbol {
 }
 
 /// Whether any cell has a group, as log entries do. Such a row is drawn as a strip.
-pub fn grouped(cells: &[Cell]) -> bool {
+pub fn has_groups(cells: &[Cell]) -> bool {
     cells.iter().any(|cell| cell.group.is_some())
 }
 
@@ -188,10 +191,10 @@ pub fn clock_cells<K: Copy + PartialEq>(
     label: impl Fn(K) -> String,
     about: impl Fn(K, u64) -> String,
 ) -> Vec<Cell> {
-    let cell = |(whose, count): (K, u64)| {
-        let tone = if whose == own { Tone::Active } else { Tone::Plain };
-        let about = about(whose, count);
-        Cell { about, keep, tone, ..Cell::new(label(whose), count) }
+    let cell = |(key, count): (K, u64)| {
+        let tone = if key == own { Tone::Active } else { Tone::Plain };
+        let about = about(key, count);
+        Cell { about, keep, tone, ..Cell::new(label(key), count) }
     };
     entries.into_iter().map(cell).collect()
 }
@@ -333,14 +336,14 @@ pub struct Card {
 
 /// The old and the new version of a cell. At least one is present.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Beside<'c> {
+pub struct CellDiff<'c> {
     /// The old cell, or `None` if the cell was added.
     pub was: Option<&'c Cell>,
     /// The new cell, or `None` if the cell was removed.
     pub is: Option<&'c Cell>,
 }
 
-impl<'c> Beside<'c> {
+impl<'c> CellDiff<'c> {
     /// Returns the cell's label.
     pub fn label(&self) -> &'c str {
         self.is.or(self.was).map_or("", |cell| &cell.label)
@@ -354,17 +357,17 @@ impl<'c> Beside<'c> {
 
 /// Diffs two rows: pairs each cell of `after` with the cell in `before` that has its label, then
 /// lists the removed cells.
-pub fn beside<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<Beside<'c>> {
+pub fn diff_cells<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<CellDiff<'c>> {
     // Try the same index first. Cells rarely move, so this avoids a search for each cell.
     let find = |cells: &'c [Cell], at: usize, label: &str| {
         let same = |cell: &&Cell| cell.label == label;
         cells.get(at).filter(same).or_else(|| cells.iter().find(same))
     };
     let now = after.iter().enumerate();
-    let now = now.map(|(at, cell)| Beside { was: find(before, at, &cell.label), is: Some(cell) });
+    let now = now.map(|(at, cell)| CellDiff { was: find(before, at, &cell.label), is: Some(cell) });
     let gone = before.iter().enumerate();
     let gone = gone.filter(|(at, cell)| find(after, *at, &cell.label).is_none());
-    now.chain(gone.map(|(_, cell)| Beside { was: Some(cell), is: None })).collect()
+    now.chain(gone.map(|(_, cell)| CellDiff { was: Some(cell), is: None })).collect()
 }
 
 /// Returns the names of the rows in `after` that are new or differ from `before`. A row's tone is
@@ -388,7 +391,7 @@ mod tests {
         let diff = |before: &[(&str, &str)], after: &[(&str, &str)]| -> Vec<String> {
             let (before, after) = (row(before), row(after));
             let value = |cell: Option<&Cell>| cell.map_or("-".to_string(), |it| it.value.clone());
-            let all = beside(&before, &after);
+            let all = diff_cells(&before, &after);
             let changed = all.iter().filter(|one| one.changed());
             changed.map(|one| format!("{}>{}", value(one.was), value(one.is))).collect()
         };

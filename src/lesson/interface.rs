@@ -4,7 +4,7 @@ use super::about::About;
 use super::algorithm::Algorithm;
 use super::chart::{Chart, Distribution};
 use super::inspect::{Card, Lasting, Symbol, Tone};
-use super::look::Look;
+use super::message_role::MessageRole;
 use super::metric::{Costs, Metric, Milestone, Theory};
 use super::outline::Outline;
 use super::phrase::{Phrase, Phrases};
@@ -195,7 +195,7 @@ pub trait Lesson: Protocol {
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone);
 
     /// Returns the role of `message`, which determines how it is drawn.
-    fn look(message: &Self::Message) -> Look;
+    fn look(message: &Self::Message) -> MessageRole;
 
     /// Returns the size of `message` in bytes, according to the pattern's nominal field sizes.
     fn bytes(message: &Self::Message) -> u64;
@@ -462,7 +462,7 @@ pub trait Lesson: Protocol {
     }
 
     /// Starts one of the [`checks`](Self::checks) with the untimed checker. A pattern with timed
-    /// checks overrides this with [`begin_counted`](crate::check::begin_counted).
+    /// checks overrides this with [`begin_timed`](crate::check::begin_timed).
     fn begin_check(check: &Check) -> Box<dyn Checking> {
         crate::check::begin::<Self>(check)
     }

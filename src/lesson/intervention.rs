@@ -3,7 +3,7 @@
 
 use super::interface::Lesson;
 use crate::link::actor::Actor;
-use crate::link::intervention::{Parsed, Read, parse_with_fallback};
+use crate::link::intervention::{Parsed, RawIntervention, parse_with_fallback};
 use crate::sim::fault::Intervention;
 use crate::sim::time::Time;
 
@@ -13,22 +13,23 @@ pub fn parse<L: Lesson>(
     cast: &[Actor],
     text: &str,
 ) -> Result<(Time, Intervention<L>), String> {
-    understand(lesson, cast, text).map(|(time, act, _)| (time, act))
+    parse_with_warning(lesson, cast, text).map(|(time, act, _)| (time, act))
 }
 
 /// Like `parse`, but also returns a warning if `text` is ambiguous.
-pub fn understand<L: Lesson>(
+pub fn parse_with_warning<L: Lesson>(
     lesson: &L,
     cast: &[Actor],
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
-    let Parsed { time, read, doubt, .. } = parse_with_fallback(&|| lesson.commands(), cast, text)?;
+    let Parsed { time, raw: read, warning, .. } =
+        parse_with_fallback(&|| lesson.commands(), cast, text)?;
     let act = match read {
-        Read::Command(node, verb, args) => {
+        RawIntervention::Command(node, verb, args) => {
             Intervention::Command(node, lesson.command(verb, &args)?)
         }
-        Read::Fault(fault) => Intervention::Fault(fault),
-        Read::Fate(message, fate) => Intervention::Fate(message, fate),
+        RawIntervention::Fault(fault) => Intervention::Fault(fault),
+        RawIntervention::MessageFault(message, fate) => Intervention::Fate(message, fate),
     };
-    Ok((time, act, doubt))
+    Ok((time, act, warning))
 }

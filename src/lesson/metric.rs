@@ -5,6 +5,9 @@ use crate::sim::OpId;
 use crate::sim::simulation::End;
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::lesson_metric::*;
+
 /// One measurement of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Metric {
@@ -92,7 +95,7 @@ impl Costs {
 
 /// Formats a number with at most three decimals, and a narrow space between thousands. `None`
 /// becomes a dash.
-pub fn figure(value: Option<f64>) -> String {
+pub fn format_number(value: Option<f64>) -> String {
     let Some(value) = value else { return "–".to_string() };
     let text = format!("{value:.3}");
     let text = text.trim_end_matches('0').trim_end_matches('.');
@@ -114,14 +117,14 @@ pub fn figure(value: Option<f64>) -> String {
 }
 
 /// Formats a number with about three significant digits, as is used for means over many runs.
-pub fn reading(value: f64) -> String {
-    let per = match value.abs() {
+pub fn format_rounded(value: f64) -> String {
+    let scale = match value.abs() {
         size if size >= 100.0 => 1.0,
         size if size >= 10.0 => 10.0,
         size if size >= 1.0 => 100.0,
         _ => 1_000.0,
     };
-    figure(Some((value * per).round() / per))
+    format_number(Some((value * scale).round() / scale))
 }
 
 #[cfg(test)]
@@ -138,7 +141,7 @@ mod tests {
             (-12.37, "−12.4"),
             (0.0, "0"),
         ] {
-            assert_eq!(reading(value), text);
+            assert_eq!(format_rounded(value), text);
         }
     }
 
@@ -156,7 +159,7 @@ mod tests {
             (Some(1_234_567.25), "1\u{202f}234\u{202f}567.25"),
             (None, "–"),
         ] {
-            assert_eq!(figure(value), text, "{value:?}");
+            assert_eq!(format_number(value), text, "{value:?}");
         }
     }
 

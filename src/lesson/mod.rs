@@ -10,7 +10,7 @@ mod erased;
 pub mod inspect;
 mod interface;
 pub(crate) mod intervention;
-mod look;
+mod message_role;
 pub mod metric;
 pub mod outline;
 pub mod phrase;
@@ -26,27 +26,28 @@ pub mod tree;
 
 pub use about::{About, Citation, TradeOff};
 pub use algorithm::{Algorithm, Rule, lines};
-pub use catalog::{Catalog, Listed};
+pub use catalog::{Catalog, CatalogEntry};
 pub use chart::{Chart, Curve, Distribution, Dot, Level, Line, Shade};
 pub use direction::Direction;
 pub use erased::{AnyLesson, Entry};
 pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Symbol, Tone, clock_cells};
 pub use interface::{Lesson, Run};
-pub use look::Look;
-pub use metric::{Costs, Measured, Metric, Milestone, Theory, figure, reading};
+pub use message_role::MessageRole;
+pub use metric::{Costs, Measured, Metric, Milestone, Theory, format_number, format_rounded};
 pub use outline::Outline;
-pub use phrase::{Elsewhere, Phrase, Phrases, phrase};
+pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
 pub use preset::{Preset, Shows};
-pub use shot::{Sent, Shot};
+pub use shot::{SentMessage, Shot};
 pub use story::{Beat, Cue, Moment, Prediction};
 pub use study::Study;
-pub use sweep::{Figures, Plot, Setting, Spacing, Sweep};
-pub use text::many;
+pub use sweep::{MetricKind, Plot, Setting, Spacing, Sweep};
+pub use text::pluralize;
 pub use tree::{Alternative, Detail, Operator, Progress, Reading, Table, Tree};
 
 // Types from other modules that appear in the signatures of `Lesson`.
 pub use crate::check::{
-    Bounds, Check, Checked, Checking, Counterexample, Expected, Found, Mail, Pace, Timers,
+    Bounds, Check, CheckResult, Checked, Checking, Counterexample, DeliveryMode, Expected, Pace,
+    Timers,
 };
 pub use crate::link::choice::{self, Choice, Switch, choice};
 pub use crate::link::intervention::{Arg, ArgKind, ArgSpec, CommandSpec};

@@ -1,7 +1,7 @@
 //! Defines `Outline`, with which a pattern marks a group of nodes, such as a quorum. The group is
 //! drawn with a labeled outline around it.
 
-use super::look::Look;
+use super::message_role::MessageRole;
 use crate::sim::time::NodeId;
 
 /// An outline around a group of nodes.
@@ -12,5 +12,5 @@ pub struct Outline {
     /// The members of the group.
     pub nodes: Vec<NodeId>,
     /// The drawing style. Use that of the messages that formed the group.
-    pub look: Look,
+    pub look: MessageRole,
 }

@@ -4,6 +4,9 @@
 //! Links, exports, exercises and tests use ids, which never change. Learners read the wording,
 //! which may change at any time.
 
+#[doc(hidden)]
+pub use crate::compat::renamed::lesson_phrase::*;
+
 /// A stable id with its current wording.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Phrase {
@@ -22,7 +25,7 @@ pub const fn phrase(id: &'static str, title: &'static str, text: &'static str) -
 
 /// A run in which a prediction question has a different answer than in the story.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Elsewhere {
+pub struct AlternateAnswer {
     /// The id of the story part that asks the question.
     pub part: &'static str,
     /// The index of the answer that is correct in this run.
@@ -47,7 +50,7 @@ pub struct Phrases {
     /// empty identifies its properties by the second string of each pair, instead of by the id.
     pub exported: &'static [(&'static str, &'static str)],
     /// Runs in which the prediction questions have other answers than in the story.
-    pub elsewhere: &'static [Elsewhere],
+    pub elsewhere: &'static [AlternateAnswer],
 }
 
 /// Returns the phrase in `all` with this id.
@@ -55,7 +58,7 @@ pub struct Phrases {
 /// # Panics
 ///
 /// If no phrase has this id. In a constant, that panic is a compile error.
-pub const fn said_of(id: &str, all: &'static [Phrase]) -> &'static Phrase {
+pub const fn phrase_by_id(id: &str, all: &'static [Phrase]) -> &'static Phrase {
     let mut at = 0;
     while at < all.len() {
         if const_eq(all[at].id, id) {
@@ -71,7 +74,10 @@ pub const fn said_of(id: &str, all: &'static [Phrase]) -> &'static Phrase {
 /// # Panics
 ///
 /// If there is none.
-pub const fn described_by(id: &str, all: &'static [(&'static str, &'static str)]) -> &'static str {
+pub const fn description_by_id(
+    id: &str,
+    all: &'static [(&'static str, &'static str)],
+) -> &'static str {
     let mut at = 0;
     while at < all.len() {
         if const_eq(all[at].0, id) {
@@ -137,20 +143,20 @@ impl Phrases {
 
 #[cfg(test)]
 mod tests {
-    use super::{Phrase, find, phrase, said_of};
+    use super::{Phrase, find, phrase, phrase_by_id};
 
     const ALL: &[Phrase] = &[phrase("a", "One", ""), phrase("ab", "Two", "")];
 
     #[test]
     fn a_phrase_is_found_by_its_whole_id() {
-        const TWO: &Phrase = said_of("ab", ALL);
-        assert_eq!((TWO.title, said_of("a", ALL).title), ("Two", "One"));
+        const TWO: &Phrase = phrase_by_id("ab", ALL);
+        assert_eq!((TWO.title, phrase_by_id("a", ALL).title), ("Two", "One"));
         assert_eq!(find("abc", ALL), None);
     }
 
     #[test]
     #[should_panic(expected = "no phrase has this id")]
     fn an_unknown_id_panics() {
-        said_of("b", ALL);
+        phrase_by_id("b", ALL);
     }
 }

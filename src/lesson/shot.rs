@@ -2,7 +2,7 @@
 //! finished run at one event, in the pattern's own types.
 
 use super::direction::Direction;
-use super::look::Look;
+use super::message_role::MessageRole;
 use crate::draw::{Flight, Progress};
 use crate::run::trace::{Ending, Message, Trace};
 use crate::sim::protocol::Protocol;
@@ -26,7 +26,7 @@ pub struct Shot<'s, P: Protocol> {
 }
 
 /// A message that has been sent.
-pub struct Sent<'s, P: Protocol> {
+pub struct SentMessage<'s, P: Protocol> {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
@@ -72,7 +72,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
     }
 
     /// Returns every message delivered so far, in order of arrival, with the event of its arrival.
-    pub fn deliveries(&self) -> impl DoubleEndedIterator<Item = (u32, Sent<'s, P>)> + '_ {
+    pub fn deliveries(&self) -> impl DoubleEndedIterator<Item = (u32, SentMessage<'s, P>)> + '_ {
         (0..=self.event).filter_map(|event| {
             let id = self.trace.record(event).message?;
             let has_arrived = self.trace.letters[id as usize].ending == Ending::Arrived(event);
@@ -82,7 +82,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
 
     /// Returns the messages to draw: those in flight, and those that have just arrived or been
     /// lost.
-    pub fn flights(&self) -> Vec<(Flight, Sent<'s, P>)> {
+    pub fn flights(&self) -> Vec<(Flight, SentMessage<'s, P>)> {
         let visible = visible_flights(self.trace, self.event, self.direction).into_iter();
         // A message that was lost because its receiver was down is shown only while the receiver is
         // still down. Otherwise a restarted node would seem to keep losing messages.
@@ -102,9 +102,9 @@ impl<'s, P: Protocol> Shot<'s, P> {
         with_content.collect()
     }
 
-    fn sent(&self, id: u32) -> Sent<'s, P> {
+    fn sent(&self, id: u32) -> SentMessage<'s, P> {
         let Message { name, sent_by, .. } = self.trace.letters[id as usize];
-        Sent { from: name.from, to: name.to, message: &self.payloads[id as usize], sent_by }
+        SentMessage { from: name.from, to: name.to, message: &self.payloads[id as usize], sent_by }
     }
 }
 
@@ -118,7 +118,7 @@ fn visible_flights(trace: &Trace, event: u32, direction: &Direction) -> Vec<Flig
             Ending::Arrived(end) | Ending::Lost(end, _) if end <= event => return None,
             _ => in_flight(trace, message, trace.record(event).time),
         };
-        Some(Flight { id, is_reply: message.look == Look::Answer, progress })
+        Some(Flight { id, is_reply: message.look == MessageRole::Answer, progress })
     });
     flights.collect()
 }

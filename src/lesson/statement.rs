@@ -8,8 +8,8 @@
 //! be true for every run in which it is shown, whatever the settings.
 
 pub use super::erased::violation_by_title;
-use super::metric::figure;
-use super::text::capital;
+use super::metric::format_number;
+use super::text::capitalize;
 use crate::run::verdict::Verdict;
 
 /// A pattern's statements about its guarantees and metrics.
@@ -118,7 +118,7 @@ impl Quantity {
     /// rounded to three significant digits, a time that just misses a goal would read the same as
     /// the goal.
     pub(crate) fn amount(&self, value: f64) -> String {
-        let digits = |value: f64| figure(Some(value)).replace('\u{202f}', ",");
+        let digits = |value: f64| format_number(Some(value)).replace('\u{202f}', ",");
         match self.unit {
             Unit::Count(..) => digits(value),
             Unit::Millis if value >= 1_000.0 => format!("{}\u{a0}s", digits(value / 1_000.0)),
@@ -170,7 +170,7 @@ impl Statements {
     /// Returns the statement that the guarantee of `verdict` was broken, with its first letter
     /// capitalized.
     pub fn headline(&self, verdict: &Verdict) -> String {
-        capital(&self.violation(verdict.name, verdict.title))
+        capitalize(&self.violation(verdict.name, verdict.title))
     }
 
     pub(crate) fn quantity(&self, metric: &str) -> Option<&'static Quantity> {

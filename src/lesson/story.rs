@@ -9,11 +9,14 @@ use crate::sim::simulation::{Envelope, Step};
 use crate::sim::time::{NodeId, Span, Time};
 use crate::sim::world::{Event, Outcome, World};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::lesson_story::*;
+
 /// The trigger condition of a script line.
 pub type Condition<P> = Box<dyn Fn(&Moment<'_, P>) -> bool>;
 
 /// A predicate on a message's sender, receiver and content.
-pub type Pick<P> = Box<dyn Fn(NodeId, NodeId, &<P as Protocol>::Message) -> bool>;
+pub type MessagePredicate<P> = Box<dyn Fn(NodeId, NodeId, &<P as Protocol>::Message) -> bool>;
 
 /// A line of the script: an intervention that happens by default, without appearing in the link.
 pub enum Cue<P: Protocol> {
@@ -25,7 +28,7 @@ pub enum Cue<P: Protocol> {
     /// A fault for the first message that matches the predicate, however many messages were sent
     /// before it. The string describes the fault while the message is not yet known, such as "the
     /// write to Clinic D is slow".
-    Sent(Pick<P>, MessageFault, String),
+    Sent(MessagePredicate<P>, MessageFault, String),
 }
 
 impl<P: Protocol> Cue<P> {
@@ -48,9 +51,9 @@ impl<P: Protocol> Cue<P> {
     pub fn sent(
         pick: impl Fn(NodeId, NodeId, &P::Message) -> bool + 'static,
         fate: MessageFault,
-        words: String,
+        description: String,
     ) -> Cue<P> {
-        Cue::Sent(Box::new(pick), fate, words)
+        Cue::Sent(Box::new(pick), fate, description)
     }
 
     /// If `moment` triggers this line, returns the intervention and its delay.

@@ -131,12 +131,12 @@ impl Part {
     }
 
     /// Sets the items to highlight.
-    pub const fn about(self, focus: &'static [&'static str]) -> Part {
+    pub const fn with_focus(self, focus: &'static [&'static str]) -> Part {
         Part { focus, ..self }
     }
 
     /// Sets the part's cues.
-    pub const fn cued(self, cues: &'static [&'static str]) -> Part {
+    pub const fn with_cues(self, cues: &'static [&'static str]) -> Part {
         Part { cues, ..self }
     }
 
@@ -146,17 +146,17 @@ impl Part {
     }
 
     /// Sets the part's question.
-    pub const fn asking(self, quiz: Quiz) -> Part {
+    pub const fn with_quiz(self, quiz: Quiz) -> Part {
         Part { quiz: Some(quiz), ..self }
     }
 
     /// Sets the text behind "More detail".
-    pub const fn detailed(self, detail: &'static str) -> Part {
+    pub const fn with_detail(self, detail: &'static str) -> Part {
         Part { detail, ..self }
     }
 
     /// Sets the other runs to offer.
-    pub const fn offering(self, runs: &'static [(&'static str, &'static str)]) -> Part {
+    pub const fn with_runs(self, runs: &'static [(&'static str, &'static str)]) -> Part {
         Part { runs, ..self }
     }
 
@@ -224,16 +224,16 @@ impl Chapter {
 
     /// Converts the chapter's parts to `NarratedPart`s, the type in which a trace stores its story.
     pub(crate) fn narrated(&self) -> Vec<NarratedPart> {
-        let narrate = |(place, part): (usize, &Part)| NarratedPart {
+        let narrate = |(index, part): (usize, &Part)| NarratedPart {
             name: part.id,
             title: part.title,
             text: part.pieces().map(|(piece, _)| piece).collect(),
             at: Some(part.event),
-            place: place as u32,
+            place: index as u32,
             predict: part.quiz.map(|quiz| Question {
                 question: quiz.question,
                 options: quiz.options,
-                answer: self.parts.get(place + 1).map(|next| (quiz.answer, next.event)),
+                answer: self.parts.get(index + 1).map(|next| (quiz.answer, next.event)),
                 elsewhere: Vec::new(),
             }),
         };

@@ -11,6 +11,9 @@
 
 use crate::link::Link;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::lesson_sweep::*;
+
 /// The scale of an axis.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
 pub enum Spacing {
@@ -27,14 +30,14 @@ pub struct Plot {
     /// The name of the metric.
     pub metric: &'static str,
     /// The kind of values that the metric has.
-    pub figures: Figures,
+    pub figures: MetricKind,
     /// The scale of the y-axis.
     pub spacing: Spacing,
 }
 
 /// The kind of values that a metric has, which determines the confidence interval of its mean.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Figures {
+pub enum MetricKind {
     /// Quantities of any size.
     Amounts,
     /// Indicators: 1 for a run in which an outcome occurred, and 0 otherwise.
@@ -44,12 +47,12 @@ pub enum Figures {
 impl Plot {
     /// Plots the mean of `metric` on a linear axis.
     pub const fn of(metric: &'static str) -> Plot {
-        Plot { metric, figures: Figures::Amounts, spacing: Spacing::Linear }
+        Plot { metric, figures: MetricKind::Amounts, spacing: Spacing::Linear }
     }
 
     /// Plots the fraction of runs in which `metric` is 1 rather than 0.
     pub const fn share(metric: &'static str) -> Plot {
-        Plot { metric, figures: Figures::Shares, spacing: Spacing::Linear }
+        Plot { metric, figures: MetricKind::Shares, spacing: Spacing::Linear }
     }
 
     /// Makes the y-axis logarithmic.

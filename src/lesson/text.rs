@@ -11,6 +11,9 @@ use crate::sim::protocol::Protocol;
 use crate::sim::time::{NodeId, Span};
 use std::fmt::Display;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::lesson_text::*;
+
 // Events.
 
 /// The caption of the first event of every run.
@@ -32,7 +35,7 @@ pub(crate) fn message_delivered(message: &dyn Display, from: &str, to: &str) -> 
 }
 
 /// Returns the caption for a lost message.
-pub(crate) fn is_lost(message: &dyn Display, from: &str, to: &str, why: &str) -> String {
+pub(crate) fn message_lost(message: &dyn Display, from: &str, to: &str, why: &str) -> String {
     format!("{message} from {from} to {to} is lost: {why}.")
 }
 
@@ -48,16 +51,16 @@ pub(crate) fn fsync_completed(node: &str) -> String {
 
 /// Returns the caption for a client command. If the command had no effect, `no_effect` is the
 /// reason.
-pub(crate) fn command_issued(node: &str, command: &dyn Display, void: Option<&str>) -> String {
-    with_effect(format!("{node} is asked: {command}"), void)
+pub(crate) fn command_issued(node: &str, command: &dyn Display, no_effect: Option<&str>) -> String {
+    with_effect(format!("{node} is asked: {command}"), no_effect)
 }
 
 /// Turns the description of an intervention into a sentence. If the intervention had no effect,
 /// `no_effect` is the reason, which is appended.
-pub(crate) fn with_effect(words: String, void: Option<&str>) -> String {
-    match void {
-        None => format!("{}.", capital(&words)),
-        Some(why) => format!("{}. It has no effect: {why}.", capital(&words)),
+pub(crate) fn with_effect(description: String, no_effect: Option<&str>) -> String {
+    match no_effect {
+        None => format!("{}.", capitalize(&description)),
+        Some(why) => format!("{}. It has no effect: {why}.", capitalize(&description)),
     }
 }
 
@@ -67,10 +70,10 @@ pub(crate) fn crashes_mid_step(node: &str) -> String {
 }
 
 /// Formats a count with a regular plural: `1 row`, `2 rows`.
-pub fn many(count: impl Into<u64>, what: &str) -> String {
+pub fn pluralize(count: impl Into<u64>, noun: &str) -> String {
     match count.into() {
-        1 => format!("1 {what}"),
-        count => format!("{count} {what}s"),
+        1 => format!("1 {noun}"),
+        count => format!("{count} {noun}s"),
     }
 }
 
@@ -95,20 +98,20 @@ pub fn split_vectors(text: &str) -> Vec<(&str, bool)> {
 
 /// Capitalizes the first character if it is a Latin-1 letter. This leaves symbols such as φ
 /// unchanged, and keeps the Unicode case tables out of the page's WebAssembly.
-pub fn capital(text: &str) -> String {
-    let large = |letter: char| match u8::try_from(letter) {
+pub fn capitalize(text: &str) -> String {
+    let to_upper = |letter: char| match u8::try_from(letter) {
         Ok(small @ (b'a'..=b'z' | 0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(small - 0x20),
         _ => letter,
     };
     let mut chars = text.chars();
-    chars.next().map(large).into_iter().chain(chars).collect()
+    chars.next().map(to_upper).into_iter().chain(chars).collect()
 }
 
 // Linearizability verdicts.
 
 /// Returns the reason that a history is not linearizable. `operations` is the smallest set of
 /// operations for which no valid order exists.
-pub fn no_order(operations: &[String]) -> String {
+pub fn not_linearizable(operations: &[String]) -> String {
     format!("no order explains: {}", operations.join("; "))
 }
 
@@ -123,20 +126,20 @@ pub const TOO_MANY_AT_ONCE: &str = "so many operations overlap that not every or
 // Interventions.
 
 /// Describes an intervention: "Clinic E crashes".
-pub fn words<P: Protocol>(act: &Intervention<P>, cast: &[Actor]) -> String {
+pub fn describe_intervention<P: Protocol>(act: &Intervention<P>, cast: &[Actor]) -> String {
     match act {
-        Intervention::Command(node, command) => command_words(*node, command, cast),
-        Intervention::Fault(fault) => fault_words(fault, cast),
-        Intervention::Fate(message, fate) => fate_words(*message, *fate, cast),
+        Intervention::Command(node, command) => describe_command(*node, command, cast),
+        Intervention::Fault(fault) => describe_fault(fault, cast),
+        Intervention::Fate(message, fate) => describe_message_fault(*message, *fate, cast),
     }
 }
 
-fn command_words(node: NodeId, command: &dyn Display, cast: &[Actor]) -> String {
+fn describe_command(node: NodeId, command: &dyn Display, cast: &[Actor]) -> String {
     format!("{}: {command}", cast[node.index()].name)
 }
 
 /// Describes a message fault.
-pub fn fate_words(message: MessageName, fate: MessageFault, cast: &[Actor]) -> String {
+pub fn describe_message_fault(message: MessageName, fate: MessageFault, cast: &[Actor]) -> String {
     let name = |id: NodeId| cast[id.index()].name.as_str();
     let MessageName { from, to, ordinal } = message;
     let which = format!("message {ordinal} from {} to {}", name(from), name(to));
@@ -150,7 +153,7 @@ pub fn fate_words(message: MessageName, fate: MessageFault, cast: &[Actor]) -> S
 }
 
 /// Describes a node or network fault.
-pub fn fault_words(fault: &Fault, cast: &[Actor]) -> String {
+pub fn describe_fault(fault: &Fault, cast: &[Actor]) -> String {
     let name = |id: &NodeId| cast[id.index()].name.as_str();
     match fault {
         Fault::Crash(node) => format!("{} crashes", name(node)),
@@ -164,7 +167,7 @@ pub fn fault_words(fault: &Fault, cast: &[Actor]) -> String {
         Fault::Restart(node) => format!("{} restarts", name(node)),
         Fault::Pause(node) => format!("{} pauses", name(node)),
         Fault::Resume(node) => format!("{} resumes", name(node)),
-        Fault::Cut(pairs) => cut_words(pairs, cast),
+        Fault::Cut(pairs) => describe_cut(pairs, cast),
         Fault::Heal => "all connections work again".to_string(),
         Fault::Clock(node, offset_us, rate_ppm) => {
             let sign = if *offset_us < 0 { "−" } else { "+" };
@@ -181,7 +184,7 @@ pub fn fault_words(fault: &Fault, cast: &[Actor]) -> String {
 }
 
 /// Describes a partition ("the network splits: Clinic A, Clinic B | Clinic C") or a one-way cut.
-fn cut_words(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> String {
+fn describe_cut(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> String {
     let names = |ids: &[NodeId]| {
         let names: Vec<&str> = ids.iter().map(|id| cast[id.index()].name.as_str()).collect();
         names.join(", ")
@@ -196,8 +199,8 @@ fn cut_words(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> String {
             None => groups.push(vec![id]),
         }
     }
-    let both = pairs.iter().all(|(a, b)| pairs.contains(&(*b, *a)));
-    if both {
+    let is_symmetric = pairs.iter().all(|(a, b)| pairs.contains(&(*b, *a)));
+    if is_symmetric {
         let groups: Vec<String> = groups.iter().map(|group| names(group)).collect();
         return format!("the network splits: {}", groups.join(" | "));
     }

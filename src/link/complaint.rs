@@ -12,7 +12,7 @@ pub struct Complaint {
     pub why: String,
 }
 
-const LONGEST: usize = 60;
+const PART_LENGTH_MAX: usize = 60;
 
 impl Complaint {
     /// Creates a complaint about `part`.
@@ -23,7 +23,7 @@ impl Complaint {
 
 /// Truncates user input to a readable length.
 pub(crate) fn shortened(typed: &str) -> String {
-    let mut short: String = typed.chars().take(LONGEST).collect();
+    let mut short: String = typed.chars().take(PART_LENGTH_MAX).collect();
     if short.len() < typed.len() {
         short.push('…');
     }

@@ -53,7 +53,7 @@ pub(super) fn without_entities(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) =
-        rest.find(|c| c == '&' || LEGACY_ENTITIES.iter().any(|(sign, _)| *sign == c))
+        rest.find(|c| c == '&' || LEGACY_ENTITIES.iter().any(|(decoded, _)| *decoded == c))
     {
         out.push_str(&rest[..at]);
         let first = rest[at..].chars().next().unwrap_or('&');
@@ -62,21 +62,22 @@ pub(super) fn without_entities(text: &str) -> String {
             // Turn a character such as `¢` back into `&cent` only if lowercase letters and `=`
             // follow, as in a parameter name. Elsewhere the character is literal.
             let end = rest.find(|c: char| !c.is_ascii_lowercase() && c != '_');
-            let names = end.is_some_and(|end| end > 0 && rest[end..].starts_with('='));
-            let sign = LEGACY_ENTITIES.iter().find(|(sign, _)| names && *sign == first);
-            match sign {
+            let is_param_name = end.is_some_and(|end| end > 0 && rest[end..].starts_with('='));
+            let decoded =
+                LEGACY_ENTITIES.iter().find(|(decoded, _)| is_param_name && *decoded == first);
+            match decoded {
                 Some((_, text)) => out.push_str(text),
                 None => out.push(first),
             }
             continue;
         }
-        let mut sign = "&";
+        let mut decoded = "&";
         // Keep decoding while the result is `&`, because text that was escaped twice has
         // `&amp;amp;`.
-        while let Some((name, after)) = entity(rest).filter(|_| sign == "&") {
-            (sign, rest) = (name, after);
+        while let Some((name, after)) = entity(rest).filter(|_| decoded == "&") {
+            (decoded, rest) = (name, after);
         }
-        out.push_str(sign);
+        out.push_str(decoded);
     }
     out + rest
 }

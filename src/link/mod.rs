@@ -40,8 +40,8 @@ pub const LENGTH_MAX: usize = 120 * 1_024;
 
 /// Returns the length of `text` as [`LENGTH_MAX`] counts it.
 pub fn length(text: &str) -> usize {
-    let is_code = |three: &[u8]| three[0] == b'%' && three[1..].iter().all(u8::is_ascii_hexdigit);
-    text.len() - 2 * text.as_bytes().windows(3).filter(|three| is_code(three)).count()
+    let is_escape = |three: &[u8]| three[0] == b'%' && three[1..].iter().all(u8::is_ascii_hexdigit);
+    text.len() - 2 * text.as_bytes().windows(3).filter(|three| is_escape(three)).count()
 }
 
 /// The name of a placeholder parameter. If a link exceeds `LENGTH_MAX`, this parameter holds its
@@ -101,24 +101,24 @@ impl Link {
     /// Parses `text`: a link with or without `#/`, a whole URL, or a sentence that contains one.
     pub fn parse(text: &str) -> Link {
         let size = length(text);
-        let link = (size <= LENGTH_MAX).then(|| Link::read(text));
+        let link = (size <= LENGTH_MAX).then(|| Link::parse_unchecked(text));
         // Also check the length of the link's formatted address, which can be longer than `text`.
         // Otherwise a link could be accepted now, but be too long to parse once it is shared.
         let fits = |link: &Link| size < LENGTH_MAX / 4 || length(&link.address()) <= LENGTH_MAX;
         link.filter(fits).unwrap_or_else(|| Link::too_long(text))
     }
 
-    fn read(text: &str) -> Link {
+    fn parse_unchecked(text: &str) -> Link {
         let text = pasted::extract_link(text);
         let (pattern, query) = text.split_once('?').unwrap_or((&text, ""));
         let mut link = Link::of(decode(pattern.trim_end_matches('/')).trim());
-        for (name, value) in parts::parts(query) {
+        for (name, value) in parts::split_query(query) {
             let decoded = || Some(decode(value).trim().to_string());
             match parts::reserved_name(&name) {
                 Some("exercise") => link.exercise = decoded(),
-                Some("given") => link.given.extend(parts::acts(value)),
-                Some("do") => link.acts.extend(parts::acts(value)),
-                Some("skip") => link.skips.extend(parts::skips(value)),
+                Some("given") => link.given.extend(parts::split_interventions(value)),
+                Some("do") => link.acts.extend(parts::split_interventions(value)),
+                Some("skip") => link.skips.extend(parts::split_skips(value)),
                 Some("goal") => link.goal = decoded(),
                 Some("may") => link.may = decoded(),
                 Some("task") => link.task = Some(decode_text(value)),
@@ -153,11 +153,11 @@ impl Link {
 
     /// Sets the parameter `name` to `value`, or resets it to its default for `None`.
     pub fn with_param(mut self, name: &str, value: Option<&str>) -> Link {
-        let place = self.params.iter().position(|(typed, _)| typed == name);
+        let index = self.params.iter().position(|(typed, _)| typed == name);
         self.params.retain(|(typed, _)| typed != name);
         if let Some(value) = value {
-            let place = place.unwrap_or(self.params.len()).min(self.params.len());
-            self.params.insert(place, (name.to_string(), value.to_string()));
+            let index = index.unwrap_or(self.params.len()).min(self.params.len());
+            self.params.insert(index, (name.to_string(), value.to_string()));
         }
         self
     }
@@ -188,7 +188,7 @@ impl fmt::Display for Link {
     /// Formats the text after `#`: `/quorum?n=3&do=…`, or `/` for the home page. A link with a
     /// digest is meant for sharing, and is formatted like [`Link::address`].
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&if self.run.is_some() { self.address() } else { self.text("-_.,:%") })
+        f.write_str(&if self.run.is_some() { self.address() } else { self.format("-_.,:%") })
     }
 }
 
@@ -211,13 +211,13 @@ impl Link {
     /// as punctuation and cut it off. That case is common: one digest in 32 ends with one of the
     /// two.
     pub fn address(&self) -> String {
-        let mut text = self.text("-_.,:");
+        let mut text = self.format("-_.,:");
         escape_last(&mut text, &['_', '-']);
         text
     }
 
     /// Formats the link, and leaves the characters in `unescaped` as they are.
-    fn text(&self, also: &str) -> String {
+    fn format(&self, unescaped: &str) -> String {
         let mut parts: Vec<String> = Vec::new();
         let encoded = encode(&self.pattern, "-_.");
         if encoded.contains('%') {
@@ -225,34 +225,39 @@ impl Link {
         }
         // Leave `~` unencoded in values. It separates the options of a multi-valued parameter, just
         // as it separates interventions.
-        let also_between = format!("{also}~");
+        let unescaped_in_values = format!("{unescaped}~");
         parts.extend(
-            self.exercise.iter().map(|name| format!("exercise={}", encode_value(name, also))),
+            self.exercise.iter().map(|name| format!("exercise={}", encode_value(name, unescaped))),
         );
         for (name, value) in &self.params {
-            parts.push(format!("{}={}", encode(name, "-_."), encode_value(value, &also_between)));
+            parts.push(format!(
+                "{}={}",
+                encode(name, "-_."),
+                encode_value(value, &unescaped_in_values)
+            ));
         }
         for (name, acts) in [("given", &self.given), ("do", &self.acts)] {
             if acts.is_empty() {
                 continue;
             }
-            let all: Vec<String> = acts.iter().map(|act| encode(act, also)).collect();
+            let all: Vec<String> = acts.iter().map(|act| encode(act, unescaped)).collect();
             let mut all = all.join("~");
             // A literal `~` tells the parser that the separators are intact. Without one, it
             // assumes that other software encoded them, and also splits at `%7E`. So prepend a `~`
             // if the parser would otherwise misread this list.
-            if all.contains('%') && !all.contains('~') && parts::acts(&all) != *acts {
+            if all.contains('%') && !all.contains('~') && parts::split_interventions(&all) != *acts
+            {
                 all.insert(0, '~');
             }
             parts.push(format!("{name}={all}"));
         }
         if !self.skips.is_empty() {
-            let all: Vec<String> = self.skips.iter().map(|skip| encode(skip, also)).collect();
+            let all: Vec<String> = self.skips.iter().map(|skip| encode(skip, unescaped)).collect();
             parts.push(format!("skip={}", all.join("~")));
         }
         for (name, value) in [("goal", &self.goal), ("may", &self.may)] {
             parts.extend(
-                value.iter().map(|it| format!("{name}={}", encode_value(it, &also_between))),
+                value.iter().map(|it| format!("{name}={}", encode_value(it, &unescaped_in_values))),
             );
         }
         let texts = self.notes.iter().map(|note| ("note", note));
@@ -269,7 +274,7 @@ impl Link {
             ("run", &self.run),
         ] {
             if let Some(value) = value {
-                parts.push(format!("{name}={}", encode_value(value, also)));
+                parts.push(format!("{name}={}", encode_value(value, unescaped)));
             }
         }
         let mut text = format!("/{encoded}");
@@ -295,14 +300,14 @@ fn encode_text(text: &str) -> String {
 
 /// Percent-encodes a value. A leading `3D` is escaped too. Otherwise `name=3D…` would look like
 /// quoted-printable mail encoding, and the parser would decode it.
-fn encode_value(value: &str, also: &str) -> String {
-    let text = encode(value, also);
+fn encode_value(value: &str, unescaped: &str) -> String {
+    let text = encode(value, unescaped);
     if text.starts_with("3D") { format!("%33{}", &text[1..]) } else { text }
 }
 
 /// Percent-encodes the last character if it is one of `chars`.
-fn escape_last(text: &mut String, signs: &[char]) {
-    if let Some(last) = text.chars().next_back().filter(|last| signs.contains(last)) {
+fn escape_last(text: &mut String, chars: &[char]) {
+    if let Some(last) = text.chars().next_back().filter(|last| chars.contains(last)) {
         text.pop();
         text.push_str(&format!("%{:02X}", u32::from(last)));
     }
@@ -311,11 +316,11 @@ fn escape_last(text: &mut String, signs: &[char]) {
 /// Percent-encodes everything but ASCII letters, digits and the characters in `unescaped`. If
 /// `unescaped` contains `%`, a `%` is still encoded when two hexadecimal digits follow it. So `5%`
 /// stays readable, but never looks like an escape.
-pub fn encode(text: &str, also: &str) -> String {
+pub fn encode(text: &str, unescaped: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for (at, c) in text.char_indices() {
         let escape = c == '%' && hex_pair(text.as_bytes(), at + 1).is_some();
-        if !escape && (c.is_ascii_alphanumeric() || also.contains(c)) {
+        if !escape && (c.is_ascii_alphanumeric() || unescaped.contains(c)) {
             out.push(c);
         } else {
             let mut bytes = [0; 4];

@@ -8,8 +8,8 @@
 //! a `;` before `at=`.
 
 use super::decode;
-use super::intervention::{holds_text, loose_time};
-use super::spelling::{fold, lower, narrow, plain};
+use super::intervention::{may_have_free_text, split_leading_time};
+use super::spelling::{fold, lower, normalize_text, to_halfwidth};
 
 /// The reserved names of link parts. All other names are parameters.
 const RESERVED_NAMES: &[&str] = &[
@@ -28,14 +28,16 @@ pub(super) fn reserved_name(name: &str) -> Option<&'static str> {
 }
 
 /// Whether the part called `name` holds a list of interventions.
-fn lists_acts(name: &str) -> bool {
+fn is_intervention_list(name: &str) -> bool {
     matches!(reserved_name(name.trim()), Some("do" | "given"))
 }
 
 /// Splits a query into decoded names and raw values.
-pub(super) fn parts(query: &str) -> Vec<(String, &str)> {
+pub(super) fn split_query(query: &str) -> Vec<(String, &str)> {
     let mut all = Vec::new();
-    for part in query.split('&').flat_map(pieces).filter(|part| !part.trim().is_empty()) {
+    for part in
+        query.split('&').flat_map(split_at_semicolons).filter(|part| !part.trim().is_empty())
+    {
         let equals = || part.find("%3D").or_else(|| part.find("%3d"));
         let (name, value) = match (part.split_once('='), equals()) {
             (Some(pair), _) => pair,
@@ -52,28 +54,34 @@ pub(super) fn parts(query: &str) -> Vec<(String, &str)> {
 
 /// Splits `part` at each `;` that stands for `&`. A `;` stands for `&` if `name=` follows it.
 /// Inside free text, that name must also be a reserved one.
-fn pieces(part: &str) -> Vec<&str> {
+fn split_at_semicolons(part: &str) -> Vec<&str> {
     let (mut all, mut start) = (Vec::new(), 0);
     // The offset at which the current intervention starts, or `None` outside a list of
     // interventions. It is needed to tell whether a `;` may be part of free text.
-    let mut act = None;
+    let mut intervention_start = None;
     for (at, c) in part.char_indices() {
         match c {
-            '=' if act.is_none() && lists_acts(&part[start..at]) => act = Some(at + 1),
-            '~' if act.is_some() => act = Some(at + 1),
+            '=' if intervention_start.is_none() && is_intervention_list(&part[start..at]) => {
+                intervention_start = Some(at + 1)
+            }
+            '~' if intervention_start.is_some() => intervention_start = Some(at + 1),
             ';' => {
                 let rest = &part[at + 1..];
                 let end = rest.bytes().take(NAME_MAX).position(|byte| byte == b'=');
                 let name = end.and_then(|end| rest.get(..end)).map(str::trim);
-                let names = |name: &str| {
+                let is_identifier = |name: &str| {
                     !name.is_empty() && name.chars().all(|c| c.is_ascii_alphabetic() || c == '_')
                 };
-                let text = || act.is_some_and(|act| holds_text(&part[act..]));
-                if name
-                    .is_some_and(|name| names(name) && (reserved_name(name).is_some() || !text()))
-                {
+                let text = || {
+                    intervention_start.is_some_and(|intervention_start| {
+                        may_have_free_text(&part[intervention_start..])
+                    })
+                };
+                if name.is_some_and(|name| {
+                    is_identifier(name) && (reserved_name(name).is_some() || !text())
+                }) {
                     all.push(&part[start..at]);
-                    (start, act) = (at + 1, None);
+                    (start, intervention_start) = (at + 1, None);
                 }
             }
             _ => {}
@@ -84,12 +92,12 @@ fn pieces(part: &str) -> Vec<&str> {
 }
 
 /// Splits `value` into interventions.
-pub(super) fn acts(value: &str) -> Vec<String> {
-    let is_exact = value.contains('~');
+pub(super) fn split_interventions(value: &str) -> Vec<String> {
+    let has_literal_tilde = value.contains('~');
     let mut all = Vec::new();
     for one in value.split('~').map(str::trim) {
         let text = decode(one);
-        let separators = separators(&text, is_exact);
+        let separators = separators(&text, has_literal_tilde);
         if separators.is_empty() {
             all.push(text);
             continue;
@@ -97,7 +105,7 @@ pub(super) fn acts(value: &str) -> Vec<String> {
         // Other software has altered the separators in this text. Software that percent-encodes `~`
         // also writes a space as `+`. So turn each `+` back into a space, unless the list still has
         // a literal `~`.
-        let text = if is_exact { text } else { decode(&one.replace('+', " ")) };
+        let text = if has_literal_tilde { text } else { decode(&one.replace('+', " ")) };
         let mut start = 0;
         for (from, to) in separators {
             all.push(text[start..from].trim().to_string());
@@ -118,23 +126,24 @@ pub(super) fn ends_with_text(link: &str) -> bool {
     if last.is_some_and(|(name, _)| matches!(reserved_name(name.trim()), Some("task" | "note"))) {
         return true;
     }
-    let acts = last.filter(|(name, _)| lists_acts(name));
-    acts.and_then(|(_, value)| self::acts(value).pop()).is_some_and(|act| holds_text(&act))
+    let acts = last.filter(|(name, _)| is_intervention_list(name));
+    acts.and_then(|(_, value)| self::split_interventions(value).pop())
+        .is_some_and(|act| may_have_free_text(&act))
 }
 
 /// Returns the start and end offsets of each separator between two interventions in `text`, which
 /// is already decoded. If the original list had a literal `~` (`has_literal_tilde`), nothing inside
 /// free text counts as a separator.
-fn separators(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
+fn separators(text: &str, has_literal_tilde: bool) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
-    let mut holds = holds_text(text);
+    let mut in_free_text = may_have_free_text(text);
     for (at, c) in text.char_indices() {
         let rest = &text[at..];
         let length = match c {
-            '~' | '˜' | '∼' | '～' if !(holds && is_exact) => c.len_utf8(),
-            '%' if !(holds && is_exact) && rest[1..].starts_with("7E") => 3,
-            '%' if !(holds && is_exact) && rest[1..].starts_with("7e") => 3,
-            ',' | ';' | '|' | ' ' | '+' if !holds => 1,
+            '~' | '˜' | '∼' | '～' if !(in_free_text && has_literal_tilde) => c.len_utf8(),
+            '%' if !(in_free_text && has_literal_tilde) && rest[1..].starts_with("7E") => 3,
+            '%' if !(in_free_text && has_literal_tilde) && rest[1..].starts_with("7e") => 3,
+            ',' | ';' | '|' | ' ' | '+' if !in_free_text => 1,
             _ => continue,
         };
         let next = &rest[length..];
@@ -147,17 +156,17 @@ fn separators(text: &str, is_exact: bool) -> Vec<(usize, usize)> {
         let start = all.last().map_or(0, |(_, start)| *start);
         let mut verb = text[start.min(at)..at].chars().take(NAME_MAX);
         let follows = |(_, verb): (String, &str)| verb.starts_with(char::is_alphabetic);
-        if verb.any(char::is_alphabetic) && loose_time(next).is_some_and(follows) {
+        if verb.any(char::is_alphabetic) && split_leading_time(next).is_some_and(follows) {
             all.push((at, at + length));
-            holds = holds_text(next);
+            in_free_text = may_have_free_text(next);
         }
     }
     all
 }
 
 /// Splits `value` into the script lines to skip.
-pub(super) fn skips(value: &str) -> Vec<String> {
-    let value: String = decode(value).chars().map(narrow).collect();
-    let all = value.split(['~', ',', ';', ' ', '+']).map(|one| lower(&plain(one)));
+pub(super) fn split_skips(value: &str) -> Vec<String> {
+    let value: String = decode(value).chars().map(to_halfwidth).collect();
+    let all = value.split(['~', ',', ';', ' ', '+']).map(|one| lower(&normalize_text(one)));
     all.filter(|one| !one.is_empty()).collect()
 }

@@ -12,7 +12,9 @@
 //! the lab never writes.
 
 use super::html::without_entities;
-use super::spelling::{ends_sentence, is_invisible, narrow, opens, quotes};
+use super::spelling::{
+    is_invisible, is_opening_mark, is_symmetric_quote, is_trailing_mark, to_halfwidth,
+};
 use super::{decode, parts};
 
 /// Maximum number of trailing punctuation marks to strip. Each one costs a scan of the whole link.
@@ -34,18 +36,18 @@ pub(crate) fn extract_link(text: &str) -> String {
     if text.contains('\\') {
         text = without_escapes(&text);
     }
-    let (found, is_address) = match target(&text) {
+    let (found, is_address) = match embedded_link(&text) {
         Some(found) => (found, true),
-        None => (joined(&text), false),
+        None => (without_line_breaks(&text), false),
     };
     // Decode again, because a line break may have split an `&amp;`.
     let found = without_entities(&found);
-    let begun = found.trim_start_matches(is_before);
-    let is_wrapped = found.starts_with(|c: char| opens(c) || quotes(c));
+    let trimmed = found.trim_start_matches(may_precede_link);
+    let is_wrapped = found.starts_with(|c: char| is_opening_mark(c) || is_symmetric_quote(c));
     // If the whole text is a bare link that ends with free text, keep its trailing punctuation,
     // because free text may end with any character.
-    let is_whole = !is_address && !is_wrapped && parts::ends_with_text(begun);
-    restore_delimiters(if is_whole { begun } else { without_punctuation(begun) })
+    let is_whole = !is_address && !is_wrapped && parts::ends_with_text(trimmed);
+    restore_delimiters(if is_whole { trimmed } else { without_punctuation(trimmed) })
 }
 
 /// Whether `text` is quoted-printable, which writes `=` as `=3D`.
@@ -67,11 +69,12 @@ fn decode_quoted_printable(text: &str) -> String {
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('=') {
         out.push_str(before);
-        let sign = after.get(..2).filter(|pair| !pair.contains(|c: char| c.is_ascii_lowercase()));
-        let sign = sign.and_then(|pair| u8::from_str_radix(pair, 16).ok()).map(char::from);
-        let sign = sign.filter(|c| (' '..='~').contains(c) && !c.is_ascii_alphanumeric());
-        out.extend(sign);
-        rest = match sign {
+        let decoded =
+            after.get(..2).filter(|pair| !pair.contains(|c: char| c.is_ascii_lowercase()));
+        let decoded = decoded.and_then(|pair| u8::from_str_radix(pair, 16).ok()).map(char::from);
+        let decoded = decoded.filter(|c| (' '..='~').contains(c) && !c.is_ascii_alphanumeric());
+        out.extend(decoded);
+        rest = match decoded {
             Some(_) => &after[2..],
             None => after.strip_prefix('\r').unwrap_or(after).trim_start_matches('\n'),
         };
@@ -102,9 +105,9 @@ fn without_soft_breaks(text: &str) -> String {
         };
         let is_letter = |c: char| c.is_ascii_alphabetic() || c == '_';
         let name = out.trim_end_matches(is_letter);
-        let names = name.len() < out.len() && name.ends_with(['&', '?']);
-        let goes_on = next.trim_start_matches(is_letter).starts_with('=');
-        if names && !goes_on {
+        let ends_name = name.len() < out.len() && name.ends_with(['&', '?']);
+        let next_is_name = next.trim_start_matches(is_letter).starts_with('=');
+        if ends_name && !next_is_name {
             out.push('=');
         }
         rest = next;
@@ -127,7 +130,7 @@ fn without_escapes(text: &str) -> String {
 
 /// Returns the link inside a URL or a Markdown link in `text`. `None` means that all of `text` is
 /// the link.
-fn target(text: &str) -> Option<String> {
+fn embedded_link(text: &str) -> Option<String> {
     // Markdown: [text](url) or [text](#/link).
     if let Some((before, after)) = text.rsplit_once("](").filter(|(text, _)| text.contains('[')) {
         let inner = after.trim_start_matches(['<', ' ']);
@@ -137,15 +140,15 @@ fn target(text: &str) -> Option<String> {
             return Some(inner[..end].to_string());
         }
         let in_text = before.contains("://") && !after.contains("://");
-        return address(if in_text { before } else { after });
+        return link_in_url(if in_text { before } else { after });
     }
-    address(text)
+    link_in_url(text)
 }
 
 /// Returns the link inside the first URL in `text`.
-fn address(text: &str) -> Option<String> {
+fn link_in_url(text: &str) -> Option<String> {
     let Some(scheme) = text.find("://") else { return link_in_sentence(text) };
-    let text = extent(&text[scheme + 3..]);
+    let text = leading_link(&text[scheme + 3..]);
     // Mail filters and search engines wrap the URL in a redirect of their own.
     let wrapped = text.find("%3A%2F%2F").or_else(|| text.find("%3a%2f%2f"));
     if let Some(at) = wrapped.filter(|at| !text[..*at].contains('#')) {
@@ -158,15 +161,15 @@ fn address(text: &str) -> Option<String> {
 /// Returns the link that starts with `#/` in a sentence.
 fn link_in_sentence(text: &str) -> Option<String> {
     let at = text.find("#/")?;
-    let before = text[..at].trim_end_matches(|c: char| opens(c) || quotes(c));
-    before.ends_with(char::is_whitespace).then(|| extent(&text[at..]))
+    let before = text[..at].trim_end_matches(|c: char| is_opening_mark(c) || is_symmetric_quote(c));
+    before.ends_with(char::is_whitespace).then(|| leading_link(&text[at..]))
 }
 
 /// Returns the fragment of a URL that is given without its scheme. If the `#` was lost, returns
 /// everything from the last path segment on.
 fn fragment(address: &str) -> &str {
-    for sign in ["#", "%23", "%2523"] {
-        if let Some((_, link)) = address.split_once(sign).filter(|(_, link)| !link.is_empty()) {
+    for hash in ["#", "%23", "%2523"] {
+        if let Some((_, link)) = address.split_once(hash).filter(|(_, link)| !link.is_empty()) {
             return link;
         }
     }
@@ -178,34 +181,34 @@ fn fragment(address: &str) -> &str {
 /// Returns the prefix of `text` that forms one link, with wrapped lines rejoined. The link ends at
 /// a character that never occurs in a URL. It also ends at whitespace, unless the next word looks
 /// like a continuation of the link.
-fn extent(text: &str) -> String {
+fn leading_link(text: &str) -> String {
     let ends = |c: char| matches!(c, '"' | '<' | '>' | '|' | '`' | '”' | '“' | '»' | '«' | '）');
     let text = &text[..text.find(ends).unwrap_or(text.len())];
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
-    let mut line = 0;
+    let mut line_length = 0;
     while let Some(at) = rest.find(char::is_whitespace) {
         out.push_str(&rest[..at]);
-        line += at;
+        line_length += at;
         let after = rest[at..].trim_start();
         let gap = &rest[at..rest.len() - after.len()];
-        let broken = gap.contains('\n');
+        let is_line_break = gap.contains('\n');
         let next = after.split(char::is_whitespace).next().unwrap_or_default();
         let is_last = next.len() == after.len();
-        let names = next.trim_end_matches(ends_sentence).contains('.');
-        let goes_on = out.ends_with(['&', '=', '~'])
+        let has_dot = next.trim_end_matches(is_trailing_mark).contains('.');
+        let continues = out.ends_with(['&', '=', '~'])
             || next.contains(['&', '=', '~'])
             // A line break after 60 or more bytes is probably automatic wrapping, which happens at
             // about 72 characters. Manual breaks come earlier.
-            || broken && line >= 60 && (is_last || names)
-            || broken && out.ends_with(['?', '#', '%', '/'])
-            || !broken && names_node(&out, next)
-            || !broken && out.ends_with(|c: char| c.is_ascii_digit()) && is_unit(next);
-        if !goes_on {
+            || is_line_break && line_length >= 60 && (is_last || has_dot)
+            || is_line_break && out.ends_with(['?', '#', '%', '/'])
+            || !is_line_break && names_node(&out, next)
+            || !is_line_break && out.ends_with(|c: char| c.is_ascii_digit()) && is_unit(next);
+        if !continues {
             return out;
         }
-        if broken {
-            line = 0;
+        if is_line_break {
+            line_length = 0;
         } else {
             out.push(' ');
         }
@@ -218,7 +221,7 @@ fn extent(text: &str) -> String {
 /// "Clinic".
 fn names_node(before: &str, next: &str) -> bool {
     let word = before.rsplit(|c: char| !c.is_alphabetic()).next().unwrap_or_default();
-    let code = next.trim_end_matches(ends_sentence);
+    let code = next.trim_end_matches(is_trailing_mark);
     let is_code = (1..=3).contains(&code.len())
         && code.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
     is_code && word.len() >= 3 && before.contains("do=")
@@ -230,13 +233,13 @@ fn is_unit(next: &str) -> bool {
 }
 
 /// Removes the line breaks from `text`.
-fn joined(text: &str) -> String {
+fn without_line_breaks(text: &str) -> String {
     text.split(['\n', '\r']).map(str::trim).collect()
 }
 
 /// Whether `c` may precede a link.
-fn is_before(c: char) -> bool {
-    c.is_whitespace() || opens(c) || quotes(c) || matches!(c, '#' | '/' | '!')
+fn may_precede_link(c: char) -> bool {
+    c.is_whitespace() || is_opening_mark(c) || is_symmetric_quote(c) || matches!(c, '#' | '/' | '!')
 }
 
 /// Strips trailing sentence punctuation from `text`.
@@ -258,9 +261,9 @@ fn without_punctuation(text: &str) -> &str {
         let count = |c: char| inner.chars().filter(|other| *other == c).count();
         let closes = match pair {
             Some(pair) => count(pair) > count(last),
-            None => quotes(last) && last != '*' && count(last) % 2 == 1,
+            None => is_symmetric_quote(last) && last != '*' && count(last) % 2 == 1,
         };
-        if closes || !(last.is_whitespace() || ends_sentence(last)) {
+        if closes || !(last.is_whitespace() || is_trailing_mark(last)) {
             break;
         }
         text = inner;
@@ -283,16 +286,16 @@ fn restore_delimiters(text: &str) -> String {
         }
     }
     if !text.contains('=') && text.contains('＝') {
-        text = text.chars().map(narrow).collect();
+        text = text.chars().map(to_halfwidth).collect();
     }
     let head = &text[..text.find('?').unwrap_or(text.len())];
-    if let Some((at, sign)) = first(head, QUESTION_MARKS) {
+    if let Some((at, sign)) = find_earliest(head, QUESTION_MARKS) {
         text.replace_range(at..at + sign, "?");
     }
     // Drop everything up to the last `#` before the query. This removes the host and path of a URL
     // that has no scheme, and a repeated `#`.
     let mut head = &text[..text.find('?').unwrap_or(text.len())];
-    while let Some((at, sign)) = first(head, &["#", "%23", "%2523"]) {
+    while let Some((at, sign)) = find_earliest(head, &["#", "%23", "%2523"]) {
         head = &head[at + sign..];
     }
     let end = text.find('?').unwrap_or(text.len());
@@ -338,6 +341,6 @@ const QUESTION_MARKS: &[&str] = &["%3F", "%3f", "%253F", "%253f", "？", "%EF%BC
 const EQUALS: &[&str] = &["%3D", "%3d", "%253D", "%253d", "%EF%BC%9D"];
 
 /// Returns the offset and length of the earliest occurrence of any of `needles` in `text`.
-fn first(text: &str, signs: &[&str]) -> Option<(usize, usize)> {
-    signs.iter().filter_map(|sign| Some((text.find(sign)?, sign.len()))).min()
+fn find_earliest(text: &str, needles: &[&str]) -> Option<(usize, usize)> {
+    needles.iter().filter_map(|sign| Some((text.find(sign)?, sign.len()))).min()
 }

@@ -17,11 +17,11 @@
 //! this module accepts logs with missing events, with clocks that start at 0 or above 1, and with
 //! clocks that decrease.
 
-use super::entry::{Entry, short};
+use super::entry::{Entry, excerpt};
 use super::hosts::Hosts;
 use super::notes::{Files, Notes};
-use super::slices::{checkpoint, yield_now};
-use crate::lesson::many;
+use super::time_slices::{checkpoint, yield_now};
+use crate::lesson::pluralize;
 use crate::sim::sorted::{SortedSet, sort_by_key};
 use std::rc::Rc;
 
@@ -74,9 +74,9 @@ pub(super) fn count_from_one(entries: &mut [Entry], hosts: &Hosts, notes: &mut N
         return;
     }
     let mut from_zero: SortedSet<String> = SortedSet::new();
-    for entry in entries.iter().filter(|entry| entry.own() == Some(0)) {
+    for entry in entries.iter().filter(|entry| entry.own_count() == Some(0)) {
         if from_zero.insert(entry.host.clone()) {
-            let host = short(&entry.host);
+            let host = excerpt(&entry.host);
             notes.remark("from zero", entry.line, || {
                 format!("{host} counts its events from 0, so its counts are shown one higher.")
             });
@@ -88,11 +88,15 @@ pub(super) fn count_from_one(entries: &mut [Entry], hosts: &Hosts, notes: &mut N
 }
 
 /// Derives the lanes and edges from the clocks of `entries`.
-pub(super) async fn read(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) -> PartialOrder {
-    let mut reader = Reader {
+pub(super) async fn partial_order(
+    entries: &[Entry],
+    hosts: &Hosts,
+    notes: &mut Notes,
+) -> PartialOrder {
+    let mut reader = EdgeFinder {
         entries,
         hosts,
-        clocks: numbered(entries, hosts, notes).await,
+        clocks: numbered_clocks(entries, hosts, notes).await,
         files: notes.files.clone(),
         lanes: vec![Vec::new(); hosts.count],
         counts: vec![Vec::new(); hosts.count],
@@ -106,7 +110,7 @@ pub(super) async fn read(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) ->
     }
     let (mut known, mut slots) = (vec![0; hosts.count], vec![0; hosts.count]);
     for host in 0..hosts.count {
-        reader.follow(host, (&mut known, &mut slots), notes).await;
+        reader.connect_lane(host, (&mut known, &mut slots), notes).await;
         known.fill(0);
     }
     if reader.work > WORK_MAX {
@@ -117,7 +121,11 @@ pub(super) async fn read(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) ->
 
 /// Returns each entry's clock with host numbers in place of host names. A name that has no events
 /// in the log is dropped from the clocks and reported once.
-async fn numbered(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) -> Vec<Vec<(u32, u64)>> {
+async fn numbered_clocks(
+    entries: &[Entry],
+    hosts: &Hosts,
+    notes: &mut Notes,
+) -> Vec<Vec<(u32, u64)>> {
     let mut unknown: Vec<&str> = Vec::new();
     let mut all = Vec::with_capacity(entries.len());
     for entry in entries {
@@ -132,7 +140,7 @@ async fn numbered(entries: &[Entry], hosts: &Hosts, notes: &mut Notes) -> Vec<Ve
                     notes.remark("unknown host", entry.line, || {
                         format!(
                             "its clock counts events of {}, but this log has none.",
-                            short(name)
+                            excerpt(name)
                         )
                     });
                 }
@@ -149,7 +157,7 @@ fn count_of(clock: &[(u32, u64)], host: u32) -> u64 {
     clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |at| clock[at].1)
 }
 
-struct Reader<'e> {
+struct EdgeFinder<'e> {
     entries: &'e [Entry],
     hosts: &'e Hosts,
     clocks: Vec<Vec<(u32, u64)>>,
@@ -161,12 +169,12 @@ struct Reader<'e> {
     files: Rc<Files>,
 }
 
-impl Reader<'_> {
+impl EdgeFinder<'_> {
     fn line(&self, at: u32) -> u32 {
         self.entries[at as usize].line
     }
 
-    fn place(&self, at: u32) -> String {
+    fn location(&self, at: u32) -> String {
         self.files.line(self.line(at))
     }
 
@@ -176,7 +184,7 @@ impl Reader<'_> {
 
     /// Assigns each entry to its host's lane, sorted by the host's own count.
     fn assign_lanes(&mut self, notes: &mut Notes) {
-        for (at, host) in (0..).zip(&self.hosts.of) {
+        for (at, host) in (0..).zip(&self.hosts.of_entry) {
             self.lanes[*host as usize].push(at);
         }
         for host in 0..self.hosts.count {
@@ -184,12 +192,12 @@ impl Reader<'_> {
             for at in &self.lanes[host] {
                 let entry = &self.entries[*at as usize];
                 let before = lane.last().map_or(0, |(count, _)| *count);
-                if entry.clock.is_some() && entry.own().is_none() {
+                if entry.clock.is_some() && entry.own_count().is_none() {
                     notes.contradiction(entry.line, || {
-                        format!("the clock of {} does not count {0} itself.", short(&entry.host))
+                        format!("the clock of {} does not count {0} itself.", excerpt(&entry.host))
                     });
                 }
-                lane.push((entry.own().unwrap_or(before), *at));
+                lane.push((entry.own_count().unwrap_or(before), *at));
             }
             sort_by_key(&mut lane, |(count, _)| *count);
             self.report_gaps(&lane, notes);
@@ -200,9 +208,9 @@ impl Reader<'_> {
 
     /// Reports missing and duplicate counts in a lane.
     fn report_gaps(&self, lane: &[(u64, u32)], notes: &mut Notes) {
-        let counts = |at: u32| self.entries[at as usize].own().is_some();
+        let counts = |at: u32| self.entries[at as usize].own_count().is_some();
         let Some((first, at)) = lane.first().filter(|(_, at)| counts(*at)) else { return };
-        let host = short(&self.entries[*at as usize].host);
+        let host = excerpt(&self.entries[*at as usize].host);
         match first {
             1 => {}
             0 => notes.remark("dense from zero", self.line(*at), || {
@@ -220,7 +228,7 @@ impl Reader<'_> {
             if !counts(at) || count - before == 1 {
                 continue;
             }
-            let (line, other) = (self.line(at), self.place(earlier));
+            let (line, other) = (self.line(at), self.location(earlier));
             match count - before {
                 0 => notes.contradiction(line, || {
                     format!("this is event {count} of {host}, and so is {other}.")
@@ -242,25 +250,25 @@ impl Reader<'_> {
     /// digit would hide the later messages from that sender.
     async fn lower_outliers(&mut self, host: usize, notes: &mut Notes) {
         let mut lane = self.lanes[host].clone();
-        lane.retain(|at| self.entries[*at as usize].own().is_some());
+        lane.retain(|at| self.entries[*at as usize].own_count().is_some());
         for (step, pair) in lane.windows(2).rev().enumerate() {
             checkpoint(step).await;
             let [at, next] = [pair[0], pair[1]];
-            for place in 0..self.clocks[at as usize].len() {
-                let (other, count) = self.clocks[at as usize][place];
+            for index in 0..self.clocks[at as usize].len() {
+                let (other, count) = self.clocks[at as usize][index];
                 let lower = count_of(&self.clocks[next as usize], other);
                 if lower < count && self.is_outlier(at, (other, count), lower) {
                     notes.contradiction(self.line(at), || {
                         format!(
                             "{} cannot know {} of {} yet, and in {} it knows {lower}. The \
                              diagram takes {lower} here, too.",
-                            short(self.name(host)),
-                            many(count, "event"),
-                            short(self.name(other as usize)),
-                            self.place(next),
+                            excerpt(self.name(host)),
+                            pluralize(count, "event"),
+                            excerpt(self.name(other as usize)),
+                            self.location(next),
                         )
                     });
-                    self.clocks[at as usize][place].1 = lower;
+                    self.clocks[at as usize][index].1 = lower;
                 }
             }
             self.clocks[at as usize].retain(|(_, count)| *count > 0);
@@ -273,9 +281,9 @@ impl Reader<'_> {
         // The next clock may simply omit `other`, which gives a `lower` of 0. It is evidence
         // against `count` only if it states a lower count explicitly.
         let is_denied = lower > 0;
-        let Ok(place) = self.counts[other as usize].binary_search(&count) else { return is_denied };
-        let theirs = &self.clocks[self.lanes[other as usize][place] as usize];
-        let (host, ours) = (self.hosts.of[at as usize], &self.clocks[at as usize]);
+        let Ok(index) = self.counts[other as usize].binary_search(&count) else { return is_denied };
+        let theirs = &self.clocks[self.lanes[other as usize][index] as usize];
+        let (host, ours) = (self.hosts.of_entry[at as usize], &self.clocks[at as usize]);
         let comes_later = count_of(theirs, host) >= count_of(ours, host).max(1);
         if comes_later || !is_denied || self.work > WORK_MAX {
             return comes_later;
@@ -289,12 +297,17 @@ impl Reader<'_> {
     /// `scratch` is (`known`, `slots`). Both are indexed by host and must be all zeros on entry.
     /// `known` tracks the highest count that `host` has seen of each other host, and `slots` is
     /// working space for `connect`.
-    async fn follow(&mut self, host: usize, scratch: (&mut [u64], &mut [u32]), notes: &mut Notes) {
+    async fn connect_lane(
+        &mut self,
+        host: usize,
+        scratch: (&mut [u64], &mut [u32]),
+        notes: &mut Notes,
+    ) {
         let (known, slots) = scratch;
         let (mut seen, mut before) = (0, None);
-        for place in 0..self.lanes[host].len() {
-            checkpoint(place).await;
-            let at = self.lanes[host][place];
+        for index in 0..self.lanes[host].len() {
+            checkpoint(index).await;
+            let at = self.lanes[host][index];
             if self.entries[at as usize].clock.is_none() {
                 continue;
             }
@@ -314,7 +327,7 @@ impl Reader<'_> {
                 } else if *count > was {
                     seen += usize::from(was == 0);
                     known[*other as usize] = *count;
-                    advanced.extend(self.latest(at, *other as usize, *count, notes));
+                    advanced.extend(self.find_sender(at, *other as usize, *count, notes));
                 }
             }
             if present < seen && decreased.is_none() && self.work < WORK_MAX {
@@ -329,10 +342,10 @@ impl Reader<'_> {
                 notes.contradiction(self.line(at), || {
                     format!(
                         "{} knows {} of {} here, but knew {was} in {}.",
-                        short(&self.entries[at as usize].host),
-                        many(count, "event"),
-                        short(self.name(other as usize)),
-                        self.place(before),
+                        excerpt(&self.entries[at as usize].host),
+                        pluralize(count, "event"),
+                        excerpt(self.name(other as usize)),
+                        self.location(before),
                     )
                 });
             }
@@ -346,7 +359,7 @@ impl Reader<'_> {
     ///
     /// If the log lacks that entry, returns `None` and adds an ordering edge from the closest
     /// earlier entry of `other`, if there is one.
-    fn latest(
+    fn find_sender(
         &mut self,
         at: u32,
         other: usize,
@@ -360,7 +373,7 @@ impl Reader<'_> {
             notes.remark("early end", self.line(at), || {
                 format!(
                     "it knows of event {count} of {}, whose log ends with event {last}.",
-                    short(self.name(other))
+                    excerpt(self.name(other))
                 )
             });
         }
@@ -386,8 +399,8 @@ impl Reader<'_> {
         notes: &mut Notes,
     ) {
         let mut is_implied = vec![false; advanced.len()];
-        for (place, (other, ..)) in (1..).zip(advanced) {
-            slots[*other as usize] = place;
+        for (index, (other, ..)) in (1..).zip(advanced) {
+            slots[*other as usize] = index;
         }
         let mut less = None;
         for (other, _, from) in advanced {
@@ -400,11 +413,11 @@ impl Reader<'_> {
                 if *third as usize == host {
                     continue;
                 }
-                let place = slots[*third as usize] as usize;
+                let index = slots[*third as usize] as usize;
                 if *count > known[*third as usize] {
                     less = less.or(Some((*from, *third, *count)));
-                } else if place > 0 && advanced[place - 1].1 == *count {
-                    is_implied[place - 1] = true;
+                } else if index > 0 && advanced[index - 1].1 == *count {
+                    is_implied[index - 1] = true;
                 }
             }
         }
@@ -413,9 +426,9 @@ impl Reader<'_> {
             notes.contradiction(self.line(at), || {
                 format!(
                     "it follows from {}, which knows {} of {}, but its own clock has only {}.",
-                    self.place(from),
-                    many(count, "event"),
-                    short(self.name(third as usize)),
+                    self.location(from),
+                    pluralize(count, "event"),
+                    excerpt(self.name(third as usize)),
                     known[third as usize],
                 )
             });

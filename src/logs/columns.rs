@@ -4,12 +4,12 @@
 //! inferred from a column's name if possible, and otherwise from its contents. The user can
 //! override the result.
 
-use super::entry::{is_blank, parse_clock, short};
+use super::direction::{Role, is_in, prefix, role_of_field, role_of_text, words};
+use super::entry::{excerpt, is_blank, parse_clock};
 use super::notes::Notes;
-use super::slices::yield_now;
 use super::table::{Row, Table};
-use super::times::{Shape, shape};
-use super::words::{Role, is_in, prefix, role_of_field, role_of_text, words};
+use super::time_slices::yield_now;
+use super::times::{TimeFormat, time_format};
 use crate::sim::sorted::SortedSet;
 
 /// The meaning of a column.
@@ -53,9 +53,9 @@ const NAMES: &[(&str, Meaning)] = &[
 
 /// Ambiguous column names. Such a column normally holds the event's text. If another column has the
 /// text, this one may hold a message ID instead.
-pub(super) const MESSAGE: [&str; 2] = ["message", "msg"];
+pub(super) const AMBIGUOUS_NAMES: [&str; 2] = ["message", "msg"];
 /// Fallback names for the column with the event's text, used only if no column has a better name.
-const WEAK_EVENTS: &str = "renderedmessage mt messagetemplate body content line payload type \
+const FALLBACK_EVENT_NAMES: &str = "renderedmessage mt messagetemplate body content line payload type \
     eventtype request operation op method command";
 pub(super) const SENDERS: [&str; 5] = ["from", "sender", "src", "source", "producer"];
 pub(super) const RECEIVERS: [&str; 6] =
@@ -82,9 +82,9 @@ impl Columns {
     }
 
     /// Gives `meaning` to the column at `index`, if any, and takes it from all other columns.
-    pub fn choose(&mut self, meaning: Meaning, place: Option<usize>) {
+    pub fn choose(&mut self, meaning: Meaning, index: Option<usize>) {
         for (at, it) in self.meanings.iter_mut().enumerate() {
-            if Some(at) == place {
+            if Some(at) == index {
                 *it = meaning;
             } else if *it == meaning {
                 *it = Meaning::Other;
@@ -110,13 +110,13 @@ impl Columns {
         }
         yield_now().await;
         columns.guess_missing(&sample, notes);
-        if columns.is_called(Meaning::Message, &MESSAGE) && !columns.has_ids(&sample) {
+        if columns.is_named(Meaning::Message, &AMBIGUOUS_NAMES) && !columns.has_ids(&sample) {
             columns.choose(Meaning::Message, None);
         }
         columns.check_journal(notes);
         // Prefer the more exact sources of arrows. Receivers are used only if there are no clocks
         // and the host column names the sender. Request IDs are the last resort.
-        if columns.has_any(&[Meaning::Clock]) || !columns.is_called(Meaning::Host, &SENDERS) {
+        if columns.has_any(&[Meaning::Clock]) || !columns.is_named(Meaning::Host, &SENDERS) {
             columns.choose(Meaning::Receiver, None);
         }
         if columns.has_any(&[Meaning::Clock, Meaning::Message, Meaning::Receiver]) {
@@ -129,11 +129,11 @@ impl Columns {
         meanings.iter().any(|meaning| self.meanings.contains(meaning))
     }
 
-    fn is_called(&self, meaning: Meaning, names: &[&str]) -> bool {
+    fn is_named(&self, meaning: Meaning, names: &[&str]) -> bool {
         self.place(meaning).is_some_and(|at| names.contains(&leaf(&self.names[at]).as_str()))
     }
 
-    fn with(&self, meaning: Meaning) -> Vec<usize> {
+    fn indexes_of(&self, meaning: Meaning) -> Vec<usize> {
         (0..self.names.len()).filter(|at| self.meanings[*at] == meaning).collect()
     }
 
@@ -148,7 +148,7 @@ impl Columns {
             notes.general(format!(
                 "The column “{}” does not hold vector clocks such as {{\"a\":1}}, so it gives no \
                  arrows.",
-                short(&self.names[at])
+                excerpt(&self.names[at])
             ));
         }
     }
@@ -169,46 +169,49 @@ impl Columns {
     /// time and holds full timestamps. If there is none, the contents of the unassigned columns are
     /// searched. If the named column has only the time of day, that search looks for the date.
     async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
-        let named = self.with(Meaning::Time);
-        let shapes: Vec<Shape> = named.iter().map(|at| sample.shape(*at)).collect();
+        let named = self.indexes_of(Meaning::Time);
+        let shapes: Vec<TimeFormat> = named.iter().map(|at| sample.shape(*at)).collect();
         if let Some(whole) =
-            shapes.iter().position(|it| [Shape::DateAndTime, Shape::Epoch].contains(it))
+            shapes.iter().position(|it| [TimeFormat::DateAndTime, TimeFormat::Epoch].contains(it))
         {
             return self.choose(Meaning::Time, Some(named[whole]));
         }
         let mut wanted = match shapes[..] {
-            [] => vec![Shape::DateAndTime, Shape::Epoch, Shape::TimeOfDay],
-            [Shape::Date] => vec![Shape::DateAndTime, Shape::Epoch, Shape::TimeOfDay],
-            [Shape::TimeOfDay] => vec![Shape::Date],
+            [] => vec![TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay],
+            [TimeFormat::Date] => {
+                vec![TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay]
+            }
+            [TimeFormat::TimeOfDay] => vec![TimeFormat::Date],
             // The column that is named like a time holds something else, perhaps a duration. Look
             // for a full timestamp in another column.
-            [Shape::Other] => vec![Shape::DateAndTime],
+            [TimeFormat::Other] => vec![TimeFormat::DateAndTime],
             _ => return,
         };
         let mut candidates = Vec::new();
-        for at in self.with(Meaning::Other) {
+        for at in self.indexes_of(Meaning::Other) {
             yield_now().await;
             let has = |list: &str| words(&self.names[at]).any(|word| is_in(word, list));
-            let is_timely = has("time timestamp ts at date epoch created millis nanos micros unix");
+            let has_time_name =
+                has("time timestamp ts at date epoch created millis nanos micros unix");
             match sample.shape(at) {
                 _ if has("expires expiry deadline due until birth duration elapsed latency") => {}
-                Shape::Epoch if !is_timely => {}
+                TimeFormat::Epoch if !has_time_name => {}
                 shape => candidates.push((shape, at)),
             }
         }
-        let find = |shape: &Shape| candidates.iter().find(|it| it.0 == *shape).copied();
+        let find = |shape: &TimeFormat| candidates.iter().find(|it| it.0 == *shape).copied();
         let mut is_found = false;
         while let Some((shape, at)) = wanted.iter().find_map(find) {
-            if matches!(shape, Shape::DateAndTime | Shape::Epoch) {
+            if matches!(shape, TimeFormat::DateAndTime | TimeFormat::Epoch) {
                 self.choose(Meaning::Time, None);
             }
             self.meanings[at] = Meaning::Time;
             is_found = true;
-            let lacks_date = shape == Shape::TimeOfDay && shapes.is_empty();
-            wanted = if lacks_date { vec![Shape::Date] } else { Vec::new() };
+            let lacks_date = shape == TimeFormat::TimeOfDay && shapes.is_empty();
+            wanted = if lacks_date { vec![TimeFormat::Date] } else { Vec::new() };
         }
-        let name = |at: &usize| short(&self.names[*at]);
-        match &self.with(Meaning::Time).iter().map(name).collect::<Vec<String>>()[..] {
+        let name = |at: &usize| excerpt(&self.names[*at]);
+        match &self.indexes_of(Meaning::Time).iter().map(name).collect::<Vec<String>>()[..] {
             _ if !is_found => {}
             [name] => notes
                 .general(format!("The column “{name}” holds times, so events are ordered by it.")),
@@ -225,10 +228,10 @@ impl Columns {
         let Some(host) = self.place(Meaning::Host) else { return };
         let varies = |at: usize| rows.windows(2).any(|two| two[0].cell(at) != two[1].cell(at));
         let is_sparse = 2 * sample.values(host).count() < sample.0.len();
-        if !is_sparse && (varies(host) || self.is_called(Meaning::Host, &SENDERS)) {
+        if !is_sparse && (varies(host) || self.is_named(Meaning::Host, &SENDERS)) {
             return;
         }
-        let ranked = self.with(Meaning::Other).into_iter().filter_map(|at| {
+        let ranked = self.indexes_of(Meaning::Other).into_iter().filter_map(|at| {
             let (meaning, rank) = rank(&self.names[at])?;
             let is_full = sample.values(at).count() == sample.0.len();
             let is_peer = SENDERS[..3].contains(&leaf(&self.names[at]).as_str());
@@ -257,7 +260,7 @@ impl Columns {
             let is_full = sample.values(*at).count() == sample.0.len();
             is_full && !is_level(at) && (2..sample.0.len()).contains(&sample.distinct(*at))
         };
-        let mut free = self.with(Meaning::Other);
+        let mut free = self.indexes_of(Meaning::Other);
         let varying: Vec<usize> =
             free.iter().copied().filter(|at| sample.distinct(*at) > 1).collect();
         // A column with the same value in every row makes a useless event text, so prefer the
@@ -278,7 +281,7 @@ impl Columns {
             self.choose(meaning, Some(at));
             notes.general(format!(
                 "No column is named for the {word}, so “{}” is used. That is a guess.",
-                short(&self.names[at])
+                excerpt(&self.names[at])
             ));
         }
     }
@@ -319,12 +322,13 @@ impl Sample<'_> {
     }
 
     /// Returns the time format that column `at` has in at least two thirds of the sampled rows, or
-    /// `Shape::Other` if there is none.
-    fn shape(&self, at: usize) -> Shape {
-        let shapes: Vec<Shape> = self.values(at).map(|it| shape(prefix(it))).collect();
-        let count = |shape: &Shape| shapes.iter().filter(|it| *it == shape).count();
-        let all = [Shape::DateAndTime, Shape::Epoch, Shape::TimeOfDay, Shape::Date];
-        all.into_iter().find(|it| 3 * count(it) >= 2 * self.0.len()).unwrap_or(Shape::Other)
+    /// `TimeFormat::Other` if there is none.
+    fn shape(&self, at: usize) -> TimeFormat {
+        let shapes: Vec<TimeFormat> = self.values(at).map(|it| time_format(prefix(it))).collect();
+        let count = |shape: &TimeFormat| shapes.iter().filter(|it| *it == shape).count();
+        let all =
+            [TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay, TimeFormat::Date];
+        all.into_iter().find(|it| 3 * count(it) >= 2 * self.0.len()).unwrap_or(TimeFormat::Other)
     }
 }
 
@@ -379,21 +383,21 @@ pub(super) fn meanings<S: AsRef<str>>(names: &[S]) -> Vec<Meaning> {
         };
         // A "date" column keeps its meaning even if there is a better time column, because the
         // better column may hold only the time of day.
-        let is_half = normalize(names[at].as_ref()) == "date";
-        if !is_half && (0..ranks.len()).any(is_better) { Meaning::Other } else { meaning }
+        let is_date = normalize(names[at].as_ref()) == "date";
+        if !is_date && (0..ranks.len()).any(is_better) { Meaning::Other } else { meaning }
     };
     let mut all: Vec<Meaning> = (0..ranks.len()).map(chosen).collect();
     let shallowest = |wanted: &str| {
         let found = (0..names.len()).filter(|at| leaves[*at] == wanted);
         found.min_by_key(|at| names[*at].as_ref().matches('.').count())
     };
-    let message = MESSAGE.into_iter().filter_map(shallowest);
+    let message = AMBIGUOUS_NAMES.into_iter().filter_map(shallowest);
     let message = message.min_by_key(|at| names[*at].as_ref().contains('.'));
     let free = [Meaning::Event, Meaning::Message].into_iter().find(|it| !all.contains(it));
     if let (Some(at), Some(free)) = (message, free) {
         all[at] = free;
     } else if free == Some(Meaning::Event)
-        && let Some(at) = WEAK_EVENTS.split(' ').find_map(shallowest)
+        && let Some(at) = FALLBACK_EVENT_NAMES.split(' ').find_map(shallowest)
     {
         all[at] = Meaning::Event;
     }

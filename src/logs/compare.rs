@@ -4,7 +4,7 @@
 use super::Execution;
 use crate::lesson::inspect::Tone;
 use crate::run::Trace;
-use crate::run::imported::Recorded;
+use crate::run::imported::ImportedRun;
 use crate::run::trace::Announcement;
 use crate::sim::sorted::sort_by;
 use std::cmp::Ordering;
@@ -28,7 +28,7 @@ pub struct Difference {
 /// same host and text. Repetitions count: an event that occurs three times in one execution and
 /// once in the other differs twice.
 pub fn compare(first: &Execution, second: &Execution) -> Difference {
-    let (one, other) = (Texts::of(first), Texts::of(second));
+    let (one, other) = (SortedEvents::of(first), SortedEvents::of(second));
     let mut difference = Difference::default();
     let (mut a, mut b) = (one.order.as_slice(), other.order.as_slice());
     while let (Some(left), Some(right)) = (a.first(), b.first()) {
@@ -56,15 +56,15 @@ pub fn compare(first: &Execution, second: &Execution) -> Difference {
 }
 
 /// An execution's events, sorted by host and text.
-struct Texts<'e> {
+struct SortedEvents<'e> {
     trace: &'e Trace,
     order: Vec<u32>,
 }
 
-impl<'e> Texts<'e> {
-    fn of(execution: &'e Execution) -> Texts<'e> {
+impl<'e> SortedEvents<'e> {
+    fn of(execution: &'e Execution) -> SortedEvents<'e> {
         let trace = &execution.trace;
-        let mut texts = Texts { trace, order: Vec::new() };
+        let mut texts = SortedEvents { trace, order: Vec::new() };
         let mut order: Vec<u32> = (1..=trace.last()).collect();
         sort_by(&mut order, |a, b| texts.key(*a).cmp(&texts.key(*b)));
         texts.order = order;
@@ -79,7 +79,7 @@ impl<'e> Texts<'e> {
 
 /// Returns the execution's trace with a flag on each event in `only`.
 pub fn flagged(execution: &Execution, only: &[u32]) -> Rc<Trace> {
-    let mut recorded = Recorded::of(&execution.trace);
+    let mut recorded = ImportedRun::of(&execution.trace);
     for at in only {
         let record = &mut recorded.records[*at as usize];
         let Some(node) = record.node else { continue };

@@ -1,8 +1,8 @@
 //! Turns the bytes of a file into clean text, or explains why they are not text.
 
-use super::lines_of;
+use super::normalize_newlines;
 use super::notes::Notes;
-use super::slices::{checkpoint, yield_now};
+use super::time_slices::{checkpoint, yield_now};
 use crate::encoding::text_of;
 
 /// The leading bytes (magic numbers) of file types that cannot be read, each with the text that
@@ -29,7 +29,7 @@ pub(super) async fn decode(bytes: &[u8], notes: &mut Notes) -> Result<String, St
     }
     let text = text_of(bytes);
     yield_now().await;
-    let text = lines_of(text);
+    let text = normalize_newlines(text);
     yield_now().await;
     if is_binary(&text) {
         return Err("The file is binary, not text. Export the log as text, CSV or JSON.".into());

@@ -5,9 +5,9 @@
 
 use super::EVENTS_MAX;
 use super::clocks::Edge;
-use super::entry::{Entry, short};
+use super::entry::{Entry, excerpt};
 use super::notes::Notes;
-use crate::lesson::many;
+use crate::lesson::pluralize;
 use crate::sim::sorted::{SortedSet, sort_by};
 
 /// An execution as a format's parser produces it, with its entries not yet ordered.
@@ -51,7 +51,7 @@ impl Draft {
         }
         let unordered = self.entries.iter().filter(|it| it.clock.is_some() || it.when.is_empty());
         let mut keys: Vec<_> =
-            unordered.map(|it| (&it.host, it.own(), files.index(it.line))).collect();
+            unordered.map(|it| (&it.host, it.own_count(), files.index(it.line))).collect();
         sort_by(&mut keys, Ord::cmp);
         let is_timed = self.entries.iter().any(|it| !it.when.is_empty());
         let conflicts = keys.windows(2).any(|two| {
@@ -76,15 +76,15 @@ impl Draft {
         notes.append(self.notes, 0);
         let named = |(_, name): &(u32, String)| Draft { name: name.clone(), ..Draft::default() };
         let mut drafts: Vec<Draft> = files.starts.iter().map(named).collect();
-        let mut places = Vec::with_capacity(self.entries.len());
+        let mut new_indexes = Vec::with_capacity(self.entries.len());
         for entry in self.entries {
             let file = files.index(entry.line);
-            places.push((file, drafts[file].entries.len() as u32));
+            new_indexes.push((file, drafts[file].entries.len() as u32));
             drafts[file].entries.push(entry);
         }
         for edge in self.edges {
             let ((file, from), (other, to)) =
-                (places[edge.from as usize], places[edge.to as usize]);
+                (new_indexes[edge.from as usize], new_indexes[edge.to as usize]);
             drafts[file].edges.extend((file == other).then_some(Edge { from, to, ..edge }));
         }
         drafts.retain(|draft| !draft.entries.is_empty());
@@ -104,14 +104,14 @@ impl Draft {
         let absent = rest.iter().map(|it| it.host.as_str());
         let absent = absent.filter(|host| hosts.binary_search(host).is_err()).take(1_000);
         let absent: Vec<String> =
-            absent.collect::<SortedSet<&str>>().iter().take(3).map(|it| short(it)).collect();
+            absent.collect::<SortedSet<&str>>().iter().take(3).map(|it| excerpt(it)).collect();
         let absent = match absent[..] {
             [] => String::new(),
             _ => format!(" Some hosts have no lane at all, such as {}.", absent.join(", ")),
         };
         self.notes.general(format!(
             "The log is too long, so only the first 50,000 events are shown. Left out: {}.{absent}",
-            many((rest.len() + self.omitted) as u64, "event"),
+            pluralize((rest.len() + self.omitted) as u64, "event"),
         ));
     }
 

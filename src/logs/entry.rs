@@ -44,7 +44,7 @@ impl Entry {
             self.clock = parse_clock(whole);
             if self.clock.is_none() && !is_blank(whole) {
                 notes.contradiction(self.line, || {
-                    format!("the clock “{}” cannot be read, so it is left out.", short(whole))
+                    format!("the clock “{}” cannot be read, so it is left out.", excerpt(whole))
                 });
             }
             return;
@@ -83,7 +83,7 @@ impl Entry {
     }
 
     /// Returns the clock's count for the entry's own host.
-    pub(super) fn own(&self) -> Option<u64> {
+    pub(super) fn own_count(&self) -> Option<u64> {
         let clock = self.clock.as_ref()?;
         clock.iter().find(|(host, _)| *host == self.host).map(|(_, count)| *count)
     }
@@ -97,7 +97,7 @@ pub(super) fn is_blank(cell: &str) -> bool {
 }
 
 /// Truncates a text so that it can be quoted in a note or an error message.
-pub(super) fn short(text: &str) -> String {
+pub(super) fn excerpt(text: &str) -> String {
     const CHARS_MAX: usize = 60;
     let mut short: String = text.trim().chars().take(CHARS_MAX).collect();
     if short.len() < text.trim().len() {

@@ -6,17 +6,17 @@
 
 use super::clocks::{self, Edge};
 use super::draft::Draft;
-use super::drawing::Drawing;
-use super::entry::{Entry, is_blank, short};
+use super::entry::{Entry, excerpt, is_blank};
 use super::hosts::Hosts;
 use super::mentions::Key;
 use super::messages;
 use super::notes::{Note, Notes};
-use super::slices::yield_now;
-use super::{order, positions, receivers, times};
-use crate::lesson::many;
+use super::time_slices::yield_now;
+use super::trace_builder::TraceBuilder;
+use super::{list_clocks, order, receivers, times};
+use crate::lesson::pluralize;
 use crate::run::Trace;
-use crate::run::imported::Recorded;
+use crate::run::imported::ImportedRun;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{Span, parse_us};
 use serde::{Deserialize, Serialize};
@@ -28,7 +28,7 @@ const EXECUTIONS_MAX: usize = 1_000;
 
 /// The details of an event that the diagram does not draw.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
-pub struct Told {
+pub struct EventDetails {
     /// The line in the log, from 1, or 0 if there is none.
     pub line: u32,
     /// The timestamp as written.
@@ -45,7 +45,7 @@ pub struct Execution {
     /// The trace. Its first event is a synthetic start.
     pub trace: Rc<Trace>,
     /// The details of each event, indexed by its event number in the trace.
-    pub told: Vec<Told>,
+    pub told: Vec<EventDetails>,
     /// The log's contradictions, and everything that was guessed, dropped or cut.
     pub notes: Vec<Note>,
 }
@@ -59,11 +59,11 @@ impl fmt::Debug for Execution {
 impl Execution {
     pub(super) fn new(
         name: String,
-        recorded: Recorded,
-        told: Vec<Told>,
+        recorded: ImportedRun,
+        details: Vec<EventDetails>,
         notes: Vec<Note>,
     ) -> Execution {
-        Execution { name, trace: Rc::new(recorded.trace()), told, notes }
+        Execution { name, trace: Rc::new(recorded.trace()), told: details, notes }
     }
 }
 
@@ -74,7 +74,7 @@ pub(super) async fn build_all(
 ) -> Result<Vec<Execution>, String> {
     if let Some(extra @ 1..) = drafts.len().checked_sub(EXECUTIONS_MAX) {
         drafts.truncate(EXECUTIONS_MAX);
-        let extra = many(extra as u64, "execution");
+        let extra = pluralize(extra as u64, "execution");
         shared.general(format!("Only the first 1,000 executions are shown. Left out: {extra}."));
     }
     let mut executions = Vec::new();
@@ -103,9 +103,9 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
     let hosts = Hosts::of(&entries)?;
     yield_now().await;
     hosts.report_lookalikes(&entries, &mut notes);
-    positions::name_components(&mut entries, &hosts, &mut notes);
+    list_clocks::name_components(&mut entries, &hosts, &mut notes);
     clocks::count_from_one(&mut entries, &hosts, &mut notes);
-    let mut partial = clocks::read(&entries, &hosts, &mut notes).await;
+    let mut partial = clocks::partial_order(&entries, &hosts, &mut notes).await;
     let times = known.map(|known| fill_gaps(&known, &partial.lanes));
     let has_clocks = entries.iter().any(|entry| entry.clock.is_some());
     if let Some(times) = times.as_ref().filter(|_| !has_clocks) {
@@ -136,11 +136,12 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
     let is_in_order = partial.lanes.iter().all(|lane| lane.is_sorted())
         && partial.edges.iter().all(|edge| edge.from < edge.to);
     let keys = by_number.as_deref().or(times.as_deref()).or(is_in_order.then_some(&by_file));
-    let places = order::order(&entries, &partial.lanes, &mut partial.edges, keys, &mut notes).await;
+    let ordered =
+        order::order(&entries, &partial.lanes, &mut partial.edges, keys, &mut notes).await;
     if let (Some(times), None) = (&times, &numbers) {
         report_skew(&entries, &hosts, &partial.edges, times, &mut notes);
     }
-    let drawing = Drawing {
+    let drawing = TraceBuilder {
         entries: &entries,
         hosts: &hosts,
         times: times.as_deref(),
@@ -148,7 +149,7 @@ async fn build(mut draft: Draft, mut notes: Notes) -> Result<Execution, String> 
         unreceived: &pairs.unreceived,
         files: &notes.files,
     };
-    let (recorded, details) = drawing.draw(&places, numbers.as_deref()).await;
+    let (recorded, details) = drawing.build(&ordered, numbers.as_deref()).await;
     yield_now().await;
     Ok(Execution::new(name, recorded, details, notes.finish()))
 }
@@ -187,7 +188,7 @@ async fn read_times(entries: &[Entry], notes: &mut Notes) -> Option<Vec<Option<i
     for (entry, _) in missing {
         let problem = || match entry.when.as_str() {
             when if is_blank(when) => "this event has no time".to_string(),
-            when => format!("the time “{}” cannot be read", short(when)),
+            when => format!("the time “{}” cannot be read", excerpt(when)),
         };
         let (kind, result) = match (is_blank(&entry.when), is_usable) {
             (true, true) => ("no time", "it stays after the event before it"),
@@ -257,7 +258,8 @@ fn sort_lanes(lanes: &mut [Vec<u32>], times: &[i64], entries: &[Entry], notes: &
 /// Only the worst case is reported for each sender and receiver.
 fn report_skew(entries: &[Entry], hosts: &Hosts, edges: &[Edge], times: &[i64], notes: &mut Notes) {
     let early = |edge: &Edge| times[edge.from as usize].saturating_sub(times[edge.to as usize]);
-    let channel = |edge: &Edge| (hosts.of[edge.from as usize], hosts.of[edge.to as usize]);
+    let channel =
+        |edge: &Edge| (hosts.of_entry[edge.from as usize], hosts.of_entry[edge.to as usize]);
     let mut skewed: Vec<&Edge> = edges.iter().filter(|it| it.is_arrow() && early(it) > 0).collect();
     sort_by_key(&mut skewed, |edge| (channel(edge), -early(edge)));
     skewed.dedup_by_key(|edge| channel(edge));
@@ -268,9 +270,9 @@ fn report_skew(entries: &[Entry], hosts: &Hosts, edges: &[Edge], times: &[i64], 
             format!(
                 "{} received this {} before {} sent it ({}), according to the times. Their clocks \
                  may differ.",
-                short(&to.host),
+                excerpt(&to.host),
                 Span(early(edge).unsigned_abs().div_ceil(1_000)),
-                short(&from.host),
+                excerpt(&from.host),
                 files.line(from.line),
             )
         });

@@ -6,10 +6,10 @@
 
 use super::columns::{Meaning, meanings};
 use super::draft::Draft;
-use super::entry::{Entry, short};
+use super::entry::{Entry, excerpt};
 use super::formats::{Guess, is_level, sample};
 use super::notes::Notes;
-use super::slices::{block_on, checkpoint};
+use super::time_slices::{block_on, checkpoint};
 use super::times::split_leading;
 use super::{EVENTS_MAX, FIELDS_MAX, Log, execution};
 use serde::{Deserialize, Serialize};
@@ -99,12 +99,12 @@ pub(super) fn search(
     };
     let search = Search::new(text, event, typed)?;
     if guess != Guess::ColumnsOrFile && !meanings(&search.names).contains(&Meaning::Host) {
-        return Err(no_group("host"));
+        return Err(missing_group_error("host"));
     }
     Ok(Some(search))
 }
 
-fn no_group(name: &str) -> String {
+fn missing_group_error(name: &str) -> String {
     format!(
         "The expression has no group (?<{name}>…). It needs one for the event, one for the host \
          and, for arrows, one for the clock or the message."
@@ -180,7 +180,7 @@ impl Search {
         let rest = text.splitn(skipped + 1, '\n').last().unwrap_or_default();
         let names = group_names(event);
         if !meanings(&names).contains(&Meaning::Event) {
-            return Err(no_group("event"));
+            return Err(missing_group_error("event"));
         }
         let default = if rest.lines().any(is_banner) { BANNER } else { "" };
         let between = [typed.between.trim(), &own.between].into_iter().find(|it| !it.is_empty());
@@ -196,8 +196,9 @@ impl Search {
 
     /// Returns a search for the first few events of `text`, to show while the user types.
     pub fn preview(text: &str, typed: &Expressions) -> Result<Search, String> {
-        let start = super::lines_of(sample(text).to_string());
-        let search = search(&start, typed, Guess::Columns)?.ok_or_else(|| no_group("event"))?;
+        let start = super::normalize_newlines(sample(text).to_string());
+        let search =
+            search(&start, typed, Guess::Columns)?.ok_or_else(|| missing_group_error("event"))?;
         Ok(Search { most: PREVIEW, ..search })
     }
 
@@ -210,8 +211,8 @@ impl Search {
         })
     }
 
-    pub(super) fn finds_nothing(&self) -> String {
-        format!("The expression finds no event in this text. It was: {}", short(&self.event))
+    pub(super) fn no_match_error(&self) -> String {
+        format!("The expression finds no event in this text. It was: {}", excerpt(&self.event))
     }
 
     pub(super) async fn drafts(
@@ -235,7 +236,7 @@ impl Search {
             drafts.push(draft);
         }
         if drafts.is_empty() {
-            return Err(self.finds_nothing());
+            return Err(self.no_match_error());
         }
         name_executions(&mut drafts);
         Ok(drafts)

@@ -1,18 +1,18 @@
 //! Assigns a number to each host of a log, and looks up hosts by name.
 
 use super::HOSTS_MAX;
-use super::entry::{Entry, short};
+use super::entry::{Entry, excerpt};
 use super::notes::Notes;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
 /// The hosts of a log, numbered in order of first appearance.
 pub(super) struct Hosts {
     /// The index of each host's first entry, sorted by host name.
-    named: Vec<u32>,
+    first_entries: Vec<u32>,
     /// The number of each host, in the same order as `first_entries`.
     numbers: Vec<u32>,
     /// The host number of each entry.
-    pub(super) of: Vec<u32>,
+    pub(super) of_entry: Vec<u32>,
     /// Number of hosts.
     pub(super) count: usize,
 }
@@ -20,11 +20,11 @@ pub(super) struct Hosts {
 impl Hosts {
     pub(super) fn of(entries: &[Entry]) -> Result<Hosts, String> {
         let host = |at: u32| entries[at as usize].host.as_str();
-        let mut places: Vec<u32> = (0..entries.len() as u32).collect();
+        let mut indexes: Vec<u32> = (0..entries.len() as u32).collect();
         // The sort is stable, so each host's first entry comes first.
-        sort_by(&mut places, |a, b| host(*a).cmp(host(*b)));
+        sort_by(&mut indexes, |a, b| host(*a).cmp(host(*b)));
         let mut named: Vec<u32> = Vec::new();
-        for at in &places {
+        for at in &indexes {
             if named.last().is_none_or(|last| host(*last) != host(*at)) {
                 named.push(*at);
             }
@@ -39,20 +39,21 @@ impl Hosts {
         for (number, name) in (0..).zip(order) {
             numbers[name as usize] = number;
         }
-        let mut hosts = Hosts { named, numbers, of: Vec::new(), count };
-        hosts.of = entries.iter().map(|it| hosts.find(entries, &it.host).unwrap_or(0)).collect();
+        let mut hosts = Hosts { first_entries: named, numbers, of_entry: Vec::new(), count };
+        hosts.of_entry =
+            entries.iter().map(|it| hosts.find(entries, &it.host).unwrap_or(0)).collect();
         Ok(hosts)
     }
 
     /// Reports names that differ only in case, spaces or a final period, which may be typos.
     pub(super) fn report_lookalikes(&self, entries: &[Entry], notes: &mut Notes) {
         let key = |entry: &Entry| entry.host.trim_end_matches('.').to_lowercase().replace(' ', "");
-        let firsts = self.named.iter().map(|at| &entries[*at as usize]);
+        let firsts = self.first_entries.iter().map(|at| &entries[*at as usize]);
         let mut keyed: Vec<(String, &Entry)> = firsts.map(|it| (key(it), it)).collect();
         sort_by(&mut keyed, |a, b| (&a.0, a.1.line).cmp(&(&b.0, b.1.line)));
         for pair in keyed.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
             notes.remark("lookalike", pair[1].1.line, || {
-                let (one, other) = (short(&pair[1].1.host), short(&pair[0].1.host));
+                let (one, other) = (excerpt(&pair[1].1.host), excerpt(&pair[0].1.host));
                 format!("“{one}” is spelled almost like “{other}”, but has its own lane.")
             });
         }
@@ -61,14 +62,14 @@ impl Hosts {
     /// Returns the number of the host called `name`.
     pub(super) fn find(&self, entries: &[Entry], name: &str) -> Option<u32> {
         let host = |at: &u32| entries[*at as usize].host.as_str();
-        let at = self.named.binary_search_by(|at| host(at).cmp(name)).ok()?;
+        let at = self.first_entries.binary_search_by(|at| host(at).cmp(name)).ok()?;
         Some(self.numbers[at])
     }
 
     /// Returns the host names, indexed by host number.
     pub(super) fn names<'e>(&self, entries: &'e [Entry]) -> Vec<&'e str> {
         let mut names = vec![""; self.count];
-        for (at, number) in self.named.iter().zip(&self.numbers) {
+        for (at, number) in self.first_entries.iter().zip(&self.numbers) {
             names[*number as usize] = &entries[*at as usize].host;
         }
         names

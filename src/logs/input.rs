@@ -3,10 +3,10 @@
 
 use super::expression::{Expressions, Search};
 use super::formats::{self, Guess, Parsed};
-use super::lanes::Origin;
+use super::host_column::Origin;
 use super::notes::Notes;
 use super::reading::Merger;
-use super::slices::block_on;
+use super::time_slices::block_on;
 use super::{Columns, Log, decode};
 
 /// The result of detecting a text's format.

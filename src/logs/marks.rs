@@ -4,8 +4,8 @@
 
 use super::Execution;
 use super::columns::leaf;
+use super::direction::{is_in, words};
 use super::entry::is_blank;
-use super::words::{is_in, words};
 use crate::lesson::inspect::Tone;
 use crate::run::trace::{Announcement, Record};
 
@@ -53,7 +53,7 @@ impl Mark {
         records.filter(|(_, record)| self.is_on(record)).map(|(at, _)| at).collect()
     }
 
-    pub(super) fn put_on(self, record: &mut Record) {
+    pub(super) fn add_to(self, record: &mut Record) {
         let Some(node) = record.node else { return };
         record.notes.push(Announcement {
             node,

@@ -3,9 +3,9 @@
 //! `messages.rs` pairs the mentions into the diagram's arrows.
 
 use super::columns::{RECEIVERS, SENDERS, leaf};
+use super::direction::{Role, is_in, is_retry, prefix, role, role_of_word, words};
 use super::entry::Entry;
 use super::hosts::Hosts;
-use super::words::{Role, is_in, is_retry, prefix, role, role_of_word, words};
 use crate::sim::sorted::{SortedMap, sort_by};
 use std::borrow::Cow;
 
@@ -51,12 +51,16 @@ impl Mention<'_> {
             let is_peer = is_in(std::mem::replace(&mut previous, *part), "to from by");
             !is_peer && part.trim_matches(|c: char| !c.is_alphanumeric()) != id
         });
-        let is_telling = |word: &&str| {
+        let is_distinctive = |word: &&str| {
             word.starts_with(char::is_alphabetic)
                 && role_of_word(word) == Role::Unknown
                 && !is_in(word, GENERIC)
         };
-        text.flat_map(words).filter(is_telling).take(KIND_WORDS).map(str::to_lowercase).collect()
+        text.flat_map(words)
+            .filter(is_distinctive)
+            .take(KIND_WORDS)
+            .map(str::to_lowercase)
+            .collect()
     }
 
     /// Whether this send and `receipt` describe different kinds of message. They do if both have
@@ -92,7 +96,7 @@ pub(super) fn mention<'e>(
     at: usize,
     key: Key,
 ) -> Option<Mention<'e>> {
-    let (entry, host) = (&entries[at], hosts.of[at]);
+    let (entry, host) = (&entries[at], hosts.of_entry[at]);
     if key == Key::Id && entry.message.is_empty() {
         return None;
     }
@@ -161,7 +165,7 @@ fn named_sender(entries: &[Entry], hosts: &Hosts, text: &str) -> Option<u32> {
 /// Corrects the roles of retries and of local queue operations. The role of such an event depends
 /// on what its host logged earlier about the same message. `group` holds the mentions of one
 /// message, in chronological order.
-pub(super) fn refine(group: &mut [Mention<'_>]) {
+pub(super) fn correct_roles(group: &mut [Mention<'_>]) {
     let is_queued = |it: &Mention<'_>| {
         words(it.text).any(|word| word.get(..6).is_some_and(|it| is_in(it, "enqueu dequeu")))
     };

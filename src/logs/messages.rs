@@ -6,14 +6,14 @@
 //! fits several sends gets an arrow only if the order of the events leaves a single choice.
 
 use super::clocks::{Edge, EdgeKind};
-use super::entry::{Entry, short};
+use super::direction::Role;
+use super::entry::{Entry, excerpt};
 use super::hosts::Hosts;
-use super::mentions::{Key, Mention, mention, refine};
+use super::mentions::{Key, Mention, correct_roles, mention};
 use super::notes::Notes;
 use super::receivers::TO_ITSELF;
-use super::slices::{checkpoint, yield_now};
-use super::words::Role;
-use crate::lesson::many;
+use super::time_slices::{checkpoint, yield_now};
+use crate::lesson::pluralize;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
 /// Maximum number of sends with the same key that are compared with each receipt. If there are
@@ -35,7 +35,7 @@ pub(super) struct Pairs {
     mismatched: Vec<u32>,
     /// Events that have the same ID and text as an event at another host, with no word that says
     /// which of the two is the send.
-    alike: Vec<u32>,
+    identical: Vec<u32>,
     /// Receipts of messages from a host to itself.
     local: Vec<u32>,
     /// Whether the ID or content that is currently being paired occurs in several sends.
@@ -71,7 +71,7 @@ pub(super) async fn pair(
     sort_by(&mut mentions, |a, b| a.key.cmp(&b.key));
     for (at, group) in mentions.chunk_by_mut(|a, b| a.key == b.key).enumerate() {
         checkpoint(at).await;
-        refine(group);
+        correct_roles(group);
     }
     mentions.retain(|it| it.role != Role::Neither);
     for (at, group) in mentions.chunk_by(|a, b| a.key == b.key).enumerate() {
@@ -85,7 +85,7 @@ pub(super) async fn pair(
         notes.general(format!(
             "The log has no message IDs, so sends and receipts are paired by their sender, \
              receiver and content ({}).",
-            many(pairs.edges.len() as u64, "arrow")
+            pluralize(pairs.edges.len() as u64, "arrow")
         ));
     }
     pairs.report(entries, notes);
@@ -95,10 +95,10 @@ pub(super) async fn pair(
 impl Pairs {
     /// Adds an arrow from `send` to `receipt`, unless their texts suggest that they are not the two
     /// ends of one message. Returns whether it was added.
-    fn arrow(&mut self, send: &Mention<'_>, receipt: &Mention<'_>) -> bool {
+    fn add_arrow(&mut self, send: &Mention<'_>, receipt: &Mention<'_>) -> bool {
         let is_undirected = send.role == Role::Unknown || receipt.role == Role::Unknown;
         if is_undirected && send.role == receipt.role && send.text == receipt.text {
-            self.alike.push(receipt.entry);
+            self.identical.push(receipt.entry);
             return false;
         }
         if !is_undirected && (self.is_reused || receipt.is_ack()) && send.differs_from(receipt) {
@@ -161,7 +161,7 @@ impl Pairs {
         };
         sort_by_key(&mut receipts, |it| it.host);
         receipts.dedup_by_key(|it| it.host);
-        receipts.into_iter().for_each(|receipt| _ = self.arrow(send, receipt));
+        receipts.into_iter().for_each(|receipt| _ = self.add_arrow(send, receipt));
     }
 
     /// Pairs the explicit sends and receipts in `events`, which share one key. The events normally
@@ -173,10 +173,10 @@ impl Pairs {
         if sends.is_empty() {
             return self.unsent.extend(receipts.iter().map(|it| it.entry));
         }
-        let is_forced = |receipt: &&Mention<'_>| {
+        let is_unambiguous = |receipt: &&Mention<'_>| {
             sends.len() <= SENDS_MAX && sends.iter().filter(|it| it.can_reach(receipt)).count() <= 1
         };
-        if !receipts.iter().all(is_forced) {
+        if !receipts.iter().all(is_unambiguous) {
             return self.add_in_order(events);
         }
         // Each receipt fits at most one send. Pairing therefore does not depend on the order of the
@@ -184,7 +184,7 @@ impl Pairs {
         let mut is_received = vec![false; sends.len()];
         for receipt in receipts {
             if let Some(at) = sends.iter().position(|it| it.can_reach(receipt)) {
-                self.arrow(sends[at], receipt);
+                self.add_arrow(sends[at], receipt);
                 is_received[at] = true;
             } else if let Some(at) = sends.iter().position(|it| it.host == receipt.host) {
                 is_received[at] = true;
@@ -217,7 +217,7 @@ impl Pairs {
                         if send.can_reach(event) && !hosts.contains(&event.host) =>
                     {
                         hosts.push(event.host);
-                        self.by_order += usize::from(self.arrow(send, event));
+                        self.by_order += usize::from(self.add_arrow(send, event));
                         continue;
                     }
                     // This receipt has no send, because of a duplicate or clock skew. Continuing
@@ -237,7 +237,7 @@ impl Pairs {
             last = (sends.len() == 1).then(|| (sends[0], vec![event.host]));
             for (send, receipt) in sends.drain(..).zip(receipts.drain(..)) {
                 if is_one_channel && send.can_reach(receipt) {
-                    self.by_order += usize::from(self.arrow(send, receipt));
+                    self.by_order += usize::from(self.add_arrow(send, receipt));
                 } else {
                     self.ambiguous.push(receipt.entry);
                 }
@@ -254,21 +254,21 @@ impl Pairs {
             notes.general(format!(
                 "Where no word such as “sends” or “receives” gives the direction, the earlier \
                  event is taken as the send. That is a guess for {}.",
-                many(self.undirected as u64, "arrow")
+                pluralize(self.undirected as u64, "arrow")
             ));
         }
         if self.by_order > 0 {
             notes.general(format!(
                 "Some messages have the same ID or content, so they are paired in order. That is a \
                  guess for {}.",
-                many(self.by_order as u64, "arrow")
+                pluralize(self.by_order as u64, "arrow")
             ));
         }
         for (events, problem) in [
             (&mut self.ambiguous, "could come from more than one event, so it has no arrow"),
             (&mut self.mismatched, "is named differently where it is sent, so it has no arrow"),
             (
-                &mut self.alike,
+                &mut self.identical,
                 "has the same text at another host and no direction, so it has no arrow",
             ),
             (&mut self.local, TO_ITSELF),
@@ -279,7 +279,7 @@ impl Pairs {
             for entry in events.iter().map(|at| &entries[*at as usize]) {
                 notes.remark(problem, entry.line, || match entry.message.as_str() {
                     "" => format!("this message {problem}."),
-                    id => format!("message “{}” {problem}.", short(id)),
+                    id => format!("message “{}” {problem}.", excerpt(id)),
                 });
             }
         }
@@ -299,7 +299,8 @@ pub(super) fn hops(
         (0..entries.len() as u32).filter(|at| !key(*at).0.is_empty()).collect();
     sort_by(&mut named, |a, b| key(*a).cmp(&key(*b)));
     let is_hop = |two: &&[u32]| {
-        key(two[0]).0 == key(two[1]).0 && hosts.of[two[0] as usize] != hosts.of[two[1] as usize]
+        key(two[0]).0 == key(two[1]).0
+            && hosts.of_entry[two[0] as usize] != hosts.of_entry[two[1] as usize]
     };
     let edge = |two: &[u32]| Edge { from: two[0], to: two[1], kind: EdgeKind::Message };
     let edges: Vec<Edge> = named.windows(2).filter(is_hop).map(edge).collect();
@@ -307,7 +308,7 @@ pub(super) fn hops(
         notes.general(format!(
             "Arrows follow each request from host to host, in the order of its events. That is a \
              guess for {}: parallel calls are drawn one after the other.",
-            many(edges.len() as u64, "arrow")
+            pluralize(edges.len() as u64, "arrow")
         ));
     }
     edges

@@ -11,7 +11,7 @@
 //! 4. The draft's times are converted, its message arrows are derived, and its events are ordered.
 //!    The result is a `Trace`.
 //!
-//! [`Reading`] runs these steps a little at a time, so that the page stays responsive. A misread
+//! [`LogReader`] runs these steps a little at a time, so that the page stays responsive. A misread
 //! log could mislead the user with a wrong message arrow or a wrong event order. So every step
 //! reports what it guesses, drops or truncates, as a [`Note`].
 
@@ -20,41 +20,44 @@ mod columns;
 pub mod compare;
 mod decode;
 mod draft;
-mod drawing;
+mod trace_builder;
 mod entry;
 mod execution;
 mod expression;
 mod formats;
 mod hosts;
 mod input;
-mod lanes;
+mod host_column;
 mod marks;
 mod mentions;
 mod messages;
 mod notes;
 mod order;
-mod positions;
+mod list_clocks;
 mod reading;
 mod receivers;
 #[cfg(not(target_arch = "wasm32"))]
 mod regex;
 pub mod search;
-mod slices;
+mod time_slices;
 mod table;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod times;
-mod words;
-pub mod write;
+mod direction;
+pub mod export;
 
 pub use columns::{Columns, Meaning};
 pub use entry::Entry;
-pub use execution::{Execution, Told};
+pub use execution::{EventDetails, Execution};
 pub use expression::{Answer, Expressions, Found, Match, Part, Search, suggest_expression};
 pub use input::{Input, guessed};
 pub use marks::Mark;
 pub use notes::Note;
-pub use reading::{Progress, Reading, Source};
+pub use reading::{LogReader, Progress, Source};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::logs::*;
 
 /// Maximum size of a log, in bytes.
 pub const BYTES_MAX: u64 = 20 * 1024 * 1024;
@@ -79,11 +82,11 @@ pub struct Log {
 
 /// Decodes a file in any supported encoding, and converts all line endings to `\n`.
 pub fn text_of(bytes: &[u8]) -> String {
-    lines_of(crate::encoding::text_of(bytes))
+    normalize_newlines(crate::encoding::text_of(bytes))
 }
 
 /// Converts all line endings to `\n`.
-pub fn lines_of(text: String) -> String {
+pub fn normalize_newlines(text: String) -> String {
     if !text.contains('\r') {
         return text;
     }
@@ -97,7 +100,7 @@ pub fn lines_of(text: String) -> String {
 }
 
 /// Returns the message for a file that is too large to read, or `None` if it is small enough.
-pub fn refusal(name: &str, bytes: u64) -> Option<String> {
+pub fn size_error(name: &str, bytes: u64) -> Option<String> {
     let size = |bytes: u64| bytes.div_ceil(1024 * 1024);
     (bytes > BYTES_MAX).then(|| {
         format!(

@@ -2,7 +2,7 @@
 //! log, or something that the parser guessed, dropped or truncated.
 
 use super::Execution;
-use crate::lesson::many;
+use crate::lesson::pluralize;
 use std::rc::Rc;
 
 /// Maximum number of contradictions to list. The rest are only counted.
@@ -155,7 +155,7 @@ impl Notes {
         };
         let mut contradictions = self.contradictions;
         if self.unlisted > 0 {
-            let more = many(self.unlisted as u64, "more contradiction");
+            let more = pluralize(self.unlisted as u64, "more contradiction");
             contradictions.push((0, format!("Not listed: {more}.")));
         }
         let contradiction = |it| Note { is_wrong: true, ..remark(it) };

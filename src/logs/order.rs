@@ -7,7 +7,7 @@
 use super::clocks::Edge;
 use super::entry::Entry;
 use super::notes::Notes;
-use super::slices::yield_now;
+use super::time_slices::yield_now;
 use crate::sim::sorted::sort_by_key;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -29,7 +29,7 @@ pub(super) async fn order(
     loop {
         yield_now().await;
         sorter.run(edges);
-        let Some(stuck) = sorter.stuck(lanes) else { break };
+        let Some(stuck) = sorter.blocked_entry(lanes) else { break };
         for at in sorter.incoming(edges, stuck) {
             let from = edges[at].from;
             if sorter.is_done[from as usize] || sorter.dropped[at] {
@@ -59,12 +59,12 @@ struct Sorter<'k> {
     /// Length of the longest path to each entry.
     depth: Vec<i64>,
     /// For each entry, the number of its predecessors that have not been emitted yet.
-    blockers: Vec<u32>,
+    in_degree: Vec<u32>,
     /// For each entry, the next entry at the same host.
     next: Vec<Option<u32>>,
     /// The indexes of all edges, sorted by the entry at which they start.
-    out: Vec<u32>,
-    open: BinaryHeap<Reverse<(i64, u32)>>,
+    outgoing: Vec<u32>,
+    ready: BinaryHeap<Reverse<(i64, u32)>>,
     dropped: Vec<bool>,
     is_done: Vec<bool>,
     done: Vec<u32>,
@@ -85,10 +85,10 @@ impl<'k> Sorter<'k> {
         let mut sorter = Sorter {
             keys,
             depth: vec![0; count],
-            blockers: vec![0; count],
+            in_degree: vec![0; count],
             next: vec![None; count],
-            out,
-            open: BinaryHeap::new(),
+            outgoing: out,
+            ready: BinaryHeap::new(),
             dropped: vec![false; edges.len()],
             is_done: vec![false; count],
             done: Vec::with_capacity(count),
@@ -96,14 +96,14 @@ impl<'k> Sorter<'k> {
         };
         for pair in lanes.iter().flat_map(|lane| lane.windows(2)) {
             sorter.next[pair[0] as usize] = Some(pair[1]);
-            sorter.blockers[pair[1] as usize] += 1;
+            sorter.in_degree[pair[1] as usize] += 1;
         }
         for edge in edges {
-            sorter.blockers[edge.to as usize] += 1;
+            sorter.in_degree[edge.to as usize] += 1;
         }
-        let free = (0..count as u32).filter(|at| sorter.blockers[*at as usize] == 0);
+        let free = (0..count as u32).filter(|at| sorter.in_degree[*at as usize] == 0);
         let free: Vec<u32> = free.collect();
-        free.into_iter().for_each(|at| sorter.open(at));
+        free.into_iter().for_each(|at| sorter.mark_ready(at));
         sorter
     }
 
@@ -111,21 +111,21 @@ impl<'k> Sorter<'k> {
         self.keys.map_or(self.depth[at as usize], |keys| keys[at as usize])
     }
 
-    fn open(&mut self, at: u32) {
-        self.open.push(Reverse((self.key(at), at)));
+    fn mark_ready(&mut self, at: u32) {
+        self.ready.push(Reverse((self.key(at), at)));
     }
 
     /// Emits entries whose predecessors have all been emitted, until there are no more such
     /// entries.
     fn run(&mut self, edges: &[Edge]) {
-        while let Some(Reverse((_, at))) = self.open.pop() {
+        while let Some(Reverse((_, at))) = self.ready.pop() {
             self.is_done[at as usize] = true;
             self.done.push(at);
-            let from = |place: &u32| edges[*place as usize].from;
-            let first = self.out.partition_point(|place| from(place) < at);
-            let last = self.out.partition_point(|place| from(place) <= at);
-            for place in first..last {
-                let edge = self.out[place] as usize;
+            let from = |index: &u32| edges[*index as usize].from;
+            let first = self.outgoing.partition_point(|index| from(index) < at);
+            let last = self.outgoing.partition_point(|index| from(index) <= at);
+            for index in first..last {
+                let edge = self.outgoing[index] as usize;
                 if !self.dropped[edge] {
                     self.release(edges[edge].to, at);
                 }
@@ -139,16 +139,16 @@ impl<'k> Sorter<'k> {
     fn release(&mut self, at: u32, after: u32) {
         let depth = self.depth[after as usize] + 1;
         self.depth[at as usize] = self.depth[at as usize].max(depth);
-        self.blockers[at as usize] -= 1;
-        if self.blockers[at as usize] == 0 {
-            self.open(at);
+        self.in_degree[at as usize] -= 1;
+        if self.in_degree[at as usize] == 0 {
+            self.mark_ready(at);
         }
     }
 
     /// Returns the entry at which to break a cycle, or `None` if all entries have been emitted. The
     /// candidates are the first remaining entries of the lanes, and the one with the lowest key is
     /// chosen.
-    fn stuck(&mut self, lanes: &[Vec<u32>]) -> Option<u32> {
+    fn blocked_entry(&mut self, lanes: &[Vec<u32>]) -> Option<u32> {
         if self.done.len() == self.is_done.len() {
             return None;
         }
@@ -168,9 +168,9 @@ impl<'k> Sorter<'k> {
 
     fn drop_edge(&mut self, edge: usize, to: u32) {
         self.dropped[edge] = true;
-        self.blockers[to as usize] -= 1;
-        if self.blockers[to as usize] == 0 {
-            self.open(to);
+        self.in_degree[to as usize] -= 1;
+        if self.in_degree[to as usize] == 0 {
+            self.mark_ready(to);
         }
     }
 }

@@ -5,11 +5,11 @@ use super::draft::Draft;
 use super::execution;
 use super::expression::{Expressions, Found, Search};
 use super::formats::{self, Guess, Parsed, spans};
-use super::lanes::{self, HOST_IS_FILE, Origin};
+use super::host_column::{self, HOST_IS_FILE, Origin};
 use super::notes::{FILE, Files, Notes};
-use super::slices::{block_on, yield_now};
 use super::table::Table;
-use super::{Log, decode, refusal};
+use super::time_slices::{block_on, yield_now};
+use super::{Log, decode, size_error};
 use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -40,12 +40,12 @@ impl Source {
     }
 }
 
-/// The state of a [`Reading`] after a step.
+/// The state of a [`LogReader`] after a step.
 #[derive(Debug)]
 pub enum Progress {
     /// More work remains.
     Pending,
-    /// The caller must run this search and pass the result to [`Reading::answer`].
+    /// The caller must run this search and pass the result to [`LogReader::answer`].
     Search(Rc<Search>),
     /// The log, or a message for the user. The reading must not be advanced again.
     Done(Result<Log, String>),
@@ -59,18 +59,18 @@ struct Mailbox {
 }
 
 /// A log that is being read. Several files are merged into one execution if they fit together.
-pub struct Reading {
+pub struct LogReader {
     work: Pin<Box<dyn Future<Output = Result<Log, String>>>>,
     mailbox: Rc<RefCell<Mailbox>>,
 }
 
-impl Reading {
+impl LogReader {
     /// Prepares to read `sources`. `typed` holds the regular expressions that the user entered, if
     /// any. If `columns` is `None`, the meanings of the columns are inferred.
-    pub fn new(sources: Vec<Source>, typed: Expressions, columns: Option<Columns>) -> Reading {
+    pub fn new(sources: Vec<Source>, typed: Expressions, columns: Option<Columns>) -> LogReader {
         let mailbox = Rc::new(RefCell::default());
         let work = read(sources, typed, columns, mailbox.clone());
-        Reading { work: Box::pin(work), mailbox }
+        LogReader { work: Box::pin(work), mailbox }
     }
 
     /// Does one step, and more while `has_time` returns true.
@@ -89,7 +89,7 @@ impl Reading {
         }
     }
 
-    /// Provides the result of the search that [`Reading::advance`] requested.
+    /// Provides the result of the search that [`LogReader::advance`] requested.
     pub fn answer(&mut self, found: Result<Found, String>) {
         self.mailbox.borrow_mut().answer = Some(found);
     }
@@ -115,7 +115,7 @@ async fn read(
 ) -> Result<Log, String> {
     let is_alone = sources.len() == 1;
     let name = if is_alone { sources[0].name() } else { "The selection" };
-    if let Some(why) = refusal(name, sources.iter().map(|it| it.bytes.len() as u64).sum()) {
+    if let Some(why) = size_error(name, sources.iter().map(|it| it.bytes.len() as u64).sum()) {
         return Err(why);
     }
     let guess = if is_alone { Guess::Columns } else { Guess::ColumnsOrFile };
@@ -130,7 +130,7 @@ async fn read(
             match formats::parse(&text, &typed, guess, &mut notes).await? {
                 Parsed::Search(search) => {
                     let search = Rc::new(search);
-                    let found = ask(&mailbox, search.clone()).await?;
+                    let found = request_search(&mailbox, search.clone()).await?;
                     search.drafts(found, &mut notes).await.map(Parsed::Drafts)
                 }
                 parsed => Ok(parsed),
@@ -169,7 +169,7 @@ async fn read(
     merger.finish(columns).await
 }
 
-async fn ask(mailbox: &RefCell<Mailbox>, search: Rc<Search>) -> Result<Found, String> {
+async fn request_search(mailbox: &RefCell<Mailbox>, search: Rc<Search>) -> Result<Found, String> {
     mailbox.borrow_mut().search = Some(search);
     loop {
         yield_now().await;
@@ -208,7 +208,7 @@ impl Merger {
                 let has_lane = !table.has_header || matches!(origin, Origin::OneOfSeveral(_));
                 let lane = origin.lane().filter(|_| has_lane);
                 self.lanes.starts.extend(lane.map(|lane| (offset, lane.to_string())));
-                lanes::settle(&mut table, origin, &mut self.notes);
+                host_column::choose(&mut table, origin, &mut self.notes);
                 let named = table.names.iter().cloned().zip(meanings(&table.names));
                 let is_key = |it: &Meaning| match it {
                     Meaning::Host => table.host.is_none(),
@@ -256,7 +256,7 @@ impl Merger {
                 _ => Columns::infer(&table, &mut self.notes).await,
             };
             if [Meaning::Host, Meaning::Event].iter().any(|it| columns.place(*it).is_none()) {
-                return Err(formats::no_host(table.names.iter().map(String::as_str)));
+                return Err(formats::missing_columns_error(table.names.iter().map(String::as_str)));
             }
             self.parts.push(table.into_draft(&columns, &self.lanes).await);
             shown = is_alone.then_some(columns);

@@ -5,10 +5,10 @@
 use super::EVENTS_MAX;
 use super::clocks::{Edge, EdgeKind};
 use super::columns::{Meaning, leaf, rank};
+use super::direction::{is_in, prefix, words};
 use super::draft::Draft;
-use super::entry::{Entry, short};
-use super::slices::checkpoint;
-use super::words::{is_in, prefix, words};
+use super::entry::{Entry, excerpt};
+use super::time_slices::checkpoint;
 use crate::sim::sorted::SortedSet;
 
 /// The prefix that `add_message` puts before the text of a send event.
@@ -65,7 +65,7 @@ pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[St
     }
     if to.contains([',', ';', '|']) && !is_sender(to) {
         draft.notes.remark("receivers", row.line, || {
-            format!("“{}” is read as a list of receivers.", short(to))
+            format!("“{}” is read as a list of receivers.", excerpt(to))
         });
     }
     arrives

@@ -2,8 +2,11 @@
 
 use super::Execution;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::logs_search::*;
+
 /// Returns the events that contain `text` in their text, host, time or any field, ignoring case.
-pub fn found(execution: &Execution, text: &str) -> Vec<u32> {
+pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {
     let wanted = text.trim().to_lowercase();
     if wanted.is_empty() {
         return Vec::new();
@@ -11,11 +14,11 @@ pub fn found(execution: &Execution, text: &str) -> Vec<u32> {
     let trace = &execution.trace;
     let contains = |text: &str| text.to_lowercase().contains(&wanted);
     let fits = |at: &u32| {
-        let (record, told) = (trace.record(*at), &execution.told[*at as usize]);
+        let (record, details) = (trace.record(*at), &execution.told[*at as usize]);
         contains(&record.text)
             || record.node.is_some_and(|node| contains(trace.name(node)))
-            || contains(&told.when)
-            || told.fields.iter().any(|(_, value)| contains(value))
+            || contains(&details.when)
+            || details.fields.iter().any(|(_, value)| contains(value))
             || record.notes.iter().any(|note| contains(&note.text))
     };
     (1..=trace.last()).filter(fits).collect()

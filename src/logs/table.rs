@@ -1,13 +1,13 @@
 //! Defines `Table`, the intermediate form that most log formats are parsed into: rows of cells in
 //! named columns. This module also converts the rows to log entries.
 
-use super::columns::{Columns, MESSAGE, Meaning, leaf};
+use super::columns::{AMBIGUOUS_NAMES, Columns, Meaning, leaf};
+use super::direction::{Role, role};
 use super::draft::Draft;
-use super::entry::{Entry, is_blank, short};
+use super::entry::{Entry, excerpt, is_blank};
 use super::notes::{Files, Notes};
 use super::receivers::add_message;
-use super::slices::checkpoint;
-use super::words::{Role, role};
+use super::time_slices::checkpoint;
 use super::{EVENTS_MAX, FIELDS_MAX};
 use crate::sim::sorted::{SortedMap, sort_by};
 
@@ -171,7 +171,7 @@ pub(super) fn too_many_fields(line: u32, notes: &mut Notes) {
 }
 
 fn short_host(name: &str) -> String {
-    if name.len() > 1_000 { short(name) } else { name.to_string() }
+    if name.len() > 1_000 { excerpt(name) } else { name.to_string() }
 }
 
 fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Option<Entry> {
@@ -191,7 +191,8 @@ fn entry(row: &Row, columns: &Columns, lanes: &Files, notes: &mut Notes) -> Opti
     if entry.text.is_empty() {
         // The event column is empty in this row. It may come from another logger, which calls its
         // text "message" or "msg".
-        let other = entry.fields.iter().find(|(name, _)| MESSAGE.contains(&leaf(name).as_str()));
+        let other =
+            entry.fields.iter().find(|(name, _)| AMBIGUOUS_NAMES.contains(&leaf(name).as_str()));
         entry.text = other.map(|(_, text)| text.clone()).unwrap_or_default();
     }
     Some(entry)

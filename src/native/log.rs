@@ -3,10 +3,10 @@
 
 use super::cli::Cli;
 use super::print::DRAWING_CSS;
-use crate::export::mermaid::{caution, mermaid};
-use crate::lesson::many;
+use crate::export::mermaid::{mermaid, size_warning};
+use crate::lesson::pluralize;
 use crate::link::Link;
-use crate::logs::{BYTES_MAX, Execution, Expressions, Log, Meaning, Reading, Source, write};
+use crate::logs::{BYTES_MAX, Execution, Expressions, Log, LogReader, Meaning, Source, export};
 use crate::view::{Axis, Sheet, SpacetimeOptions, spacetime, svg};
 use std::fmt::Write as _;
 use std::fs::File;
@@ -25,9 +25,9 @@ pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
         event: cli.expression.clone().unwrap_or_default(),
         between: cli.separator.clone().unwrap_or_default(),
     };
-    let log = Reading::new(sources, typed, None).finish()?;
+    let log = LogReader::new(sources, typed, None).finish()?;
     let number = cli.execution.map_or(1, usize::from);
-    let count = many(log.executions.len() as u64, "execution");
+    let count = pluralize(log.executions.len() as u64, "execution");
     let execution = (log.executions.get(number - 1))
         .ok_or_else(|| format!("there is no execution {number}; the log has {count}"))?;
     if log.executions.len() > 1 {
@@ -37,14 +37,14 @@ pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     }
     report(&log, execution);
     let text = if cli.json {
-        write::json(execution)? + "\n"
+        export::json(execution)? + "\n"
     } else if cli.shiviz {
-        write::shiviz(execution)?
+        export::shiviz(execution)?
     } else if cli.svg {
         diagram(execution)
     } else if cli.mermaid {
         let text = mermaid(&Link::of(execution.trace.pattern), &execution.trace);
-        caution(&text).inspect(|caution| warn(caution));
+        size_warning(&text).inspect(|warning| warn(warning));
         text
     } else {
         listing(execution)
@@ -111,8 +111,10 @@ fn listing(execution: &Execution) -> String {
             senders[event as usize].push(message.sent_by);
         }
     }
-    let (hosts, events) = (many(trace.cast.len() as u64, "host"), many(trace.last(), "event"));
-    let mut text = format!("{hosts}, {events}, {}\n", many(trace.letters.len() as u64, "arrow"));
+    let (hosts, events) =
+        (pluralize(trace.cast.len() as u64, "host"), pluralize(trace.last(), "event"));
+    let mut text =
+        format!("{hosts}, {events}, {}\n", pluralize(trace.letters.len() as u64, "arrow"));
     for (at, record) in trace.records.iter().enumerate().skip(1) {
         let host = record.node.map_or("all", |node| trace.name(node));
         let when = &execution.told[at].when;

@@ -5,7 +5,7 @@ mod cli;
 mod grade;
 mod log;
 mod print;
-mod prove;
+mod model_check;
 mod serve;
 mod site;
 mod threads;
@@ -66,9 +66,10 @@ fn run(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     }
     let format = output_format(cli)?;
     let catalog = catalog();
-    if cli.links.is_empty() && cli.check.as_deref() == Some(prove::ALL) {
+    if cli.links.is_empty() && cli.check.as_deref() == Some(model_check::ALL) {
         let lessons: Vec<&dyn AnyLesson> = catalog.iter().collect();
-        return prove::prove_all(&lessons, cli.threads(), out).map_err(|e| e.to_string());
+        return model_check::run_all_checks(&lessons, cli.threads(), out)
+            .map_err(|e| e.to_string());
     }
     let link = catalog.meant(only_link(&cli.links)?);
     print(find_lesson(&catalog, &link.pattern)?, &link, format, out).map_err(|e| e.to_string())

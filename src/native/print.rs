@@ -1,10 +1,10 @@
 //! Simulates the run that a link describes, and prints it in the output format that the
 //! command-line flags select.
 
-use super::{prove, threads};
+use super::{model_check, threads};
 use crate::draw::Room;
-use crate::export::document::{Document, SeedLine, lecture};
-use crate::export::mermaid::{caution, mermaid};
+use crate::export::json::{Document, SeedLine, transcript};
+use crate::export::mermaid::{mermaid, size_warning};
 use crate::export::shiviz::shiviz;
 use crate::lesson::AnyLesson;
 use crate::link::Link;
@@ -12,8 +12,8 @@ use crate::patterns::catalog;
 use crate::run::Trace;
 use crate::session::survey::Survey;
 use crate::session::variants::Variants;
-use crate::session::{Session, exactly};
-use crate::view::{Sheet, SpacetimeOptions, keepsake, svg};
+use crate::session::{self, Session};
+use crate::view::{Sheet, SpacetimeOptions, diagram_with_charts, svg};
 use std::io::{self, Write};
 use std::num::NonZeroUsize;
 use std::ops::Range;
@@ -44,13 +44,13 @@ pub(super) enum OutputFormat {
 pub(super) fn print(
     lesson: &dyn AnyLesson,
     link: &Link,
-    form: OutputFormat,
+    output_format: OutputFormat,
     out: &mut impl Write,
 ) -> io::Result<()> {
-    match form {
+    match output_format {
         OutputFormat::Text => {
             let trace = lesson.run(link);
-            write!(out, "{}", lecture(&canonical_link(lesson, link, &trace), &trace))
+            write!(out, "{}", transcript(&canonical_link(lesson, link, &trace), &trace))
         }
         OutputFormat::Algorithm => {
             let params = lesson.params();
@@ -74,8 +74,8 @@ pub(super) fn print(
         OutputFormat::Mermaid => {
             let trace = lesson.run(link);
             let text = mermaid(&canonical_link(lesson, link, &trace), &trace);
-            if let Some(caution) = caution(&text) {
-                eprintln!("patternscope: {caution}");
+            if let Some(warning) = size_warning(&text) {
+                eprintln!("patternscope: {warning}");
             }
             write!(out, "{text}")
         }
@@ -110,7 +110,7 @@ pub(super) fn print(
             threads::measure(lesson, &mut survey);
             write!(out, "{}", survey.table(sweep))
         }
-        OutputFormat::Check(name, threads) => prove::prove(lesson, &name, threads, out),
+        OutputFormat::Check(name, threads) => model_check::run_check(lesson, &name, threads, out),
         OutputFormat::Seeds(seeds) => {
             let trace = lesson.run(link);
             for complaint in &trace.complaints {
@@ -135,7 +135,7 @@ pub(super) fn print(
 fn canonical_link(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Link {
     let params = lesson.params();
     let commands = lesson.commands(&params.resolve(&link.params).0);
-    exactly(&params, &commands, trace, link.clone())
+    session::canonical_link(&params, &commands, trace, link.clone())
 }
 
 fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String {
@@ -159,5 +159,9 @@ fn diagram_svg(link: &Link, trace: &Trace) -> String {
     let cursor = link.at.as_deref().and_then(|at| at.parse().ok()).unwrap_or(u32::MAX);
     let clocks = link.clocks.as_deref() == Some("1");
     let options = SpacetimeOptions { width: 1200.0, clocks, ..SpacetimeOptions::default() };
-    svg(&keepsake(trace, cursor.min(trace.last()), &options), Sheet::Diagram, DRAWING_CSS)
+    svg(
+        &diagram_with_charts(trace, cursor.min(trace.last()), &options),
+        Sheet::Diagram,
+        DRAWING_CSS,
+    )
 }

@@ -16,9 +16,11 @@ mod metadata;
 #[cfg(test)]
 mod tests;
 
-use crate::guide::closing::{asked, more, onward, story, when};
-use crate::guide::home::{LIVE, Standing, entries, home, live_scene};
-use crate::guide::write::{LAB, Place};
+use crate::guide::closing::{
+    interview_questions, misconceptions_and_figures, next_pattern_link, story_url, when_to_use,
+};
+use crate::guide::home::{LIVE, StoryProgress, entries, home, live_scene};
+use crate::guide::write::{LAB, UrlContext};
 use crate::guide::{self, Page, pictures, recap};
 use crate::lesson::{About, Catalog};
 use crate::patterns::catalog;
@@ -67,7 +69,7 @@ pub fn write(folder: &Path, url: Option<&str>) -> Result<(), String> {
         picture.map(Markup::into_string).unwrap_or_default()
     };
     let documents = documents(&catalog);
-    let home = html! { (home(&catalog, |_| Standing::New, drawn)) (links(&documents)) };
+    let home = html! { (home(&catalog, |_| StoryProgress::New, drawn)) (links(&documents)) };
     let before = with_open_graph(&first_paint::without_index(before), site.as_ref());
     let before =
         before.replacen("<title>", &(first_paint::write(folder, &catalog)? + "<title>"), 1);
@@ -90,7 +92,7 @@ fn documents(catalog: &Catalog) -> Vec<Document> {
     let patterns = entries().into_iter().filter_map(|entry| {
         let about = catalog.get(entry.pattern)?.about();
         Some(Document {
-            file: Place::Document.pattern(entry.pattern),
+            file: UrlContext::Document.pattern(entry.pattern),
             title: format!("{}, step by step", about.title),
             description: about.idea,
             preview: format!("preview-{}.png", entry.pattern),
@@ -98,11 +100,11 @@ fn documents(catalog: &Catalog) -> Vec<Document> {
         })
     });
     let pages = Page::all().into_iter().map(|page| Document {
-        file: Place::Document.page(page.name()),
+        file: UrlContext::Document.page(page.name()),
         title: page.title().to_string(),
         description: page.description(),
         preview: PREVIEW.to_string(),
-        body: guide::pages::page(page, catalog, Place::Document),
+        body: guide::pages::page(page, catalog, UrlContext::Document),
     });
     patterns.chain(pages).collect()
 }
@@ -150,12 +152,12 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
         article.guide data-page=(about.name) {
             h1 { (about.title) }
             p.lead { (about.idea) }
-            p { a.button.primary href=(story(about.name, Place::Document)) { "Play the story" } }
-            div.seen-parts { (recap::cards(catalog, about.name, Place::Document)) }
-            (asked(about.name, Place::Document))
-            (when(catalog, about.name, Place::Document))
-            (more(about.name, Place::Document))
-            (onward(catalog, about.name, Place::Document))
+            p { a.button.primary href=(story_url(about.name, UrlContext::Document)) { "Play the story" } }
+            div.seen-parts { (recap::cards(catalog, about.name, UrlContext::Document)) }
+            (interview_questions(about.name, UrlContext::Document))
+            (when_to_use(catalog, about.name, UrlContext::Document))
+            (misconceptions_and_figures(about.name, UrlContext::Document))
+            (next_pattern_link(catalog, about.name, UrlContext::Document))
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Applies a function to many items in parallel on all cores, and delivers the results in order.
 
 use crate::lesson::{AnyLesson, SortedMap};
-use crate::session::survey::{Parcel, Survey, Tally};
+use crate::session::survey::{Batch, Survey, Tally};
 use std::io;
 use std::num::NonZero;
 use std::sync::{Mutex, mpsc};
@@ -18,12 +18,12 @@ pub fn in_order<Item: Send, Done: Send>(
     work: impl Fn(Item) -> Done + Sync,
     emit: impl FnMut(Done) -> io::Result<()>,
 ) -> io::Result<()> {
-    by_number(items.enumerate(), cores(), work, emit)
+    in_given_order(items.enumerate(), cores(), work, emit)
 }
 
 /// Like `in_order`, but on this many `threads`. Each item comes with its position in the output, so
 /// items can be started in a different order. The positions must count from 0, without gaps.
-pub fn by_number<Item: Send, Done: Send>(
+pub fn in_given_order<Item: Send, Done: Send>(
     items: impl Iterator<Item = (usize, Item)> + Send,
     threads: usize,
     work: impl Fn(Item) -> Done + Sync,
@@ -60,13 +60,13 @@ pub fn by_number<Item: Send, Done: Send>(
 
 /// Simulates the survey's remaining runs in parallel.
 pub fn measure(lesson: &dyn AnyLesson, survey: &mut Survey) {
-    let parcels = survey.parcels(BATCHES_PER_CORE * cores());
-    let work = |(row, link, seeds): Parcel| (row, Tally::of(lesson, &link, seeds, || true));
+    let batches = survey.parcels(BATCHES_PER_CORE * cores());
+    let work = |(row, link, seeds): Batch| (row, Tally::of(lesson, &link, seeds, || true));
     let merge = |(row, tally): (usize, Tally)| {
         survey.take(row, tally);
         Ok(())
     };
-    in_order(parcels.into_iter(), work, merge).expect("a survey takes everything");
+    in_order(batches.into_iter(), work, merge).expect("a survey takes everything");
 }
 
 /// Returns the number of cores that this process may use.

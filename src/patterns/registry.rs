@@ -110,7 +110,7 @@ macro_rules! register {
 #[cfg(not(feature = "chunks"))]
 macro_rules! listed {
     ($folder:ident) => {
-        crate::lesson::Listed::new::<$folder::guide::Pattern>()
+        crate::lesson::CatalogEntry::new::<$folder::guide::Pattern>()
     };
 }
 

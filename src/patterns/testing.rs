@@ -10,7 +10,7 @@ pub(crate) mod wording;
 use crate::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};
 use crate::link::Link;
 use crate::link::params::Values;
-use crate::run::trace::{Standing, Trace, Verdict};
+use crate::run::trace::{PropertyStatus, Trace, Verdict};
 use crate::run::watch;
 use crate::sim::{NodeId, Time};
 
@@ -44,10 +44,10 @@ pub(crate) fn measure<L: Lesson>(query: &str) -> Measured {
 /// Measures the run of `link`, and asserts that it breaks no promised guarantee. A failure prints
 /// the link, so that a random run can be opened.
 #[track_caller]
-pub(crate) fn keeps_promises<L: Lesson>(link: &Link) -> Measured {
+pub(crate) fn measure_and_check<L: Lesson>(link: &Link) -> Measured {
     let run = Entry::<L>::new().measure(link);
     for verdict in run.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
-        assert!(!matches!(verdict.standing, Standing::Broken(..)), "{link}\n{verdict:?}");
+        assert!(!matches!(verdict.standing, PropertyStatus::Broken(..)), "{link}\n{verdict:?}");
     }
     run
 }
@@ -56,7 +56,7 @@ pub(crate) fn keeps_promises<L: Lesson>(link: &Link) -> Measured {
 /// which this is true. The faults of a run can void a guarantee, and such a run says nothing about
 /// it.
 pub(crate) fn is_upheld(run: &Measured, property: &str) -> bool {
-    let is_kept = |it: &Verdict| it.promised.is_ok() && it.standing == Standing::Held;
+    let is_kept = |it: &Verdict| it.promised.is_ok() && it.standing == PropertyStatus::Held;
     run.verdicts.iter().any(|verdict| verdict.name == property && is_kept(verdict))
 }
 
@@ -97,7 +97,7 @@ pub(crate) fn times_of(trace: &Trace, fact: &str) -> Vec<Time> {
 
 /// Returns the mean of a metric over `seeds` seeds, ignoring runs where it has no value.
 pub(crate) fn mean<L: Lesson>(query: &str, name: &str, seeds: u64) -> f64 {
-    let one = |seed| figure(&measure::<L>(&format!("{query}&seed={seed}")).metrics, name);
+    let one = |seed| metric_value(&measure::<L>(&format!("{query}&seed={seed}")).metrics, name);
     let values: Vec<f64> = (0..seeds).filter_map(one).collect();
     assert!(!values.is_empty(), "no run of {query} has a {name}");
     values.iter().sum::<f64>() / values.len() as f64
@@ -110,7 +110,7 @@ fn verdict<'t>(trace: &'t Trace, property: &str) -> &'t Verdict {
 }
 
 #[track_caller]
-pub(crate) fn standing<'t>(trace: &'t Trace, property: &str) -> &'t Standing {
+pub(crate) fn standing<'t>(trace: &'t Trace, property: &str) -> &'t PropertyStatus {
     &verdict(trace, property).standing
 }
 
@@ -121,15 +121,15 @@ pub(crate) fn promised(trace: &Trace, property: &str) -> Result<(), String> {
 
 /// Asserts that the property held throughout the run.
 #[track_caller]
-pub(crate) fn holds(trace: &Trace, property: &str) {
-    assert_eq!(*standing(trace, property), Standing::Held, "{property}");
+pub(crate) fn assert_holds(trace: &Trace, property: &str) {
+    assert_eq!(*standing(trace, property), PropertyStatus::Held, "{property}");
 }
 
 /// Asserts that the property was violated, and returns the explanation.
 #[track_caller]
-pub(crate) fn breaks(trace: &Trace, property: &str) -> String {
+pub(crate) fn assert_violated(trace: &Trace, property: &str) -> String {
     match standing(trace, property) {
-        Standing::Broken(_, why) => why.clone(),
+        PropertyStatus::Broken(_, why) => why.clone(),
         other => panic!("{property}: {other:?}"),
     }
 }
@@ -139,7 +139,7 @@ pub(crate) fn breaks(trace: &Trace, property: &str) -> String {
 #[track_caller]
 pub(crate) fn assert_no_violations(trace: &Trace) {
     for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
-        let broken = matches!(verdict.standing, Standing::Broken(..));
+        let broken = matches!(verdict.standing, PropertyStatus::Broken(..));
         assert!(!broken, "{}: {:?}", verdict.name, verdict.standing);
     }
 }
@@ -147,12 +147,12 @@ pub(crate) fn assert_no_violations(trace: &Trace) {
 /// Returns a metric of the run, or `None` if it has no value.
 #[track_caller]
 pub(crate) fn metric(trace: &Trace, name: &str) -> Option<f64> {
-    figure(&trace.metrics, name)
+    metric_value(&trace.metrics, name)
 }
 
 /// Returns the value of the metric `name`.
 #[track_caller]
-pub(crate) fn figure(metrics: &[Metric], name: &str) -> Option<f64> {
+pub(crate) fn metric_value(metrics: &[Metric], name: &str) -> Option<f64> {
     let metric = metrics.iter().find(|metric| metric.name == name);
     metric.unwrap_or_else(|| panic!("no metric is called {name}")).value
 }
@@ -167,7 +167,7 @@ pub(crate) fn badges(trace: &Trace) -> Vec<String> {
 /// must open at the event where the question is asked.
 #[track_caller]
 pub(crate) fn check_alternative_answers<L: Lesson>() {
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for other in L::phrases().elsewhere {
         let trace = run::<L>(other.run);
         let part = trace.beats.iter().find(|part| part.name == other.part);
@@ -175,8 +175,8 @@ pub(crate) fn check_alternative_answers<L: Lesson>() {
         let answer = question.and_then(|question| question.answer).map(|(answer, _)| answer);
         let at = link::<L>(other.run).at.and_then(|at| at.parse().ok());
         if answer != Some(other.answer) || part.and_then(|part| part.at) != at {
-            wrong.push(format!("{other:?}: {answer:?}"));
+            problems.push(format!("{other:?}: {answer:?}"));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

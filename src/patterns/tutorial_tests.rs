@@ -7,7 +7,7 @@ mod sequence_number;
 use super::testing::support::{self, Rules};
 use super::testing::{badges, rules, run};
 use crate::draw::{POSTER, Room, layout_problems};
-use crate::lesson::{AnyLesson, Catalog, Direction, Entry, Lesson, Listed};
+use crate::lesson::{AnyLesson, Catalog, CatalogEntry, Direction, Entry, Lesson};
 use crate::link::Link;
 use crate::run::Trace;
 use crate::session::Session;
@@ -20,9 +20,9 @@ const TUTORIAL: &str = include_str!("../../docs/adding-a-pattern.md");
 /// Returns seeded runs with random settings and faults.
 fn random_runs(rules: Rules) -> impl Iterator<Item = (Link, Trace)> {
     (0..100).map(move |number| {
-        let mut rng = support::chance(46, number);
-        let base = support::drawn(LESSON, rules, &mut rng);
-        let link = support::disturbed(LESSON, &base, &LESSON.run(&base), 8, &mut rng);
+        let mut rng = support::seeded_rng(46, number);
+        let base = support::random_link(LESSON, rules, &mut rng);
+        let link = support::with_random_acts(LESSON, &base, &LESSON.run(&base), 8, &mut rng);
         let trace = LESSON.run(&link);
         (link, trace)
     })
@@ -45,8 +45,8 @@ fn a_late_update_replaces_a_newer_one_only_without_the_rule() {
 
 #[test]
 fn the_guarantee_holds_under_random_faults() {
-    for (link, trace) in random_runs(Rules::Kept) {
-        assert_eq!(support::broken_promise(&trace), None, "{link}");
+    for (link, trace) in random_runs(Rules::AllOn) {
+        assert_eq!(support::violated_guarantee(&trace), None, "{link}");
     }
 }
 
@@ -55,7 +55,7 @@ fn the_poster_and_every_scene_are_laid_out() {
     let poster = stage::poster(LESSON);
     assert!(!poster.is_empty());
     assert_eq!(layout_problems(&poster, POSTER), [""; 0]);
-    for (link, trace) in random_runs(Rules::PerhapsBroken) {
+    for (link, trace) in random_runs(Rules::MaybeOff) {
         for (event, room) in (0..=trace.last()).flat_map(|at| Room::ALL.map(|room| (at, room))) {
             let scene = stage::scene(&trace, event, room, &Direction::default()).expect("a scene");
             assert_eq!(scene.layout_problems(), [""; 0], "{link} at {event} ({room:?})");
@@ -67,7 +67,8 @@ fn the_poster_and_every_scene_are_laid_out() {
 fn the_chapter_stops_where_screen_a_shows_and_ignores_an_update() {
     let trace = run::<Pattern>("");
     let parts = Pattern::storyboard().expect("a storyboard").chapters[0].parts;
-    let moments: Vec<_> = parts.iter().map(|part| rules::lit(&trace, part.event).0).collect();
+    let moments: Vec<_> =
+        parts.iter().map(|part| rules::highlighted_lines(&trace, part.event).0).collect();
     assert_eq!(moments, [vec![], vec!["ignore-old", "show"], vec!["ignore-old"]]);
     for part in &parts[1..] {
         assert_eq!(trace.record(part.event).node, trace.node("A"), "{}", part.id);
@@ -79,7 +80,7 @@ fn the_chapter_stops_where_screen_a_shows_and_ignores_an_update() {
 /// built-in catalog.
 #[test]
 fn the_links_in_the_tutorial_open_without_complaints() {
-    let catalog = Catalog::new(vec![Listed::new::<Pattern>()]);
+    let catalog = Catalog::new(vec![CatalogEntry::new::<Pattern>()]);
     let words = TUTORIAL.split(['`', '\'', ' ', '\n']).map(|word| word.trim_start_matches("#/"));
     let links: Vec<&str> = words.filter(|word| word.starts_with("sequence-number?")).collect();
     assert!(!links.is_empty());

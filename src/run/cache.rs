@@ -11,7 +11,7 @@ use std::cell::OnceCell;
 use std::ops::Range;
 
 /// Number of messages in a `MessageBlock`.
-const BLOCK: usize = 64;
+const BLOCK_SIZE: usize = 64;
 
 /// Consecutive messages and the events that they span, so that a view can skip them all at once.
 pub(crate) struct MessageBlock {
@@ -24,32 +24,32 @@ pub(crate) struct MessageBlock {
 
 /// The memoized values of one trace.
 pub(crate) struct Cache {
-    keepers: Vec<NodeId>,
-    counters: OnceCell<Vec<NodeId>>,
-    ends: OnceCell<[Vec<Card>; 2]>,
-    reaches: OnceCell<Vec<f64>>,
+    vector_clock_nodes: Vec<NodeId>,
+    clock_entry_nodes: OnceCell<Vec<NodeId>>,
+    first_and_last_cards: OnceCell<[Vec<Card>; 2]>,
+    chart_maxima: OnceCell<Vec<f64>>,
     longest_badges: OnceCell<Vec<String>>,
     faults_and_violations: OnceCell<Vec<u32>>,
     /// Each distinct set of pseudocode lines that some event reached, with the first such event.
     /// Sorted by event.
     distinct_lines: OnceCell<Vec<(u32, Lines)>>,
     message_blocks: OnceCell<Vec<MessageBlock>>,
-    usual_latency: OnceCell<Span>,
+    mean_latency: OnceCell<Span>,
 }
 
 impl Cache {
     /// Creates an empty cache. `vector_clock_nodes` are the nodes that keep a vector clock.
-    pub(crate) fn new(keepers: Vec<NodeId>) -> Cache {
+    pub(crate) fn new(vector_clock_nodes: Vec<NodeId>) -> Cache {
         Cache {
-            keepers,
-            counters: OnceCell::new(),
-            ends: OnceCell::new(),
-            reaches: OnceCell::new(),
+            vector_clock_nodes,
+            clock_entry_nodes: OnceCell::new(),
+            first_and_last_cards: OnceCell::new(),
+            chart_maxima: OnceCell::new(),
             longest_badges: OnceCell::new(),
             faults_and_violations: OnceCell::new(),
             distinct_lines: OnceCell::new(),
             message_blocks: OnceCell::new(),
-            usual_latency: OnceCell::new(),
+            mean_latency: OnceCell::new(),
         }
     }
 }
@@ -57,14 +57,15 @@ impl Cache {
 impl Trace {
     /// Whether `node` keeps a vector clock.
     pub fn keeps_clock(&self, node: NodeId) -> bool {
-        self.cache.keepers.contains(&node)
+        self.cache.vector_clock_nodes.contains(&node)
     }
 
     /// Returns the nodes that have an entry in this run's vector clocks, in order of ids. Empty if
     /// the pattern has no clocks.
     pub fn counters(&self) -> &[NodeId] {
-        self.cache.counters.get_or_init(|| {
-            let mut all: SortedSet<NodeId> = self.cache.keepers.iter().copied().collect();
+        self.cache.clock_entry_nodes.get_or_init(|| {
+            let mut all: SortedSet<NodeId> =
+                self.cache.vector_clock_nodes.iter().copied().collect();
             let clocks = self.records.iter().filter_map(|record| record.clock.as_ref());
             all.extend(clocks.flat_map(|clock| clock.entries()).map(|(who, _)| who));
             all.into_iter().collect()
@@ -124,14 +125,14 @@ impl Trace {
     ///
     /// The trace does not record when a message reaches a paused receiver and starts to wait there.
     /// Views use this latency to estimate that time.
-    pub(crate) fn usual_latency(&self) -> Span {
-        let took = |message: &Message| match (message.ending, message.held) {
+    pub(crate) fn mean_latency(&self) -> Span {
+        let latency = |message: &Message| match (message.ending, message.held) {
             (Ending::Arrived(event), None) => Some(self.record(event).time.since(message.sent).0),
             _ => None,
         };
-        *self.cache.usual_latency.get_or_init(|| {
+        *self.cache.mean_latency.get_or_init(|| {
             let (mut sum, mut count) = (0_u64, 0_u64);
-            for one in self.letters.iter().filter_map(took).take(1_000) {
+            for one in self.letters.iter().filter_map(latency).take(1_000) {
                 sum = sum.saturating_add(one);
                 count += 1;
             }
@@ -150,7 +151,8 @@ impl Trace {
             first: messages.iter().map(|message| message.sent_by).min().unwrap_or(0),
             last: messages.iter().try_fold(0, extended),
         };
-        let all = || (0..).step_by(BLOCK).zip(self.letters.chunks(BLOCK)).map(block).collect();
+        let all =
+            || (0..).step_by(BLOCK_SIZE).zip(self.letters.chunks(BLOCK_SIZE)).map(block).collect();
         self.cache.message_blocks.get_or_init(all)
     }
 
@@ -158,17 +160,17 @@ impl Trace {
     /// the same at the end. Layouts use them to reserve space.
     pub fn ends(&self) -> &[Vec<Card>; 2] {
         let cards = |at: u32| self.stage.glances(at);
-        self.cache.ends.get_or_init(|| [cards(0), cards(self.last())])
+        self.cache.first_and_last_cards.get_or_init(|| [cards(0), cards(self.last())])
     }
 
     /// Returns the largest sampled value of any line of the chart with index `chart`, over the
     /// whole run. The result is at least 0.
     pub fn reach(&self, chart: usize) -> f64 {
         const COLUMNS: u64 = 256;
-        let reaches = self.cache.reaches.get_or_init(|| {
+        let maxima = self.cache.chart_maxima.get_or_init(|| {
             let end = self.record(self.last()).time.0;
-            let places = (0..COLUMNS).map(|k| end / COLUMNS * k).chain([end]);
-            let grid: Vec<Time> = places.map(Time).collect();
+            let times = (0..COLUMNS).map(|k| end / COLUMNS * k).chain([end]);
+            let grid: Vec<Time> = times.map(Time).collect();
             let greatest = |chart: usize| {
                 let curves = self.curves(chart, &grid);
                 let dots = curves.iter().flat_map(|curve| &curve.dots);
@@ -176,6 +178,6 @@ impl Trace {
             };
             (0..self.charts.len()).map(greatest).collect()
         });
-        reaches.get(chart).copied().unwrap_or(0.0)
+        maxima.get(chart).copied().unwrap_or(0.0)
     }
 }

@@ -78,16 +78,16 @@ impl Trace {
         // Search breadth-first, backward from `b`. `next` maps each visited event to the event
         // after it on the path to `b`.
         let mut next: Vec<Option<u32>> = vec![None; b as usize + 1];
-        let mut open = VecDeque::from([b]);
-        while let Some(at) = open.pop_front() {
+        let mut queue = VecDeque::from([b]);
+        while let Some(at) = queue.pop_front() {
             if at == a {
                 let chain = std::iter::successors(Some(a), |at| next[*at as usize]);
                 return Some(chain.collect());
             }
-            for reason in self.reasons(at).filter(|reason| *reason >= a) {
-                if next[reason as usize].is_none() {
-                    next[reason as usize] = Some(at);
-                    open.push_back(reason);
+            for predecessor in self.reasons(at).filter(|predecessor| *predecessor >= a) {
+                if next[predecessor as usize].is_none() {
+                    next[predecessor as usize] = Some(at);
+                    queue.push_back(predecessor);
                 }
             }
         }
@@ -99,14 +99,14 @@ impl Trace {
     /// original. An event imported from a log may depend on several received messages.
     pub fn reasons(&self, event: u32) -> impl Iterator<Item = u32> + use<> {
         let record = self.record(event);
-        let copied = self.copied(record).filter(|sent_by| *sent_by < event);
+        let copied = self.original_send(record).filter(|sent_by| *sent_by < event);
         let merged = self.merged(event).to_vec().into_iter().map(|(_, earlier)| earlier);
         [record.cause, record.before, copied].into_iter().flatten().chain(merged)
     }
 
     /// If `record` is an intervention that duplicates a message, returns the event that sent the
     /// original.
-    fn copied(&self, record: &Record) -> Option<u32> {
+    fn original_send(&self, record: &Record) -> Option<u32> {
         if record.kind != RecordKind::Fate || record.sent.is_empty() {
             return None;
         }
@@ -115,18 +115,18 @@ impl Trace {
 
     /// Returns, for each event, whether it is in the causal past of `event`. The search goes back
     /// only to event `earliest`, so the result is incomplete before that event.
-    fn past_mask(&self, event: u32, least: u32) -> Vec<bool> {
+    fn past_mask(&self, event: u32, earliest: u32) -> Vec<bool> {
         let event = event.min(self.last());
-        let mut known = vec![false; self.records.len()];
-        known[event as usize] = true;
-        for at in (least..=event).rev() {
-            if known[at as usize] {
-                for reason in self.reasons(at) {
-                    known[reason as usize] = true;
+        let mut in_past = vec![false; self.records.len()];
+        in_past[event as usize] = true;
+        for at in (earliest..=event).rev() {
+            if in_past[at as usize] {
+                for predecessor in self.reasons(at) {
+                    in_past[predecessor as usize] = true;
                 }
             }
         }
-        known
+        in_past
     }
 
     /// Returns, for each event, whether it is in the causal future of `event`.
@@ -136,7 +136,7 @@ impl Trace {
         future_mask[event as usize] = true;
         for later in event + 1..=self.last() {
             future_mask[later as usize] =
-                self.reasons(later).any(|reason| future_mask[reason as usize]);
+                self.reasons(later).any(|predecessor| future_mask[predecessor as usize]);
         }
         future_mask
     }

@@ -38,11 +38,11 @@ impl Sampler {
         let (mut least, mut most) = (0, 0);
         for (at, dot) in self.column.iter().enumerate() {
             let value = |at: usize| self.column[at].value;
-            let Some(is) = dot.value else { continue };
-            if value(least).is_none_or(|was| is < was) {
+            let Some(sample) = dot.value else { continue };
+            if value(least).is_none_or(|best| sample < best) {
                 least = at;
             }
-            if value(most).is_none_or(|was| is > was) {
+            if value(most).is_none_or(|best| sample > best) {
                 most = at;
             }
         }
@@ -84,7 +84,7 @@ impl Trace {
                 for (line, before) in before.iter_mut().enumerate() {
                     *before = walk.jumps(name, line).then(|| dot(&*walk, line, time, at));
                 }
-                let done = walk.step();
+                let took_effect = walk.step();
                 at += 1;
                 for (line, before) in before.iter().enumerate() {
                     let Some(before) = *before else { continue };
@@ -94,7 +94,9 @@ impl Trace {
                         lines[line].push(after);
                     }
                 }
-                if let Some(line) = ticked.and_then(|line| lines.get_mut(line)).filter(|_| done) {
+                if let Some(line) =
+                    ticked.and_then(|line| lines.get_mut(line)).filter(|_| took_effect)
+                {
                     line.curve.ticks.push(at);
                 }
             }

@@ -6,10 +6,13 @@
 
 use crate::sim::time::{Clock, NodeId, TRUE_RATE_PPM, Time};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::run_clocks::*;
+
 /// A change of a node's clock. The node has the new `clock` from event `from` on. `since` is the
 /// time of that event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Setting {
+struct ClockChange {
     node: NodeId,
     from: u32,
     since: Time,
@@ -18,7 +21,7 @@ struct Setting {
 
 /// An interval during which a clock's setting does not change.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Piece {
+pub struct ClockInterval {
     /// The event that began the interval.
     pub from: u32,
     /// The start time.
@@ -29,7 +32,7 @@ pub struct Piece {
     pub clock: Clock,
 }
 
-impl Piece {
+impl ClockInterval {
     /// Whether the clock has neither offset nor drift.
     pub fn is_true(&self) -> bool {
         self.clock.rate_ppm() == TRUE_RATE_PPM
@@ -39,30 +42,30 @@ impl Piece {
 
 /// The history of all physical clocks in a run.
 #[derive(Clone, Debug, Default)]
-pub struct Dials {
+pub struct ClockHistory {
     /// Every change of a clock, in event order. A node without one has a perfect clock.
-    settings: Vec<Setting>,
+    changes: Vec<ClockChange>,
     /// The nodes that measure durations on their own clock.
-    keepers: Vec<NodeId>,
+    timekeepers: Vec<NodeId>,
 }
 
-impl Dials {
+impl ClockHistory {
     /// Records that `node` has this `clock` from event `from` on. `since` is the time of that
     /// event.
     pub(crate) fn set(&mut self, node: NodeId, (from, since): (u32, Time), clock: &Clock) {
-        self.settings.push(Setting { node, from, since, clock: clock.clone() });
+        self.changes.push(ClockChange { node, from, since, clock: clock.clone() });
     }
 
     /// Sets the nodes that measure durations on their own clock.
-    pub(crate) fn set_keepers(&mut self, keepers: Vec<NodeId>) {
-        self.keepers = keepers;
+    pub(crate) fn set_timekeepers(&mut self, timekeepers: Vec<NodeId>) {
+        self.timekeepers = timekeepers;
     }
 
     /// Returns the intervals of a node's clock, in order. There is at least one.
-    pub fn of(&self, node: NodeId) -> Vec<Piece> {
-        let piece = |from, since, clock| Piece { from, since, until: None, clock };
+    pub fn of(&self, node: NodeId) -> Vec<ClockInterval> {
+        let piece = |from, since, clock| ClockInterval { from, since, until: None, clock };
         let mut pieces = vec![piece(0, Time(0), Clock::default())];
-        for set in self.settings.iter().filter(|set| set.node == node) {
+        for set in self.changes.iter().filter(|set| set.node == node) {
             let last = pieces.len() - 1;
             pieces[last].until = Some(set.since);
             pieces.push(piece(set.from, set.since, set.clock.clone()));
@@ -74,14 +77,14 @@ impl Dials {
 
     /// Returns the clock of `node` after event `at`.
     pub fn after(&self, node: NodeId, at: u32) -> Clock {
-        let mut set = self.settings.iter().filter(|set| set.node == node && set.from <= at);
+        let mut set = self.changes.iter().filter(|set| set.node == node && set.from <= at);
         set.next_back().map_or_else(Clock::default, |set| set.clock.clone())
     }
 
     /// Whether the clock of `node` is relevant to the run: the node measures durations on it, or it
     /// was set at some point.
     pub fn matters(&self, node: NodeId) -> bool {
-        self.keepers.contains(&node) || self.settings.iter().any(|set| set.node == node)
+        self.timekeepers.contains(&node) || self.changes.iter().any(|set| set.node == node)
     }
 }
 
@@ -92,22 +95,22 @@ mod tests {
     #[test]
     fn clock_settings_split_a_run_into_intervals() {
         let (a, b) = (NodeId(0), NodeId(1));
-        let mut dials = Dials::default();
+        let mut history = ClockHistory::default();
         let mut clock = Clock::new(2_000, 1_500_000);
-        dials.set(a, (0, Time(0)), &clock);
+        history.set(a, (0, Time(0)), &clock);
         clock.set(Time(400), 0, TRUE_RATE_PPM);
-        dials.set(a, (7, Time(400)), &clock);
+        history.set(a, (7, Time(400)), &clock);
         clock.set(Time(400), -500, TRUE_RATE_PPM);
-        dials.set(a, (8, Time(400)), &clock);
-        let pieces = dials.of(a);
+        history.set(a, (8, Time(400)), &clock);
+        let pieces = history.of(a);
         let spans: Vec<_> = pieces.iter().map(|it| (it.from, it.since.0, it.until)).collect();
         assert_eq!(spans, [(0, 0, Some(Time(400))), (8, 400, None)]);
         assert_eq!(pieces[1].clock.local(Time(500)).0, 600 + 100 - 500);
-        assert_eq!(dials.after(a, 7).offset_us(), 0);
-        assert_eq!(dials.after(a, 9).offset_us(), -500);
-        assert_eq!(dials.after(b, 9), Clock::default());
-        assert!(dials.of(b)[0].is_true() && !pieces[0].is_true() && !pieces[1].is_true());
-        dials.set_keepers(vec![NodeId(2)]);
-        assert!(dials.matters(a) && !dials.matters(b) && dials.matters(NodeId(2)));
+        assert_eq!(history.after(a, 7).offset_us(), 0);
+        assert_eq!(history.after(a, 9).offset_us(), -500);
+        assert_eq!(history.after(b, 9), Clock::default());
+        assert!(history.of(b)[0].is_true() && !pieces[0].is_true() && !pieces[1].is_true());
+        history.set_timekeepers(vec![NodeId(2)]);
+        assert!(history.matters(a) && !history.matters(b) && history.matters(NodeId(2)));
     }
 }

@@ -19,6 +19,9 @@
 use super::trace::{Ending, Message, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::run_cut::*;
+
 /// A cut: for each node, the event index up to which that node's events are inside.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cut {
@@ -27,7 +30,7 @@ pub struct Cut {
 
 /// The result of checking a cut for consistency.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judged {
+pub struct CutVerdict {
     /// Whether no event inside depends on an event outside.
     pub consistent: bool,
     /// The messages that were sent inside the cut, and neither delivered nor lost inside it.
@@ -95,7 +98,7 @@ impl Cut {
     }
 
     /// Checks whether the cut is consistent, and finds the messages in its channels.
-    pub fn judge(&self, trace: &Trace) -> Judged {
+    pub fn judge(&self, trace: &Trace) -> CutVerdict {
         let inside: Vec<bool> = (0..=trace.last()).map(|at| self.contains(trace, at)).collect();
         let inside = |at: u32| inside[at as usize];
         let (mut in_channels, mut orphans) = (Vec::new(), Vec::new());
@@ -111,9 +114,9 @@ impl Cut {
                 _ => {}
             }
         }
-        let prompted = prompted(trace, inside, &orphans);
+        let prompted = outside_dependents(trace, inside, &orphans);
         let consistent = orphans.is_empty() && prompted.is_empty();
-        Judged { consistent, in_channels, orphans, prompted }
+        CutVerdict { consistent, in_channels, orphans, prompted }
     }
 }
 
@@ -125,8 +128,8 @@ fn is_observed(record: &Record) -> bool {
 /// Returns the event in which a node sent `message`. For a duplicate that an intervention made,
 /// this is the event that sent the original.
 fn origin(trace: &Trace, message: &Message) -> u32 {
-    let by_hand = trace.record(message.sent_by).kind == RecordKind::Fate;
-    let original = message.copy_of.filter(|_| by_hand);
+    let is_injected = trace.record(message.sent_by).kind == RecordKind::Fate;
+    let original = message.copy_of.filter(|_| is_injected);
     original
         .and_then(|id| trace.letters.get(id as usize))
         .map_or(message.sent_by, |message| message.sent_by)
@@ -134,30 +137,31 @@ fn origin(trace: &Trace, message: &Message) -> u32 {
 
 /// Returns the events inside the cut that depend on an event outside, except the deliveries of
 /// orphan messages.
-fn prompted(trace: &Trace, inside: impl Fn(u32) -> bool, orphans: &[u32]) -> Vec<u32> {
+fn outside_dependents(trace: &Trace, inside: impl Fn(u32) -> bool, orphans: &[u32]) -> Vec<u32> {
     // For each event, whether it depends on a node's event outside the cut, either directly or
     // through events that no node observes.
-    let mut knows = vec![false; trace.records.len()];
+    let mut depends_on_outside = vec![false; trace.records.len()];
     let mut prompted = Vec::new();
     for at in 0..=trace.last() {
         let record = trace.record(at);
         let outside = |reason: u32| is_observed(trace.record(reason)) && !inside(reason);
         let tainted = |reason: u32| {
-            outside(reason) || !is_observed(trace.record(reason)) && knows[reason as usize]
+            outside(reason)
+                || !is_observed(trace.record(reason)) && depends_on_outside[reason as usize]
         };
         let mut reasons = trace.reasons(at);
-        let wrong = reasons.any(tainted);
-        knows[at as usize] = wrong;
+        let is_tainted = reasons.any(tainted);
+        depends_on_outside[at as usize] = is_tainted;
         let arrived = record.kind == RecordKind::Deliver;
         let orphan = record.message.is_some_and(|id| arrived && orphans.binary_search(&id).is_ok());
-        if wrong && !orphan && is_observed(record) && inside(at) {
+        if is_tainted && !orphan && is_observed(record) && inside(at) {
             prompted.push(at);
         }
     }
     prompted
 }
 
-impl Judged {
+impl CutVerdict {
     /// Describes the verdict and its reason.
     pub fn sentence(&self, trace: &Trace) -> String {
         if let Some(message) = self.orphans.first().and_then(|id| trace.letters.get(*id as usize)) {
@@ -179,13 +183,13 @@ impl Judged {
             );
         }
         if let Some(at) = self.prompted.first() {
-            let came_of = match trace.record(*at).cause {
+            let cause_text = match trace.record(*at).cause {
                 Some(cause) => format!("event {cause}"),
                 None => "an event".to_string(),
             };
             return format!(
                 "Not consistent: event {at} lies before the cut, but it was asked for because of \
-                 {came_of}, which lies after the cut."
+                 {cause_text}, which lies after the cut."
             );
         }
         let channels = match self.in_channels.len() {

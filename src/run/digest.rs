@@ -10,7 +10,7 @@
 //! in a longer run. One checkpoint misses a difference with probability 1/64. Two in a row miss it
 //! with probability 1/4,096, and so on.
 //!
-//! The digest hashes only the `Facts` of each event, such as its time, kind and node. It never
+//! The digest hashes only the `EventFacts` of each event, such as its time, kind and node. It never
 //! hashes displayed text, so rewording does not invalidate shared links.
 //!
 //! Digests in the older, first format have no prefix (`24-kD93xQ…`) and hash the captions of the
@@ -18,20 +18,23 @@
 //! caption may have been reworded.
 
 use super::trace::{Record, RecordKind, Trace};
-use crate::link::spelling::{narrow, plain};
+use crate::link::spelling::{normalize_text, to_halfwidth};
 use crate::sim::fault::{Fault, MessageFault};
 use crate::sim::fingerprint::{Fingerprint, fingerprint, fingerprints};
-use crate::sim::search::Quick;
+use crate::sim::search::FastHasher;
 use crate::sim::time::{NodeId, Time};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::run_digest::*;
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const CHECKPOINTS: u32 = 64;
 const RUN_HASH_LEN: usize = 4;
-/// The prefix of a digest in the current format, which hashes `Facts`.
+/// The prefix of a digest in the current format, which hashes `EventFacts`.
 const VERSION_PREFIX: char = 'f';
 
 /// The properties of an event that the digest hashes.
-pub(crate) struct Facts<'m> {
+pub(crate) struct EventFacts<'m> {
     pub(crate) time: Time,
     pub(crate) kind: RecordKind,
     pub(crate) node: Option<NodeId>,
@@ -47,8 +50,8 @@ pub(crate) struct Facts<'m> {
     pub(crate) states: u64,
 }
 
-impl Fingerprint for Facts<'_> {
-    fn feed(&self, hasher: &mut Quick) {
+impl Fingerprint for EventFacts<'_> {
+    fn feed(&self, hasher: &mut FastHasher) {
         (self.time, self.kind, self.node, self.cause).feed(hasher);
         (self.message, self.sent, self.took_effect).feed(hasher);
         (self.fault, self.fate, self.states).feed(hasher);
@@ -61,7 +64,7 @@ fingerprints! {
 
 /// The result of comparing a shared link's digest with the run that the link produced.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Reproduced {
+pub enum DigestMatch {
     /// The run is the same. It may continue past the end of the shared run, because stories get
     /// extended.
     Yes,
@@ -104,56 +107,58 @@ pub fn digest(trace: &Trace) -> String {
 
 /// Compares `trace` with the digest `shared`. The digest may be damaged, because mail and chat
 /// software truncates links or appends a period.
-pub fn compare(shared: &str, trace: &Trace) -> Reproduced {
+pub fn compare(shared: &str, trace: &Trace) -> DigestMatch {
     if shared == digest(trace) {
-        return Reproduced::Yes;
+        return DigestMatch::Yes;
     }
     let (before, _) = shared.split_at(shared.find(|c: char| c.is_ascii_digit()).unwrap_or(0));
     let shared = &shared[before.len()..];
     if before.ends_with(|last: char| last.eq_ignore_ascii_case(&VERSION_PREFIX)) {
         let chains: Vec<u64> = trace.records.iter().map(|record| record.chain).collect();
         return match compare_mangled(shared, &chains) {
-            Reproduced::Differs(_, last) if trace.corrected.is_some_and(|event| event <= last) => {
-                Reproduced::Earlier(events(shared).unwrap_or(0))
+            DigestMatch::Differs(_, last)
+                if trace.first_corrected_event.is_some_and(|event| event <= last) =>
+            {
+                DigestMatch::Earlier(event_count(shared).unwrap_or(0))
             }
             verdict => verdict,
         };
     }
     match compare_mangled(shared, &legacy_chains(trace)) {
-        Reproduced::Differs(..) => Reproduced::Earlier(events(shared).unwrap_or(0)),
+        DigestMatch::Differs(..) => DigestMatch::Earlier(event_count(shared).unwrap_or(0)),
         same => same,
     }
 }
 
 /// Like `compare_hashes`, for a digest whose characters may have been altered on the way, for
 /// example by a word processor.
-fn compare_mangled(shared: &str, chains: &[u64]) -> Reproduced {
+fn compare_mangled(shared: &str, chains: &[u64]) -> DigestMatch {
     // Word processors turn `--` into one long dash. So if the digest does not match as it is, try
     // again with `--` in place of each such dash.
-    let dashes = |c: char| narrow(c) == '-' && c != '-';
-    let as_typed = compare_hashes(&plain(shared), chains);
+    let dashes = |c: char| to_halfwidth(c) == '-' && c != '-';
+    let as_typed = compare_hashes(&normalize_text(shared), chains);
     match as_typed {
-        Reproduced::Yes => as_typed,
+        DigestMatch::Yes => as_typed,
         _ if !shared.contains(dashes) => as_typed,
-        _ => match compare_hashes(&plain(&shared.replace(dashes, "--")), chains) {
-            Reproduced::Yes => Reproduced::Yes,
+        _ => match compare_hashes(&normalize_text(&shared.replace(dashes, "--")), chains) {
+            DigestMatch::Yes => DigestMatch::Yes,
             _ => as_typed,
         },
     }
 }
 
 /// Returns the number of events in the shared run.
-fn events(shared: &str) -> Option<u32> {
+fn event_count(shared: &str) -> Option<u32> {
     let digits = shared.split(|c: char| !c.is_ascii_digit()).next()?;
     digits.parse().ok().filter(|events| (1..=1_000_000).contains(events))
 }
 
 /// Compares the digest `shared` with a run whose events have the running hashes `chains`.
-fn compare_hashes(shared: &str, chains: &[u64]) -> Reproduced {
+fn compare_hashes(shared: &str, chains: &[u64]) -> DigestMatch {
     let Some((_, marks)) = shared.split_once('-') else {
-        return Reproduced::Unreadable;
+        return DigestMatch::Unreadable;
     };
-    let Some(events) = events(shared) else { return Reproduced::Unreadable };
+    let Some(events) = event_count(shared) else { return DigestMatch::Unreadable };
     let last = chains.len() as u32 - 1;
     // Drop characters outside the alphabet, which were inserted in transit.
     let marks: Vec<u8> = marks.bytes().filter(|mark| ALPHABET.contains(mark)).collect();
@@ -167,15 +172,15 @@ fn compare_hashes(shared: &str, chains: &[u64]) -> Reproduced {
     };
     let (run_hash, marks) = marks.split_at(marks.len().min(RUN_HASH_LEN));
     if run_hash.len() < RUN_HASH_LEN {
-        return Reproduced::Unreadable;
+        return DigestMatch::Unreadable;
     }
     let mut first = 0;
     for (event, mark) in checkpoints(events).zip(marks) {
         if event > last {
-            return Reproduced::Differs(first.min(last + 1), last + 1);
+            return DigestMatch::Differs(first.min(last + 1), last + 1);
         }
         if !same(*mark, encode_hash(chains[event as usize] >> 24, 1).next()) {
-            return Reproduced::Differs(first, event);
+            return DigestMatch::Differs(first, event);
         }
         first = event + 1;
     }
@@ -188,13 +193,13 @@ fn compare_hashes(shared: &str, chains: &[u64]) -> Reproduced {
     if chains[..events.min(last + 1) as usize].last().is_some_and(matches_run_hash)
         && events <= last + 1
     {
-        return Reproduced::Yes;
+        return DigestMatch::Yes;
     }
-    Reproduced::Differs(first.min(events), events)
+    DigestMatch::Differs(first.min(events), events)
 }
 
 /// Extends the running hash `before` with `event`.
-pub(crate) fn extend_chain(before: u64, event: &Facts<'_>) -> u64 {
+pub(crate) fn extend_chain(before: u64, event: &EventFacts<'_>) -> u64 {
     fingerprint(&(before, event))
 }
 

@@ -4,9 +4,9 @@
 //! A log provides only events and messages, so an imported trace has no node states to show.
 
 use super::cache::Cache;
-use super::clocks::Dials;
+use super::clocks::ClockHistory;
 use super::lane_labels::abbreviations;
-use super::timers::Waits;
+use super::timers::CountdownHistory;
 use super::trace::{Actor, Message, Record, Stage, Stretch, Trace};
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};
@@ -20,12 +20,15 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::world::Status;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::run_imported::*;
+
 /// The placeholder pattern name of an imported trace.
 pub const NAME: &str = "your-log";
 
 /// The contents of a run that a log provides.
 #[derive(Clone, Debug, Default)]
-pub struct Recorded {
+pub struct ImportedRun {
     /// The nodes, in order of ids.
     pub cast: Vec<Actor>,
     /// Every event, beginning with the start event. Causes precede their effects.
@@ -52,18 +55,18 @@ pub(crate) struct ImportedData {
     labels: Vec<[String; 2]>,
 }
 
-impl Recorded {
+impl ImportedRun {
     /// Extracts the parts of `trace` that a log could also provide.
-    pub fn of(trace: &Trace) -> Recorded {
-        let kept = trace.recorded.as_ref();
+    pub fn of(trace: &Trace) -> ImportedRun {
+        let imported = trace.imported.as_ref();
         let titled =
             |it: &Message| Message { label: trace.message_title(it).to_string(), ..it.clone() };
-        Recorded {
+        ImportedRun {
             cast: trace.cast.clone(),
             records: trace.records.clone(),
             letters: trace.letters.iter().map(titled).collect(),
             stretches: trace.stretches.clone(),
-            merges: kept.map_or_else(Vec::new, |kept| kept.merges.clone()),
+            merges: imported.map_or_else(Vec::new, |imported| imported.merges.clone()),
             keepers: trace.counters().to_vec(),
             is_timed: trace.is_timed(),
         }
@@ -78,7 +81,7 @@ impl Recorded {
         assert!(!self.records.is_empty(), "a run begins with its start");
         let nodes = self.cast.len();
         let labels = abbreviations(self.cast.iter().map(|actor| actor.name.as_str()));
-        let kept = ImportedData { merges: self.merges, is_timed: self.is_timed, labels };
+        let imported = ImportedData { merges: self.merges, is_timed: self.is_timed, labels };
         Trace {
             pattern: NAME,
             cast: self.cast,
@@ -87,7 +90,7 @@ impl Recorded {
             letters: self.letters,
             titles: Vec::new(),
             stretches: self.stretches,
-            dials: Dials::default(),
+            dials: ClockHistory::default(),
             bars: Vec::new(),
             beats: Vec::new(),
             verdicts: Vec::new(),
@@ -105,10 +108,10 @@ impl Recorded {
             entrances: vec![0; nodes],
             stage: Box::new(EmptyStage(nodes)),
             cache: Cache::new(self.keepers),
-            waits: Waits::new(nodes),
-            corrected: None,
+            countdowns: CountdownHistory::new(nodes),
+            first_corrected_event: None,
             symbols: Vec::new(),
-            recorded: Some(kept),
+            imported: Some(imported),
         }
     }
 }
@@ -116,25 +119,25 @@ impl Recorded {
 impl Trace {
     /// Returns shortened names of an imported host that still distinguish it, the longest first.
     pub(crate) fn abbreviations(&self, node: NodeId) -> &[String] {
-        self.recorded.as_ref().map_or(&[], |imported| &imported.labels[node.index()])
+        self.imported.as_ref().map_or(&[], |imported| &imported.labels[node.index()])
     }
 
     /// Whether the trace was imported from a log. Such a trace can be viewed, but takes no
     /// interventions.
     pub fn is_recorded(&self) -> bool {
-        self.recorded.is_some()
+        self.imported.is_some()
     }
 
     /// Whether the events have timestamps.
     pub fn is_timed(&self) -> bool {
-        self.recorded.as_ref().is_none_or(|kept| kept.is_timed)
+        self.imported.as_ref().is_none_or(|imported| imported.is_timed)
     }
 
     /// Returns the extra causal edges of `event` in an imported trace, beyond its cause and its
     /// predecessor at the same node. Each is a pair of `event` and an earlier event that it depends
     /// on.
     pub fn merged(&self, event: u32) -> &[(u32, u32)] {
-        let all = self.recorded.as_ref().map_or(&[][..], |kept| &kept.merges);
+        let all = self.imported.as_ref().map_or(&[][..], |imported| &imported.merges);
         let from = all.partition_point(|(at, _)| *at < event);
         let to = all.partition_point(|(at, _)| *at <= event);
         &all[from..to]

@@ -53,7 +53,7 @@ thread_local! {
 /// Returns true once the computation is finished, and false if the budget ran out first. After
 /// false, the caller may return any value, because `retry_until_complete` discards that value and
 /// calls it again.
-pub fn in_slices(rows: u64, mut go_on: impl FnMut() -> bool) -> bool {
+pub fn in_slices(rows: u64, mut do_slice: impl FnMut() -> bool) -> bool {
     loop {
         match BUDGET.get() {
             Budget::Unlimited => {}
@@ -65,7 +65,7 @@ pub fn in_slices(rows: u64, mut go_on: impl FnMut() -> bool) -> bool {
                 return false;
             }
         }
-        if go_on() {
+        if do_slice() {
             return true;
         }
     }
@@ -74,10 +74,10 @@ pub fn in_slices(rows: u64, mut go_on: impl FnMut() -> bool) -> bool {
 /// Calls `work` until it finishes within its budget, and yields between attempts. The budget grows
 /// with each attempt, so even a function that memoizes nothing terminates.
 pub(crate) async fn retry_until_complete<T>(mut work: impl FnMut() -> T) -> T {
-    let mut most = ATTEMPT_BUDGET;
+    let mut budget = ATTEMPT_BUDGET;
     loop {
-        BUDGET.set(Budget::Remaining(most));
-        most += most / 32;
+        BUDGET.set(Budget::Remaining(budget));
+        budget += budget / 32;
         let result = work();
         if BUDGET.replace(Budget::Unlimited) != Budget::Exhausted {
             return result;
@@ -87,32 +87,32 @@ pub(crate) async fn retry_until_complete<T>(mut work: impl FnMut() -> T) -> T {
 }
 
 /// A run that is being simulated and recorded in time slices.
-pub struct Deriving {
+pub struct IncrementalRun {
     run: Pin<Box<dyn Future<Output = Trace>>>,
-    share: SharedProgress,
+    progress: SharedProgress,
 }
 
 /// The estimated fraction of a run that has been recorded, from 0 to 1.
 pub(crate) type SharedProgress = Rc<Cell<f64>>;
 
-impl Deriving {
+impl IncrementalRun {
     /// Wraps `run`, which has not started yet and reports its progress through `progress`.
     pub(crate) fn new(
         run: impl Future<Output = Trace> + 'static,
-        share: SharedProgress,
-    ) -> Deriving {
-        Deriving { run: Box::pin(run), share }
+        progress: SharedProgress,
+    ) -> IncrementalRun {
+        IncrementalRun { run: Box::pin(run), progress }
     }
 
     /// Advances the run to its next yield point, and further while `has_time` returns true. Returns
     /// the trace once the run is complete, and must not be called after that.
-    pub fn advance(&mut self, mut is_time: impl FnMut() -> bool) -> Option<Trace> {
+    pub fn advance(&mut self, mut has_time: impl FnMut() -> bool) -> Option<Trace> {
         let mut context = Context::from_waker(Waker::noop());
         loop {
             if let Poll::Ready(trace) = self.run.as_mut().poll(&mut context) {
                 return Some(trace);
             }
-            if !is_time() {
+            if !has_time() {
                 return None;
             }
         }
@@ -129,15 +129,17 @@ impl Deriving {
 
     /// Returns the estimated progress, from 0 to 1.
     pub fn share(&self) -> f64 {
-        self.share.get()
+        self.progress.get()
     }
 }
 
 /// A yield point, at which the run can be suspended.
 pub(crate) async fn yield_now() {
-    let mut taken = false;
-    poll_fn(|_| if std::mem::replace(&mut taken, true) { Poll::Ready(()) } else { Poll::Pending })
-        .await;
+    let mut has_yielded = false;
+    poll_fn(|_| {
+        if std::mem::replace(&mut has_yielded, true) { Poll::Ready(()) } else { Poll::Pending }
+    })
+    .await;
 }
 
 #[cfg(test)]
@@ -172,10 +174,10 @@ mod tests {
     #[test]
     fn interrupted_work_is_retried() {
         let mut context = Context::from_waker(Waker::noop());
-        for keeps in [true, false] {
+        for memoizes in [true, false] {
             let (mut at, mut sum) = (0, 0);
             let mut work = pin!(retry_until_complete(|| {
-                if !keeps {
+                if !memoizes {
                     (at, sum) = (0, 0);
                 }
                 in_slices(1, || {

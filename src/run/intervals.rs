@@ -35,10 +35,10 @@ impl Bar {
     /// Returns the time at which the interval ended: the time of event `to`, or the state's expiry
     /// time if that is earlier. Returns `None` if the run ended first.
     pub fn end(&self, trace: &Trace) -> Option<Time> {
-        let seen = self.to.map(|to| trace.record(to).time);
+        let closed_at = self.to.map(|to| trace.record(to).time);
         let last = trace.record(trace.last()).time;
-        let expiry = self.what.until.filter(|until| *until <= seen.unwrap_or(last));
-        expiry.or(seen)
+        let expiry = self.what.until.filter(|until| *until <= closed_at.unwrap_or(last));
+        expiry.or(closed_at)
     }
 }
 

@@ -2,7 +2,7 @@
 //! `page/src/diagram/legend.rs` renders the list as the diagram's legend.
 
 use super::trace::Trace;
-use crate::lesson::inspect::{Symbol, grouped};
+use crate::lesson::inspect::{Symbol, has_groups};
 
 /// Each symbol as it is written, and its meaning.
 const MEANINGS: [(Symbol, &str, &str); 3] = [
@@ -15,9 +15,10 @@ impl Trace {
     /// Returns each symbol that this run uses, with its meaning.
     pub fn legend(&self) -> Vec<(&'static str, String)> {
         let used = MEANINGS.iter().filter(|(symbol, ..)| self.symbols.contains(symbol));
-        let mut all: Vec<_> = used.map(|(_, sign, meaning)| (*sign, meaning.to_string())).collect();
+        let mut all: Vec<_> =
+            used.map(|(_, symbol_text, meaning)| (*symbol_text, meaning.to_string())).collect();
         let cards = self.stage().glances(self.last());
-        if let Some(log) = cards.iter().find(|card| grouped(&card.cells)) {
+        if let Some(log) = cards.iter().find(|card| has_groups(&card.cells)) {
             let own = log.marks.iter().filter(|mark| mark.whose.is_empty());
             let lines: Vec<&str> = own.map(|mark| mark.name.as_str()).collect();
             let lines = match lines.as_slice() {
@@ -51,12 +52,17 @@ mod tests {
             ("version-vector?scheme=last-writer-wins", &[]),
         ] {
             let trace = catalog().run(&Link::parse(link)).expect("a known pattern");
-            let shown: Vec<&str> = trace.legend().into_iter().map(|(sign, _)| sign).collect();
+            let shown: Vec<&str> =
+                trace.legend().into_iter().map(|(symbol_text, _)| symbol_text).collect();
             assert_eq!(shown, signs, "{link}");
             let notes = trace.records.iter().flat_map(|record| &record.notes);
             let flags: String = notes.filter_map(|note| note.flag.as_deref()).collect();
-            for sign in ["<", "∥"] {
-                assert_eq!(flags.contains(sign), shown.contains(&sign), "{link}: {sign}");
+            for symbol_text in ["<", "∥"] {
+                assert_eq!(
+                    flags.contains(symbol_text),
+                    shown.contains(&symbol_text),
+                    "{link}: {symbol_text}"
+                );
             }
         }
     }

@@ -22,11 +22,11 @@ mod timers;
 pub mod trace;
 pub(crate) mod verdict;
 
-pub use cut::{Cut, Judged};
+pub use cut::{Cut, CutVerdict};
 pub(crate) use incremental::yield_now;
-pub use incremental::{Deriving, in_slices};
+pub use incremental::{IncrementalRun, in_slices};
 #[cfg(test)]
 pub use recorder::watch;
 pub use statistics::Summary;
-pub use timers::Wait;
+pub use timers::Countdown;
 pub use trace::Trace;

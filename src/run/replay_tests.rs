@@ -17,17 +17,17 @@ use crate::sim::simulation::{Priority, Simulation};
 /// Number of events to compare in most random runs. The number is limited because each comparison
 /// hashes the whole state. That costs a thousand times as much for 200 nodes as for five.
 const EVENTS: u32 = 1_500;
-/// One in every `WHOLE` random runs is compared to its end, and not only for `EVENTS` events.
-const WHOLE: u64 = 12;
+/// One in every `WHOLE_RUN_EVERY` random runs is compared to its end, and not only for `EVENTS` events.
+const WHOLE_RUN_EVERY: u64 = 12;
 
 /// Compares the live and the replayed state after each of the first `events` events of `link`. The
 /// error names the first event that differs.
 pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     let trace = super::recorder::record_within::<L>(link, events);
     let mut step = 0;
-    let mut lived = Vec::new();
-    live::<L>(link, events, |digest| {
-        lived.push(digest);
+    let mut live_hashes = Vec::new();
+    run_live::<L>(link, events, |digest| {
+        live_hashes.push(digest);
         let replayed = trace.stage().digest(step);
         let same = step <= trace.last() && replayed == digest;
         step += 1;
@@ -38,10 +38,10 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     })?;
     // Also jump forward and backward, which tests seeking from cached states. In a long run, only a
     // sample of the events is tried, because each jump replays from a key frame.
-    for at in (0..lived.len()).step_by(1 + lived.len() / 400) {
-        let there = at * 5 % lived.len();
+    for at in (0..live_hashes.len()).step_by(1 + live_hashes.len() / 400) {
+        let there = at * 5 % live_hashes.len();
         for at in [there, at / 2, there.saturating_sub(1)] {
-            if trace.stage().digest(at as u32) != lived[at] {
+            if trace.stage().digest(at as u32) != live_hashes[at] {
                 return Err(format!("{link}: event {at} is another one when it is jumped to"));
             }
         }
@@ -52,11 +52,11 @@ pub fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     }
 }
 
-/// Simulates `events` events of `link`, and calls `look` with the state's hash after every step.
-fn live<L: Lesson>(
+/// Simulates `events` events of `link`, and calls `visit` with the state's hash after every step.
+fn run_live<L: Lesson>(
     link: &Link,
     events: u32,
-    mut look: impl FnMut(u64) -> Result<(), String>,
+    mut visit: impl FnMut(u64) -> Result<(), String>,
 ) -> Result<(), String> {
     let (values, _) = L::params().resolve(&link.params);
     let lesson = L::new(&values);
@@ -82,7 +82,7 @@ fn live<L: Lesson>(
         for (act, wait) in due {
             simulation.post((step.time.after(wait), Priority::Script), act, 0, None);
         }
-        look(hash(simulation.world()))?;
+        visit(hash(simulation.world()))?;
     }
     Ok(())
 }
@@ -107,7 +107,7 @@ fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) 
 }
 
 /// Returns a link with random settings and random faults of every kind.
-fn drawn(lesson: &dyn AnyLesson, number: u64) -> Link {
+fn random_link(lesson: &dyn AnyLesson, number: u64) -> Link {
     let mut rng = Random::stream(0x4e91, Tag::Test, [number, 0, 0]);
     let params = lesson.params();
     let values = params.draw(&mut rng);
@@ -156,9 +156,9 @@ fn replay_matches_every_step_of_every_experiment() {
 fn replay_matches_every_step_of_random_runs() {
     for lesson in catalog().iter() {
         for number in 0..60 {
-            let whole = number % WHOLE == 0;
+            let whole = number % WHOLE_RUN_EVERY == 0;
             let events = if whole { EVENTS_MAX } else { EVENTS };
-            lesson.replays(&drawn(lesson, number), events).unwrap();
+            lesson.replays(&random_link(lesson, number), events).unwrap();
         }
     }
 }

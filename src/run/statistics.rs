@@ -31,7 +31,7 @@ impl Summary {
         let mean = sorted.iter().sum::<f64>() / count as f64;
         let squares: f64 = sorted.iter().map(|value| (value - mean) * (value - mean)).sum();
         let freedom = count.saturating_sub(1).max(1) as f64;
-        let margin = student(freedom) * (squares / freedom / count as f64).sqrt();
+        let margin = t_quantile(freedom) * (squares / freedom / count as f64).sqrt();
         Some(Summary {
             count: count as u32,
             mean,
@@ -45,9 +45,9 @@ impl Summary {
     pub fn share(values: &[f64]) -> Option<Summary> {
         let plain = Summary::of(values)?;
         let (p, n) = (plain.mean, f64::from(plain.count));
-        let whole = 1.0 + Z * Z / n;
-        let middle = (p + Z * Z / (2.0 * n)) / whole;
-        let half = Z / whole * (p * (1.0 - p) / n + Z * Z / (4.0 * n * n)).sqrt();
+        let denominator = 1.0 + Z * Z / n;
+        let middle = (p + Z * Z / (2.0 * n)) / denominator;
+        let half = Z / denominator * (p * (1.0 - p) / n + Z * Z / (4.0 * n * n)).sqrt();
         Some(Summary { band: ((middle - half).max(0.0), (middle + half).min(1.0)), ..plain })
     }
 
@@ -64,7 +64,7 @@ impl Summary {
 
 /// Returns the two-sided 95% quantile of Student's t with `freedom` degrees of freedom, using the
 /// Cornish-Fisher (1937) expansion. The error is below 0.001 for 9 or more degrees of freedom.
-fn student(freedom: f64) -> f64 {
+fn t_quantile(freedom: f64) -> f64 {
     let (z3, z5) = (Z * Z * Z, Z * Z * Z * Z * Z);
     let first = (z3 + Z) / 4.0;
     let second = (5.0 * z5 + 16.0 * z3 + 3.0 * Z) / 96.0;
@@ -80,13 +80,13 @@ mod tests {
     #[test]
     fn small_samples_have_wide_intervals() {
         for (freedom, t) in [(9.0, 2.2622), (19.0, 2.0930), (29.0, 2.0452), (1e6, 1.9600)] {
-            assert!((student(freedom) - t).abs() < 1e-3, "{freedom}: {}", student(freedom));
+            assert!((t_quantile(freedom) - t).abs() < 1e-3, "{freedom}: {}", t_quantile(freedom));
         }
         let values: Vec<f64> = (0..10).map(f64::from).collect();
-        let seen = Summary::of(&values).expect("ten figures");
+        let summary = Summary::of(&values).expect("ten figures");
         // The standard deviation of 0..9 is 3.0277.
-        assert!((seen.margin() - 2.2622 * 3.0277 / 10.0_f64.sqrt()).abs() < 2e-3, "{seen:?}");
-        assert_eq!((seen.mean, seen.tail, seen.count), (4.5, 9.0, 10));
+        assert!((summary.margin() - 2.2622 * 3.0277 / 10.0_f64.sqrt()).abs() < 2e-3, "{summary:?}");
+        assert_eq!((summary.mean, summary.tail, summary.count), (4.5, 9.0, 10));
         assert_eq!(Summary::of(&[7.0]).map(|one| one.band), Some((7.0, 7.0)));
         assert_eq!((Summary::of(&[]), Summary::share(&[])), (None, None));
     }
@@ -100,9 +100,9 @@ mod tests {
             Summary::share(&values).expect("twenty figures")
         };
         for (hits, low, high) in [(0, 0.0, 0.161), (4, 0.081, 0.416), (20, 0.839, 1.0)] {
-            let seen = share(hits);
-            assert!((seen.band.0 - low).abs() < 1e-3, "{seen:?}");
-            assert!((seen.band.1 - high).abs() < 1e-3, "{seen:?}");
+            let summary = share(hits);
+            assert!((summary.band.0 - low).abs() < 1e-3, "{summary:?}");
+            assert!((summary.band.1 - high).abs() < 1e-3, "{summary:?}");
         }
         assert!(share(4).holds(0.4, 0.0) && !share(4).holds(0.5, 0.0) && share(4).holds(0.5, 0.1));
     }

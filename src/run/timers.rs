@@ -8,7 +8,7 @@ use crate::sim::time::{NodeId, Time};
 
 /// An armed timer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wait {
+pub struct Countdown {
     /// The timer's `Display` text, such as "the election timeout is over".
     pub what: String,
     /// The time at which the timer was armed.
@@ -17,7 +17,7 @@ pub struct Wait {
     pub due: Time,
 }
 
-impl Wait {
+impl Countdown {
     /// Returns the fraction that is left at `now`: 1 when just armed, and 0 when due.
     pub fn left(&self, now: Time) -> f64 {
         let whole = self.due.since(self.start).0;
@@ -37,16 +37,16 @@ impl Wait {
 /// For each node, every change of its displayed timer: the event, and the timer after that event or
 /// `None` if there is none.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Waits(Vec<Vec<(u32, Option<Wait>)>>);
+pub(crate) struct CountdownHistory(Vec<Vec<(u32, Option<Countdown>)>>);
 
-impl Waits {
+impl CountdownHistory {
     /// Creates an empty history for `nodes` nodes.
-    pub(crate) fn new(nodes: usize) -> Waits {
-        Waits(vec![Vec::new(); nodes])
+    pub(crate) fn new(nodes: usize) -> CountdownHistory {
+        CountdownHistory(vec![Vec::new(); nodes])
     }
 
     /// Records the displayed timer of `node` after event `at`.
-    pub(crate) fn update(&mut self, now: Option<Wait>, node: NodeId, at: u32) {
+    pub(crate) fn update(&mut self, now: Option<Countdown>, node: NodeId, at: u32) {
         let all = &mut self.0[node.index()];
         if all.last().and_then(|(_, wait)| wait.as_ref()) != now.as_ref() {
             all.push((at, now));
@@ -56,14 +56,14 @@ impl Waits {
 
 impl Trace {
     /// Returns the displayed timer of `node` after event `at`, if it is armed.
-    pub fn wait(&self, node: NodeId, at: u32) -> Option<&Wait> {
-        let all = &self.waits.0[node.index()];
+    pub fn wait(&self, node: NodeId, at: u32) -> Option<&Countdown> {
+        let all = &self.countdowns.0[node.index()];
         let after = all.partition_point(|(from, _)| *from <= at);
         all.get(after.checked_sub(1)?)?.1.as_ref()
     }
 
     /// Whether `node` has a displayed timer at any point in the run.
     pub fn waits(&self, node: NodeId) -> bool {
-        !self.waits.0[node.index()].is_empty()
+        !self.countdowns.0[node.index()].is_empty()
     }
 }

@@ -2,14 +2,14 @@
 //! pattern-specific types. Views and exports read nothing else.
 
 use super::cache::Cache;
-use super::clocks::Dials;
+use super::clocks::ClockHistory;
 use super::imported::ImportedData;
 pub use super::intervals::Bar;
-use super::timers::Waits;
-pub use super::verdict::{Standing, Verdict};
+use super::timers::CountdownHistory;
+pub use super::verdict::{PropertyStatus, Verdict};
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Direction;
-pub use crate::lesson::Look;
+pub use crate::lesson::MessageRole;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting, Symbol, Tone};
@@ -27,6 +27,9 @@ use crate::sim::time::{LocalTime, NodeId, Span, Time};
 use crate::sim::vector::VectorClock;
 use crate::sim::world::Status;
 use serde::{Deserialize, Serialize};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::run_trace::*;
 
 /// The kind of an event.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -131,7 +134,7 @@ pub struct Message {
     /// The label in exports. The page shows [`Trace::message_title`].
     pub label: String,
     /// The message's role (request, answer or question), which determines how it is drawn.
-    pub look: Look,
+    pub look: MessageRole,
     /// Whether it is routine traffic, such as a heartbeat.
     pub is_routine: bool,
     /// The event that sent it.
@@ -217,7 +220,7 @@ pub enum Source {
 
 /// An intervention from the script or the link, and its outcome.
 #[derive(Clone, Debug)]
-pub struct Planned {
+pub struct PlannedIntervention {
     /// The origin.
     pub source: Source,
     /// A description, such as "Clinic E crashes".
@@ -314,7 +317,7 @@ pub struct Trace {
     /// The fault intervals, such as crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
     /// The history of the nodes' clock settings.
-    pub dials: Dials,
+    pub dials: ClockHistory,
     /// The intervals during which a node is in some state, such as holding a lease, in order of
     /// their start.
     pub bars: Vec<Bar>,
@@ -323,7 +326,7 @@ pub struct Trace {
     /// The verdict of every property.
     pub verdicts: Vec<Verdict>,
     /// All interventions: those from the link, followed by the script's lines.
-    pub acts: Vec<Planned>,
+    pub acts: Vec<PlannedIntervention>,
     /// The invalid parts of the link.
     pub complaints: Vec<Complaint>,
     /// The pseudocode shown beside the run.
@@ -351,15 +354,15 @@ pub struct Trace {
     pub(crate) titles: Vec<(MessageName, String)>,
     /// The first event that an earlier release handled differently, because of a bug that has since
     /// been [corrected](crate::lesson::Lesson::is_corrected).
-    pub(crate) corrected: Option<u32>,
+    pub(crate) first_corrected_event: Option<u32>,
     /// The symbols that the run's badges and flags use.
     pub(crate) symbols: Vec<Symbol>,
     pub(crate) stage: Box<dyn Stage>,
     pub(crate) cache: Cache,
-    pub(crate) waits: Waits,
+    pub(crate) countdowns: CountdownHistory,
     pub(crate) statements: Statements,
     /// Extra data for a run that was imported from a log.
-    pub(crate) recorded: Option<ImportedData>,
+    pub(crate) imported: Option<ImportedData>,
 }
 
 impl Trace {

@@ -2,7 +2,7 @@
 
 /// The status of a property at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum PropertyStatus {
     /// It held: at every event for an "always" property, and at the end for a "finally" property.
     Held,
     /// It was first violated at this event, for this reason.
@@ -35,5 +35,5 @@ pub struct Verdict {
     /// not, such as a setting.
     pub promised: Result<(), String>,
     /// The property's status.
-    pub standing: Standing,
+    pub standing: PropertyStatus,
 }

@@ -2,7 +2,7 @@
 //! particular values of the pattern's settings. To measure a plan, the current run is repeated with
 //! those values and the same seed.
 
-use crate::lesson::{Alternative, AnyLesson, figure};
+use crate::lesson::{Alternative, AnyLesson, format_number};
 use crate::link::Link;
 use crate::run::Trace;
 
@@ -18,7 +18,7 @@ pub fn experiment(link: &Link, other: &Alternative) -> Link {
 pub fn measured(trace: &Trace) -> Vec<String> {
     let value = |name: &&str| {
         let metric = trace.metrics.iter().find(|metric| metric.name == *name);
-        figure(metric.and_then(|metric| metric.value))
+        format_number(metric.and_then(|metric| metric.value))
     };
     trace.estimated.iter().map(value).collect()
 }

@@ -10,7 +10,7 @@ use super::variants::Outcome;
 use crate::lesson::algorithm::Line;
 use crate::lesson::{AnyLesson, Tone};
 use crate::link::Link;
-use crate::run::trace::{Standing, Verdict};
+use crate::run::trace::{PropertyStatus, Verdict};
 
 /// The role of a disabled rule in a broken guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ impl Blame {
     /// Plans the trial runs for the lines that are `off` in `session`. Plans none if the session's
     /// run breaks no guarantee.
     pub fn new(lesson: &dyn AnyLesson, session: &Session, off: &[&Line]) -> Blame {
-        let is_broken = |verdict: &Verdict| matches!(verdict.standing, Standing::Broken(..));
+        let is_broken = |verdict: &Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
         if !session.trace.verdicts.iter().any(is_broken) {
             return Blame::default();
         }
@@ -112,7 +112,7 @@ impl Blame {
     /// A broken guarantee that meets neither condition is shown only if no other rule is off.
     pub fn shown<'v>(&self, line: &Line, verdicts: &'v [Verdict]) -> Option<(&'v Verdict, Cause)> {
         let is_its_own = |verdict: &Verdict| line.rule.is_some_and(|it| it.breaks == verdict.name);
-        let broken = verdicts.iter().filter(|it| matches!(it.standing, Standing::Broken(..)));
+        let broken = verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
         let causes = broken.map(|verdict| (verdict, self.cause(line, verdict)));
         let ranked = causes.map(|it| ((it.1 != Cause::ThisRule, !is_its_own(it.0)), it));
         let related = ranked.filter(|(rank, _)| self.rules == 1 || *rank != (true, true));

@@ -4,7 +4,7 @@
 
 use super::Session;
 use super::columns::{Column, by_entries, order};
-use crate::lesson::text::capital;
+use crate::lesson::text::capitalize;
 use crate::run::Trace;
 use crate::run::trace::{Record, RecordKind, Relation};
 use crate::sim::time::NodeId;
@@ -36,12 +36,12 @@ pub struct Clocks {
     /// A sentence that confirms or corrects that conclusion from the trace.
     pub record: String,
     /// Whether the clocks and the trace agree.
-    pub accord: Accord,
+    pub accord: Agreement,
 }
 
 /// Agreement between the vector clocks and the causality recorded in the trace.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Accord {
+pub enum Agreement {
     /// They agree.
     Agrees,
     /// One event caused the other, but the clocks cannot show it: the influence passed through a
@@ -68,7 +68,7 @@ pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
     let relation = trace.relation(a, b);
     let (first, second) = (a.min(b), a.max(b));
     let chain = trace.chain(first, second).unwrap_or_default();
-    let words = match relation {
+    let sentence = match relation {
         Relation::Same => format!("Both are event {a}."),
         Relation::Concurrent => format!(
             "Events {first} and {second} are concurrent: neither could have known of the other."
@@ -82,7 +82,7 @@ pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
     };
     let clocks = (first != second && !trace.counters().is_empty())
         .then(|| clocks(trace, first, second, !chain.is_empty()));
-    Related { relation, events: (first, second), words, chain, clocks }
+    Related { relation, events: (first, second), words: sentence, chain, clocks }
 }
 
 /// Describes how the events in `chain` are connected: by messages, by a person's actions, or only
@@ -91,7 +91,7 @@ fn describe_chain(trace: &Trace, chain: &[u32]) -> String {
     let (mut messages, mut people) = (0, 0);
     for pair in chain.windows(2) {
         let after = trace.record(pair[1]);
-        if by_a_person(trace, pair[0], pair[1]) {
+        if is_via_person(trace, pair[0], pair[1]) {
             people += 1;
         } else if after.kind == RecordKind::Deliver && crosses(trace, pair[0], pair[1]) {
             messages += 1;
@@ -115,7 +115,7 @@ fn crosses(trace: &Trace, before: u32, after: u32) -> bool {
 }
 
 /// Whether `after` is an intervention that a person made after observing `before` at another node.
-fn by_a_person(trace: &Trace, before: u32, after: u32) -> bool {
+fn is_via_person(trace: &Trace, before: u32, after: u32) -> bool {
     let asked = matches!(
         trace.record(after).kind,
         RecordKind::Command | RecordKind::Fault | RecordKind::Fate
@@ -139,15 +139,15 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
     let order = order(&columns);
     let (accord, record) = match (order, happened_before) {
         (Some(Ordering::Less), true) | (None, false) => {
-            (Accord::Agrees, "The clocks say the same as the run's own record.".to_string())
+            (Agreement::Agrees, "The clocks say the same as the run's own record.".to_string())
         }
         (Some(Ordering::Less), false) => {
-            (Accord::Differs, format!("But nothing led from event {first} to event {second}."))
+            (Agreement::Differs, format!("But nothing led from event {first} to event {second}."))
         }
         (_, true) => match hidden_channel(trace, first, second) {
-            Some(way) => (Accord::Unseen, way),
+            Some(way) => (Agreement::Unseen, way),
             None => (
-                Accord::Differs,
+                Agreement::Differs,
                 format!(
                     "But event {first} happened before event {second}: a step was not counted, or \
                      a clock was not merged."
@@ -155,12 +155,12 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
             ),
         },
         (Some(Ordering::Equal), false) => (
-            Accord::Differs,
+            Agreement::Differs,
             "But these are two events, and neither led to the other: a step was not counted."
                 .to_string(),
         ),
         (Some(Ordering::Greater), false) => {
-            (Accord::Differs, format!("But event {second} came later, so it cannot be a cause."))
+            (Agreement::Differs, format!("But event {second} came later, so it cannot be a cause."))
         }
     };
     let conclusion = match order {
@@ -169,7 +169,7 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
         Some(Ordering::Equal) => ": equal, as if they were one event.".to_string(),
         None => ": concurrent.".to_string(),
     };
-    let verdict = capital(&(by_entries(&columns) + &conclusion));
+    let verdict = capitalize(&(by_entries(&columns) + &conclusion));
     Clocks { columns, verdict, record, accord }
 }
 
@@ -178,10 +178,10 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
 /// all the way.
 fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
     let keeps = |at: u32| trace.record(at).node.is_some_and(|node| trace.keeps_clock(node));
-    if has_path(trace, first, second, |a, b| !by_a_person(trace, a, b) && keeps(a) && keeps(b)) {
+    if has_path(trace, first, second, |a, b| !is_via_person(trace, a, b) && keeps(a) && keeps(b)) {
         return None;
     }
-    if !has_path(trace, first, second, |a, b| !by_a_person(trace, a, b)) {
+    if !has_path(trace, first, second, |a, b| !is_via_person(trace, a, b)) {
         return Some(
             "But a person saw one event and caused the other, and no clock in the system \
              records that."
@@ -189,8 +189,8 @@ fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
         );
     }
     let chain = trace.chain(first, second)?;
-    let silent = |at: &u32| trace.record(*at).node.filter(|node| !trace.keeps_clock(*node));
-    let through = chain.iter().find_map(silent);
+    let clockless = |at: &u32| trace.record(*at).node.filter(|node| !trace.keeps_clock(*node));
+    let through = chain.iter().find_map(clockless);
     let through = through.map_or("another node", |node| trace.name(node));
     Some(format!("But the path goes through {through}, which keeps no clock."))
 }
@@ -218,7 +218,7 @@ fn missing(trace: &Trace, first: u32, second: u32) -> Clocks {
         }
         _ => format!("event {at} has no clock: it is not a step of a node"),
     };
-    let verdict = capital(&lacks.map(why).collect::<Vec<String>>().join("; ")) + ".";
+    let verdict = capitalize(&lacks.map(why).collect::<Vec<String>>().join("; ")) + ".";
     let record = "Only the run's own record can tell.".to_string();
-    Clocks { columns: Vec::new(), verdict, record, accord: Accord::Missing }
+    Clocks { columns: Vec::new(), verdict, record, accord: Agreement::Missing }
 }

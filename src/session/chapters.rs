@@ -31,14 +31,14 @@ impl Session {
     /// Returns the link back to the story: to the part that the reader saw last, or to the default
     /// run if the reader has not been in a chapter.
     pub fn story_link(&self) -> Link {
-        match self.last_part() {
+        match self.last_part_link() {
             Some(link) => Link { run: None, ..Link::clone(&link) },
             None => Link::of(&self.link.pattern),
         }
     }
 
     /// Returns the link to the chapter's part that is showing, or else to the one shown last.
-    pub(super) fn last_part(&self) -> Option<Rc<Link>> {
+    pub(super) fn last_part_link(&self) -> Option<Rc<Link>> {
         if self.chapter.is_none() || self.exercise.is_some() {
             return self.left_part.clone();
         }
@@ -132,7 +132,7 @@ impl Session {
 
     /// Returns the link that follows the last part of a chapter. It leads to the next chapter or,
     /// after the last chapter, to the story's closing page.
-    pub(super) fn after_chapter(&self) -> Option<Link> {
+    pub(super) fn link_after_chapter(&self) -> Option<Link> {
         if !self.ends_chapter() || self.is_closed() {
             return None;
         }
@@ -159,8 +159,8 @@ impl Session {
     /// Shows one of the parts at the current event, chosen so that `pending_parts` more follow at
     /// that event. In a link, `at=4.1` is the first part at event 4, and `at=4` is the last.
     pub(super) fn with_pending_parts(self, pending_parts: usize) -> Session {
-        let (cursor, from) = (self.cursor, self.from);
-        let mut next = Session { pending_parts, from, ..self.at(cursor) };
+        let (cursor, from) = (self.cursor, self.previous_cursor);
+        let mut next = Session { pending_parts, previous_cursor: from, ..self.with_cursor(cursor) };
         if pending_parts > 0 {
             next.link.at = Some(format!("{cursor}.{}", next.parts_at(cursor) - pending_parts));
         }

@@ -5,7 +5,7 @@
 
 use super::Session;
 use crate::lesson::Cell;
-use crate::lesson::text::capital;
+use crate::lesson::text::capitalize;
 use crate::sim::time::NodeId;
 use std::cmp::Ordering;
 
@@ -78,18 +78,18 @@ impl Session {
     pub fn comparable(&self, node: NodeId) -> Vec<NodeId> {
         let cards = self.trace.stage().glances(self.cursor);
         let kind = |node: NodeId| self.trace.cast[node.index()].kind;
-        let mine = counts(&cards[node.index()].cells);
-        if mine.is_none() {
+        let own = counts(&cards[node.index()].cells);
+        if own.is_none() {
             return Vec::new();
         }
         let others = (0..).map(NodeId).take(cards.len()).filter(|other| *other != node);
         let alike = |other: &NodeId| {
-            let (Some(mine), Some(others)) = (&mine, counts(&cards[other.index()].cells)) else {
+            let (Some(own), Some(others)) = (&own, counts(&cards[other.index()].cells)) else {
                 return false;
             };
             // Nodes of the same kind are comparable even if their cells share no label, as with the
             // vectors `{S1: 1}` and `{S2: 1}`.
-            let shared = mine.iter().any(|(label, _)| others.iter().any(|(it, _)| it == label));
+            let shared = own.iter().any(|(label, _)| others.iter().any(|(it, _)| it == label));
             shared || kind(node) == kind(*other)
         };
         others.filter(alike).collect()
@@ -97,23 +97,23 @@ impl Session {
 
     /// Compares `node` with the node chosen for comparison, or else with the hovered node.
     pub fn pair(&self, node: NodeId) -> Option<Pair> {
-        let other = self.other(node)?;
+        let other = self.compared_node(node)?;
         let cards = self.trace.stage().glances(self.cursor);
         let (first, second) =
             (counts(&cards[node.index()].cells)?, counts(&cards[other.index()].cells)?);
         let columns = columns(&first, &second);
         let (a, b) = (self.trace.name(node), self.trace.name(other));
         let entries = by_entries(&columns);
-        let words = match order(&columns) {
+        let sentence = match order(&columns) {
             Some(Ordering::Equal) => format!("{entries}: {a} and {b} say the same."),
             Some(Ordering::Less) => format!("{entries}: {a} is behind {b}."),
             Some(Ordering::Greater) => format!("{entries}: {a} is ahead of {b}."),
             None => format!("{entries}: what {a} and {b} say is concurrent."),
         };
-        Some(Pair { nodes: (node, other), columns, words: capital(&words) })
+        Some(Pair { nodes: (node, other), columns, words: capitalize(&sentence) })
     }
 
-    fn other(&self, node: NodeId) -> Option<NodeId> {
+    fn compared_node(&self, node: NodeId) -> Option<NodeId> {
         use crate::view::Target;
         let pointed = match self.hovered {
             Some(Target::Node(other)) if self.selected == Some(Target::Node(node)) => Some(other),

@@ -1,14 +1,14 @@
 //! Implements the session's methods for solving an exercise. They say which interventions are
 //! allowed, evaluate the current attempt, and record a solution in the learner's progress.
 
-use super::pointer::message_name;
 use super::progress::Progress;
+use super::target_text::message_name;
 use super::{NodeId, Session};
 use crate::exercise::altered::goal_without_record;
-use crate::exercise::{Allowed, Attempt, Exercise, Goal, Words, assignment};
+use crate::exercise::{Allowed, Attempt, Exercise, Goal, Vocabulary, assignment};
 use crate::lesson::{Catalog, Param, Value};
 use crate::link::Link;
-use crate::run::trace::{RecordKind, Source, Standing};
+use crate::run::trace::{PropertyStatus, RecordKind, Source};
 
 /// The origin of the interventions and settings in an exercise.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ impl Session {
     pub fn attempt(&self) -> Option<Attempt> {
         let exercise = self.exercise.as_ref()?;
         let (params, commands) = (&self.declared.params, &self.declared.commands);
-        let words = Words { params, commands, cast: &self.trace.cast };
+        let words = Vocabulary { params, commands, cast: &self.trace.cast };
         Some(exercise.judge(&self.link, &self.trace, &words))
     }
 
@@ -105,7 +105,7 @@ impl Session {
     /// Returns the reason why the exercise forbids changing this session into `next`, or `None` if
     /// it allows the change. If the current link already has a change that the exercise forbids,
     /// every change is allowed, so that the user can undo it.
-    pub(super) fn refuses(&self, next: &Session) -> Option<String> {
+    pub(super) fn refusal(&self, next: &Session) -> Option<String> {
         let refused = |session: &Session| {
             let attempt = session.attempt()?;
             attempt.spent.refused.into_iter().next()
@@ -116,7 +116,7 @@ impl Session {
         let changes_lock = || {
             let exercise = self.exercise.as_ref().filter(|it| it.is_own())?;
             let (params, commands) = (&next.declared.params, &next.declared.commands);
-            let words = Words { params, commands, cast: &next.trace.cast };
+            let words = Vocabulary { params, commands, cast: &next.trace.cast };
             let is_repair = self.trace.complaints.len() > next.trace.complaints.len();
             exercise.spent(&next.link, &words).refused.into_iter().next().filter(|_| !is_repair)
         };
@@ -138,7 +138,7 @@ impl Session {
             return true;
         }
         let (params, commands) = (&self.declared.params, &self.declared.commands);
-        let words = Words { params, commands, cast: &self.trace.cast };
+        let words = Vocabulary { params, commands, cast: &self.trace.cast };
         let refusals = |link: &Link| exercise.spent(link, &words).refused.len();
         refusals(&self.inserted(self.intervention(act).1)) <= refusals(&self.link)
     }
@@ -158,7 +158,7 @@ impl Session {
             let Goal::Break(name) = goal else { return false };
             self.trace.verdicts.iter().any(|it| {
                 (it.id == Some(name.as_str()) || it.name == name.as_str())
-                    && matches!(it.standing, Standing::Broken(event, _) if event <= self.cursor)
+                    && matches!(it.standing, PropertyStatus::Broken(event, _) if event <= self.cursor)
             })
         };
         self.cursor < self.trace.last()
@@ -205,7 +205,7 @@ impl Session {
         let Some(link) = self.starting_link() else { return self.clone() };
         let next = self.rerun(catalog, link);
         let opening = next.opening();
-        next.moved(opening)
+        next.seek(opening)
     }
 
     /// Returns the event that this link shows if it has no `at`.

@@ -7,7 +7,7 @@ use super::Session;
 use crate::lesson::{AnyLesson, Preset};
 use crate::link::Link;
 use crate::run::Trace;
-use crate::run::trace::{NarratedPart, RecordKind, Source, Standing};
+use crate::run::trace::{NarratedPart, PropertyStatus, RecordKind, Source};
 
 /// The `at` value (`at=setup`) that opens an experiment just before it starts to differ from the
 /// default run.
@@ -25,11 +25,11 @@ impl Preset {
 
 /// Returns the experiment that has the same run as `link`, if any.
 pub(super) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Preset> {
-    let is_asked = |preset: &&Preset| preset.opening(&link.pattern).same_experiment(link);
+    let is_match = |preset: &&Preset| preset.opening(&link.pattern).same_experiment(link);
     // Parsing every experiment's interventions would slow down each step of a slider.
     let has_acts = |preset: &Preset| preset.link.split('&').any(|part| part.starts_with("do="));
     let may_match = |it: &&Preset| !(it.link.is_empty() || link.acts.is_empty() && has_acts(it));
-    lesson.presets().iter().filter(may_match).find(is_asked)
+    lesson.presets().iter().filter(may_match).find(is_match)
 }
 
 /// Returns the event of the link's first command or fault, or `None` if the link has neither. If a
@@ -38,10 +38,10 @@ fn first_own_event(trace: &Trace) -> Option<u32> {
     let own = trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
     let is_seen = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
     let first = own.filter_map(|act| act.event).filter(is_seen).min()?;
-    Some(first_break(trace).map_or(first, |broken| broken.min(first)))
+    Some(first_violation(trace).map_or(first, |broken| broken.min(first)))
 }
 
-fn first_break(trace: &Trace) -> Option<u32> {
+fn first_violation(trace: &Trace) -> Option<u32> {
     (0..=trace.last()).find(|at| !trace.record(*at).breaks.is_empty())
 }
 
@@ -75,7 +75,7 @@ impl Session {
     pub fn experiment_result(&self) -> Option<String> {
         self.experiment.filter(|_| self.cursor == self.trace.last())?;
         let (statements, verdicts) = (self.trace.statements(), self.trace.verdicts.iter());
-        let broken = verdicts.filter(|it| matches!(it.standing, Standing::Broken(..)));
+        let broken = verdicts.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
         Some(match statements.most_important(broken) {
             Some(verdict) => format!("{}.", statements.headline(verdict)),
             None => "No guarantee was broken in this run.".to_string(),
@@ -87,7 +87,8 @@ impl Session {
     /// part. It never opens past a violation.
     pub(super) fn setup(&self) -> u32 {
         let trace = &self.trace;
-        let first_part = trace.beats.iter().filter_map(|part| part.at).chain(first_break(trace));
+        let first_part =
+            trace.beats.iter().filter_map(|part| part.at).chain(first_violation(trace));
         let first = first_own_event(trace).or(first_part.min());
         first.unwrap_or(0).saturating_sub(1).max(self.opening())
     }

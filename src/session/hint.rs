@@ -5,28 +5,28 @@ use super::Session;
 use crate::run::trace::Ending;
 use crate::view::Target;
 
-const NODE: &str = "Click a node to act on it.";
-const MESSAGE: &str = "Click a message to act on it.";
-const LINE: &str = "Draw a line to split the network.";
-const ARROW: &str = "Drag an arrow's head in the diagram to delay a message.";
+const NODE_HINT: &str = "Click a node to act on it.";
+const MESSAGE_HINT: &str = "Click a message to act on it.";
+const LINE_HINT: &str = "Draw a line to split the network.";
+const ARROW_HINT: &str = "Drag an arrow's head in the diagram to delay a message.";
 
 /// Returns the sentence that explains how to make an intervention with `verb`.
 fn gesture(verb: &str) -> Option<&'static str> {
     match verb {
         "set" => None,
-        "drop" | "dup" | "hold" | "deliver" => Some(MESSAGE),
-        "split" | "cut" => Some(LINE),
-        "delay" => Some(ARROW),
-        _ => Some(NODE),
+        "drop" | "dup" | "hold" | "deliver" => Some(MESSAGE_HINT),
+        "split" | "cut" => Some(LINE_HINT),
+        "delay" => Some(ARROW_HINT),
+        _ => Some(NODE_HINT),
     }
 }
 
 impl Session {
     /// Returns one sentence for each way to intervene. An exercise gets only those that it allows.
     pub fn gestures(&self) -> Vec<&'static str> {
-        let Some(exercise) = &self.exercise else { return vec![NODE, LINE] };
+        let Some(exercise) = &self.exercise else { return vec![NODE_HINT, LINE_HINT] };
         let is_allowed = |it: &&str| exercise.may.iter().any(|one| gesture(&one.verb) == Some(*it));
-        [NODE, MESSAGE, LINE, ARROW].into_iter().filter(is_allowed).collect()
+        [NODE_HINT, MESSAGE_HINT, LINE_HINT, ARROW_HINT].into_iter().filter(is_allowed).collect()
     }
 
     /// Returns a hint about what the user can do next. An open prediction question takes precedence
@@ -59,7 +59,7 @@ impl Session {
             }
             _ if self.exercise.is_some() => self.gestures().first().copied().unwrap_or_default(),
             (Some(Target::Letter(at)), _) => {
-                let ending = self.trace.letters.get(at as usize).map(|letter| letter.ending);
+                let ending = self.trace.letters.get(at as usize).map(|message| message.ending);
                 match ending {
                     Some(Ending::Arrived(_)) => {
                         "Drag its arrow's head to deliver it later; click it to hold or drop it."
@@ -85,9 +85,9 @@ mod tests {
     #[test]
     fn an_exercise_names_only_the_gestures_that_it_allows() {
         for (may, expected) in [
-            ("dup.1", &[MESSAGE][..]),
-            ("read.1~crash.1", &[NODE]),
-            ("delay~split.1", &[LINE, ARROW]),
+            ("dup.1", &[MESSAGE_HINT][..]),
+            ("read.1~crash.1", &[NODE_HINT]),
+            ("delay~split.1", &[LINE_HINT, ARROW_HINT]),
             ("set.r", &[]),
         ] {
             let link = Link::parse(&format!("quorum?goal=break.fresh&may={may}"));

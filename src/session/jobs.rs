@@ -4,7 +4,7 @@
 //! back each `Report`, both serialized as text. Without a worker, the page runs the same scheduler
 //! between frames.
 //!
-//! Each call of `Desk::turn` runs one job for a time slice and returns a report. A job's last
+//! Each call of `Scheduler::turn` runs one job for a time slice and returns a report. A job's last
 //! report is its result.
 
 use super::alternatives;
@@ -14,16 +14,19 @@ use crate::exercise::proof;
 use crate::exercise::solver::Solver;
 use crate::lesson::{AnyLesson, Catalog, Checked, Checking};
 use crate::link::Link;
-use crate::run::{Deriving, Trace};
+use crate::run::{IncrementalRun, Trace};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::session_jobs::*;
 
 /// Number of states that a model check explores before it asks whether its time slice is over.
 const STATES_PER_STEP: u32 = 50;
 
 /// A request for a job.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
-pub enum Order {
+pub enum Request {
     /// Run one of a pattern's model checks. The fields are the pattern's name and the check's
     /// index.
     Check(String, usize),
@@ -44,13 +47,13 @@ pub enum Order {
 
 /// A job's progress report or result.
 #[derive(Clone, Debug, Deserialize, Serialize)]
-pub enum News {
+pub enum Report {
     /// No result yet. The value is the completed fraction, from 0 to 1.
     Underway(f64),
     /// The progress or result of a check.
     Checked(Checked),
     /// The result of a search for a solution.
-    Sought(Sought),
+    Sought(SolveResult),
     /// The tally of the latest batch of runs.
     Measured(Tally),
     /// A run's outcome.
@@ -63,7 +66,7 @@ pub enum News {
 
 /// The result of searching for a solution to an exercise.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
-pub enum Sought {
+pub enum SolveResult {
     /// The exercise is solved without any intervention.
     Already,
     /// The exercise can be solved with this many interventions.
@@ -72,56 +75,56 @@ pub enum Sought {
     Nothing,
 }
 
-impl Order {
+impl Request {
     /// Returns the name of the request's pattern.
     pub fn pattern(&self) -> &str {
         match self {
-            Order::Check(pattern, _) => pattern,
-            Order::Shortest(link, _)
-            | Order::Fewer(link, _)
-            | Order::Solve(link)
-            | Order::Measure(link, _)
-            | Order::Compare(link)
-            | Order::Cost(link) => &link.pattern,
+            Request::Check(pattern, _) => pattern,
+            Request::Shortest(link, _)
+            | Request::Fewer(link, _)
+            | Request::Solve(link)
+            | Request::Measure(link, _)
+            | Request::Compare(link)
+            | Request::Cost(link) => &link.pattern,
         }
     }
 
     /// Reduces the request to the work that remains after `report`, so that the job can be resumed.
-    /// This only affects `Order::Measure`, which drops the seeds that have been measured.
-    pub fn go_on_after(&mut self, news: &News) {
-        if let (Order::Measure(_, seeds), News::Measured(tally)) = (self, news) {
+    /// This only affects `Request::Measure`, which drops the seeds that have been measured.
+    pub fn go_on_after(&mut self, report: &Report) {
+        if let (Request::Measure(_, seeds), Report::Measured(tally)) = (self, report) {
             seeds.0 = tally.seeds.1 + 1;
         }
     }
 
     /// Creates the job, or returns `None` if the request names something that does not exist.
-    fn begin(self, catalog: &Catalog) -> Option<Box<dyn Job>> {
+    fn into_job(self, catalog: &Catalog) -> Option<Box<dyn Job>> {
         let lesson = catalog.get(self.pattern())?;
-        let run_job = |link: Link, read: fn(&Link, &Trace) -> News| -> Box<dyn Job> {
+        let run_job = |link: Link, read: fn(&Link, &Trace) -> Report| -> Box<dyn Job> {
             Box::new(RunJob { run: lesson.derive(&link), link, read })
         };
         Some(match self {
-            Order::Check(_, at) => Box::new(lesson.check(lesson.checks().get(at)?)),
-            Order::Shortest(link, line) => {
+            Request::Check(_, at) => Box::new(lesson.check(lesson.checks().get(at)?)),
+            Request::Shortest(link, line) => {
                 let algorithm = lesson.algorithm(&lesson.params().resolve(&link.params).0);
                 let rule =
                     algorithm.lines().find_map(|it| it.rule.filter(|rule| rule.line == line))?;
                 Box::new(lesson.check(&rule.check?))
             }
-            Order::Fewer(link, count) => {
+            Request::Fewer(link, count) => {
                 let exercise = catalog.exercise(&catalog.meant(link))?;
                 Box::new(proof::begin(lesson, &exercise, count)?)
             }
-            Order::Solve(link) => {
+            Request::Solve(link) => {
                 let solver = Solver::new(lesson, catalog.exercise(&catalog.meant(link))?);
                 Box::new(SolveJob { lesson, solver, has_begun: false })
             }
-            Order::Measure(link, seeds) => Box::new(MeasureJob { lesson, link, seeds }),
-            Order::Compare(link) => {
-                run_job(link, |link, trace| News::Compared(Outcome::of(link, trace)))
+            Request::Measure(link, seeds) => Box::new(MeasureJob { lesson, link, seeds }),
+            Request::Compare(link) => {
+                run_job(link, |link, trace| Report::Compared(Outcome::of(link, trace)))
             }
-            Order::Cost(link) => {
-                run_job(link, |_, trace| News::Costs(alternatives::measured(trace)))
+            Request::Cost(link) => {
+                run_job(link, |_, trace| Report::Costs(alternatives::measured(trace)))
             }
         })
     }
@@ -131,16 +134,16 @@ impl Order {
 trait Job {
     /// Runs while `has_time` returns true. Returns a progress report and whether the job has
     /// finished.
-    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool);
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool);
 }
 
 impl Job for Box<dyn Checking> {
-    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool) {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         loop {
             let checked = self.as_mut().go(STATES_PER_STEP);
             let is_over = checked.found.is_some();
             if is_over || !has_time() {
-                return (News::Checked(checked), is_over);
+                return (Report::Checked(checked), is_over);
             }
         }
     }
@@ -153,19 +156,19 @@ struct SolveJob {
 }
 
 impl Job for SolveJob {
-    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool) {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         if !std::mem::replace(&mut self.has_begun, true)
             && self.solver.is_solved_already(self.lesson)
         {
-            return (News::Sought(Sought::Already), true);
+            return (Report::Sought(SolveResult::Already), true);
         }
         while self.solver.advance(self.lesson) {
             if !has_time() {
-                return (News::Underway(self.solver.share()), false);
+                return (Report::Underway(self.solver.share()), false);
             }
         }
-        let found = self.solver.found.as_ref().map(|(count, _)| Sought::With(*count));
-        (News::Sought(found.unwrap_or(Sought::Nothing)), true)
+        let found = self.solver.found.as_ref().map(|(count, _)| SolveResult::With(*count));
+        (Report::Sought(found.unwrap_or(SolveResult::Nothing)), true)
     }
 }
 
@@ -176,46 +179,46 @@ struct MeasureJob {
 }
 
 impl Job for MeasureJob {
-    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool) {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         let tally = Tally::of(self.lesson, &self.link, self.seeds, has_time);
         self.seeds.0 = tally.seeds.1 + 1;
-        (News::Measured(tally), self.seeds.0 > self.seeds.1)
+        (Report::Measured(tally), self.seeds.0 > self.seeds.1)
     }
 }
 
 /// A job that simulates one run and extracts a result from its trace.
 struct RunJob {
-    run: Deriving,
+    run: IncrementalRun,
     link: Link,
-    read: fn(&Link, &Trace) -> News,
+    read: fn(&Link, &Trace) -> Report,
 }
 
 impl Job for RunJob {
-    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (News, bool) {
+    fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         match self.run.advance(has_time) {
             Some(trace) => ((self.read)(&self.link, &trace), true),
-            None => (News::Underway(self.run.share()), false),
+            None => (Report::Underway(self.run.share()), false),
         }
     }
 }
 
 /// A round-robin scheduler for jobs. Starting a job does not cancel the others.
 #[derive(Default)]
-pub struct Desk {
+pub struct Scheduler {
     /// The run queue, with each job's number. The front job runs next. A job is `None` if its
     /// request names something that does not exist.
     jobs: VecDeque<(u32, Option<Box<dyn Job>>)>,
 }
 
-impl Desk {
+impl Scheduler {
     /// Whether no job is running.
     pub fn is_empty(&self) -> bool {
         self.jobs.is_empty()
     }
 
     /// Starts a job alongside those already running.
-    pub fn begin(&mut self, number: u32, order: Order, catalog: &Catalog) {
-        self.jobs.push_back((number, order.begin(catalog)));
+    pub fn begin(&mut self, number: u32, request: Request, catalog: &Catalog) {
+        self.jobs.push_back((number, request.into_job(catalog)));
     }
 
     /// Cancels the job with this number.
@@ -225,21 +228,21 @@ impl Desk {
 
     /// Runs one time slice of the next job, while `has_time` returns true. Returns the job's
     /// number, its progress report and whether it has finished. A finished job leaves the queue.
-    pub fn turn(&mut self, has_time: &dyn Fn() -> bool) -> Option<(u32, News, bool)> {
+    pub fn turn(&mut self, has_time: &dyn Fn() -> bool) -> Option<(u32, Report, bool)> {
         let (number, job) = self.jobs.pop_front()?;
-        let Some(mut job) = job else { return Some((number, News::Unknown, true)) };
-        let (news, is_over) = job.go(has_time);
+        let Some(mut job) = job else { return Some((number, Report::Unknown, true)) };
+        let (report, is_over) = job.go(has_time);
         if !is_over {
             self.jobs.push_back((number, Some(job)));
         }
-        Some((number, news, is_over))
+        Some((number, report, is_over))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Found;
+    use crate::lesson::CheckResult;
     use crate::patterns::catalog;
     use crate::session::survey::Survey;
     use crate::session::variants::Variants;
@@ -251,7 +254,7 @@ mod tests {
     impl Checking for Holds {
         fn go(&mut self, more: u32) -> Checked {
             self.0 = (self.0 + more).min(self.1);
-            let found = (self.0 == self.1).then_some(Found::Holds);
+            let found = (self.0 == self.1).then_some(CheckResult::Holds);
             Checked { states: self.0, depth: 1, found }
         }
     }
@@ -261,44 +264,44 @@ mod tests {
         Some(Box::new(check))
     }
 
-    fn states(desk: &mut Desk, has_time: bool) -> (u32, u32, bool) {
-        match desk.turn(&|| has_time) {
-            Some((number, News::Checked(checked), is_over)) => (number, checked.states, is_over),
+    fn states(scheduler: &mut Scheduler, has_time: bool) -> (u32, u32, bool) {
+        match scheduler.turn(&|| has_time) {
+            Some((number, Report::Checked(checked), is_over)) => (number, checked.states, is_over),
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
     fn jobs_run_round_robin() {
-        let mut desk = Desk::default();
-        desk.jobs.push_back((0, check(150)));
-        assert_eq!(states(&mut desk, false), (0, 50, false));
-        desk.jobs.push_back((3, check(100)));
-        let turns: Vec<_> = (0..4).map(|_| states(&mut desk, false)).collect();
+        let mut scheduler = Scheduler::default();
+        scheduler.jobs.push_back((0, check(150)));
+        assert_eq!(states(&mut scheduler, false), (0, 50, false));
+        scheduler.jobs.push_back((3, check(100)));
+        let turns: Vec<_> = (0..4).map(|_| states(&mut scheduler, false)).collect();
         assert_eq!(turns, [(0, 100, false), (3, 50, false), (0, 150, true), (3, 100, true)]);
-        assert!(desk.is_empty() && desk.turn(&|| true).is_none());
+        assert!(scheduler.is_empty() && scheduler.turn(&|| true).is_none());
     }
 
     #[test]
     fn stopping_one_leaves_the_others_running() {
-        let mut desk = Desk::default();
-        desk.jobs.extend([(1, check(1_000)), (2, check(1_000))]);
-        desk.stop(1);
-        assert_eq!(states(&mut desk, true), (2, 1_000, true), "as long as there is time");
-        assert!(desk.is_empty());
+        let mut scheduler = Scheduler::default();
+        scheduler.jobs.extend([(1, check(1_000)), (2, check(1_000))]);
+        scheduler.stop(1);
+        assert_eq!(states(&mut scheduler, true), (2, 1_000, true), "as long as there is time");
+        assert!(scheduler.is_empty());
     }
 
     /// Runs `request` and returns its reports. The request and each report pass through JSON, as
     /// they do on the way to and from a worker.
-    fn round_trip(order: &Order, has_time: bool) -> Vec<News> {
-        let (catalog, mut desk) = (catalog(), Desk::default());
-        let text = serde_json::to_string(order).expect("text");
-        desk.begin(7, serde_json::from_str(&text).expect("an order"), &catalog);
+    fn round_trip(request: &Request, has_time: bool) -> Vec<Report> {
+        let (catalog, mut scheduler) = (catalog(), Scheduler::default());
+        let text = serde_json::to_string(request).expect("text");
+        scheduler.begin(7, serde_json::from_str(&text).expect("an order"), &catalog);
         let mut all = Vec::new();
-        while let Some((7, news, is_over)) = desk.turn(&|| has_time) {
-            let text = serde_json::to_string(&news).expect("text");
+        while let Some((7, report, is_over)) = scheduler.turn(&|| has_time) {
+            let text = serde_json::to_string(&report).expect("text");
             all.push(serde_json::from_str(&text).expect("news"));
-            assert_eq!(is_over, desk.is_empty());
+            assert_eq!(is_over, scheduler.is_empty());
         }
         all
     }
@@ -317,8 +320,8 @@ mod tests {
         let parcels = others.parcels(12);
         assert!(parcels.len() >= 12, "{parcels:?}");
         for (row, link, seeds) in parcels.into_iter().rev() {
-            for news in round_trip(&Order::Measure(link, seeds), false) {
-                let News::Measured(tally) = news else { panic!("{news:?}") };
+            for report in round_trip(&Request::Measure(link, seeds), false) {
+                let Report::Measured(tally) = report else { panic!("{report:?}") };
                 others.take(row, tally.clone());
                 others.take(row, tally);
             }
@@ -335,7 +338,7 @@ mod tests {
         assert!(own.all[others.open()[0].0].here);
         while own.advance(lesson) {}
         for (at, link) in others.open() {
-            let Some(News::Compared(outcome)) = round_trip(&Order::Compare(link), false).pop()
+            let Some(Report::Compared(outcome)) = round_trip(&Request::Compare(link), false).pop()
             else {
                 panic!("a run that is over")
             };
@@ -347,20 +350,22 @@ mod tests {
     #[test]
     fn every_kind_of_request_gets_a_result() {
         let link = Link::parse;
-        let last = |order: Order| round_trip(&order, true).pop().expect("news");
-        let checked = |order: Order| match last(order) {
-            News::Checked(Checked { found: Some(Found::Broken(shown)), .. }) => shown.run.is_some(),
-            News::Checked(Checked { found: Some(Found::Holds), .. }) => false,
+        let last = |request: Request| round_trip(&request, true).pop().expect("news");
+        let checked = |request: Request| match last(request) {
+            Report::Checked(Checked { found: Some(CheckResult::Broken(shown)), .. }) => {
+                shown.run.is_some()
+            }
+            Report::Checked(Checked { found: Some(CheckResult::Holds), .. }) => false,
             other => panic!("{other:?}"),
         };
-        assert!(checked(Order::Shortest(link("quorum"), "wait-for-w".to_string())));
+        assert!(checked(Request::Shortest(link("quorum"), "wait-for-w".to_string())));
         let exercise = link("quorum?exercise=stale-read");
-        assert!(matches!(last(Order::Solve(exercise)), News::Sought(Sought::With(1))));
+        assert!(matches!(last(Request::Solve(exercise)), Report::Sought(SolveResult::With(1))));
         let solved = link("quorum?n=3&goal=least.writes.0&may=read");
-        assert!(matches!(last(Order::Solve(solved)), News::Sought(Sought::Already)));
-        let costs = last(Order::Cost(link("federated-query")));
-        assert!(matches!(costs, News::Costs(costs) if !costs.is_empty()));
-        assert!(matches!(last(Order::Check("quorum".to_string(), 999)), News::Unknown));
-        assert!(matches!(last(Order::Cost(Link::default())), News::Unknown));
+        assert!(matches!(last(Request::Solve(solved)), Report::Sought(SolveResult::Already)));
+        let costs = last(Request::Cost(link("federated-query")));
+        assert!(matches!(costs, Report::Costs(costs) if !costs.is_empty()));
+        assert!(matches!(last(Request::Check("quorum".to_string(), 999)), Report::Unknown));
+        assert!(matches!(last(Request::Cost(Link::default())), Report::Unknown));
     }
 }

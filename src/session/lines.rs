@@ -2,7 +2,7 @@
 //! which lines have executed so far, and switch optional lines on or off.
 
 use super::Session;
-use crate::lesson::algorithm::{Line, Lit, Row};
+use crate::lesson::algorithm::{Highlights, Line, Row};
 use crate::link::Link;
 use crate::sim::lines::Lines;
 
@@ -18,8 +18,8 @@ impl Session {
 
     /// Like [`Session::ran`], but for highlighting the listing, so it also covers lines without an
     /// id.
-    pub fn lit_so_far(&self) -> Lit {
-        self.trace.algorithm.lit(self.trace.distinct_lines(self.cursor))
+    pub fn executed_lines(&self) -> Highlights {
+        self.trace.algorithm.highlights(self.trace.distinct_lines(self.cursor))
     }
 
     /// Returns the one line to highlight among those that the current event executes.

@@ -20,10 +20,10 @@ mod lines;
 mod moments;
 pub mod notes;
 mod pace;
-pub mod pointer;
+pub mod target_text;
 pub mod predictions;
 pub mod progress;
-mod recorded;
+mod imported;
 mod rerun;
 pub mod rounds;
 mod scene;
@@ -44,7 +44,7 @@ use crate::lesson::{About, Catalog, CommandSpec, Params, Preset, Study, Values};
 use crate::link::{Complaint, Link};
 use crate::run::Trace;
 use crate::run::cut::Cut;
-use crate::run::digest::{self, Reproduced};
+use crate::run::digest::{self, DigestMatch};
 use crate::run::trace::{NarratedPart, Question};
 use crate::sim::sorted::SortedMap;
 use crate::sim::sorted::sort_by_key;
@@ -59,18 +59,21 @@ pub use crate::sim::time::{LocalTime, NodeId, Span, Time, parse_us};
 pub use crate::sim::world::Status;
 
 pub use action::{Action, Guess, Kind, SPEEDS};
-pub use causality::{Accord, Clocks, Related};
+pub use causality::{Agreement, Clocks, Related};
 pub use columns::{Column, Pair};
 pub use moments::CrashPoint;
 pub use rerun::first_difference;
-pub use view_state::{Embed, Lit, exactly};
+pub use view_state::{Embed, Emphasis, canonical_link};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::session::*;
 
 /// The value of `at` that stands for the end of the story: `at=end`.
 const END: &str = "end";
 
 /// The route that a link resolves to.
 #[derive(Clone)]
-pub enum Place {
+pub enum Route {
     /// The home page or a page of the guide. Holds the link that led here, and a complaint if that
     /// link names an unknown pattern.
     Home(Box<Link>, Option<Complaint>),
@@ -79,7 +82,7 @@ pub enum Place {
 }
 
 /// The declarations of a pattern that forms and panels need.
-pub struct Declared {
+pub struct Declarations {
     /// Its title, description and other metadata.
     pub about: About,
     /// Its parameters.
@@ -101,13 +104,13 @@ pub struct Session {
     /// entered them.
     pub link: Link,
     /// The pattern's declarations.
-    pub declared: Rc<Declared>,
+    pub declared: Rc<Declarations>,
     /// The run.
     pub trace: Rc<Trace>,
     /// The current event.
     pub cursor: u32,
     /// The previous position of the cursor.
-    from: u32,
+    previous_cursor: u32,
     /// The furthest event that the reader has seen.
     seen: u32,
     /// Whether playback is running.
@@ -121,7 +124,7 @@ pub struct Session {
     /// The answers to the story's questions, by the name of the story part.
     pub guesses: SortedMap<&'static str, Guess>,
     /// The result of comparing the run with the digest in a shared link.
-    pub shared: Option<Reproduced>,
+    pub shared: Option<DigestMatch>,
     /// The run before the last change, and the first event at which the current run differs from
     /// it, if there is one.
     pub previous: Option<(Rc<Trace>, Option<u32>)>,
@@ -168,7 +171,7 @@ impl PartialEq for Session {
         Rc::ptr_eq(&self.trace, &other.trace)
             && self.cursor == other.cursor
             && self.pending_parts == other.pending_parts
-            && self.from == other.from
+            && self.previous_cursor == other.previous_cursor
             && self.seen == other.seen
             && self.playing == other.playing
             && self.speed == other.speed
@@ -187,17 +190,17 @@ impl PartialEq for Session {
     }
 }
 
-impl Place {
+impl Route {
     /// Resolves `link`. An unknown pattern leads to the home page, with a complaint.
-    pub fn open(catalog: &Catalog, link: Link) -> Place {
+    pub fn open(catalog: &Catalog, link: Link) -> Route {
         if link.pattern.is_empty() || guide::Page::named(&link.pattern).is_some() {
-            return Place::Home(Box::new(link), None);
+            return Route::Home(Box::new(link), None);
         }
         match Session::open(catalog, link.clone()) {
-            Some(session) => Place::Lesson(Rc::new(session)),
+            Some(session) => Route::Lesson(Rc::new(session)),
             None => {
                 let complaint = catalog.unknown(&link.pattern);
-                Place::Home(Box::new(link), Some(complaint))
+                Route::Home(Box::new(link), Some(complaint))
             }
         }
     }
@@ -214,7 +217,7 @@ impl Session {
         let shared = link.run.as_deref().map(|run| digest::compare(run, &trace));
         let pace = Pace::of(&trace);
         let commands = lesson.commands(&values);
-        let link = exactly(&params, &commands, &trace, link);
+        let link = canonical_link(&params, &commands, &trace, link);
         let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
         let chapter = storyboard.and_then(|storyboard| storyboard.chapter_of(&link));
         if let Some((storyboard, index)) = storyboard.zip(chapter) {
@@ -227,7 +230,7 @@ impl Session {
         let hides_story = link.notes.iter().any(|text| text == notes::NO_STORY);
         let is_prepared = chapter.is_some() || experiment.is_some() || hides_story;
         let session = Session {
-            declared: Rc::new(Declared {
+            declared: Rc::new(Declarations {
                 about: lesson.about(),
                 params,
                 presets: lesson.presets(),
@@ -236,7 +239,7 @@ impl Session {
                 values,
             }),
             cursor: 0,
-            from: 0,
+            previous_cursor: 0,
             // If the link has the reader's own interventions, count the whole run as seen, so that
             // their outcome is visible at once.
             seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
@@ -283,43 +286,43 @@ impl Session {
             Action::Beat(..=-1) if self.pending_parts + 1 < self.parts_at(self.cursor) => {
                 self.clone().with_pending_parts(self.pending_parts + 1)
             }
-            Action::Onward if self.after_chapter().is_some() => {
-                self.after_chapter().map_or_else(|| self.clone(), |link| self.opened(catalog, link))
-            }
-            Action::Go(at) => self.clone().moved(at),
-            Action::Step(by) => self.clone().moved(self.cursor.saturating_add_signed(by)),
-            Action::Beat(by @ 1..) => self.clone().moved(self.adjacent_part(by)).at_first_part(),
-            Action::Beat(by) => self.clone().moved(self.adjacent_part(by)),
-            Action::Home => self.clone().moved(0),
-            Action::End => self.clone().moved(self.trace.last()),
-            Action::TogglePlay => self.clone().toggled(),
-            Action::Onward if self.playing => self.clone().moved(self.next_stop()).at_first_part(),
+            Action::Onward if self.link_after_chapter().is_some() => self
+                .link_after_chapter()
+                .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
+            Action::Go(at) => self.clone().seek(at),
+            Action::Step(by) => self.clone().seek(self.cursor.saturating_add_signed(by)),
+            Action::Beat(by @ 1..) => self.clone().seek(self.adjacent_part(by)).at_first_part(),
+            Action::Beat(by) => self.clone().seek(self.adjacent_part(by)),
+            Action::Home => self.clone().seek(0),
+            Action::End => self.clone().seek(self.trace.last()),
+            Action::TogglePlay => self.clone().toggle_play(),
+            Action::Onward if self.playing => self.clone().seek(self.next_stop()).at_first_part(),
             Action::Onward if self.cursor == self.trace.last() => self.clone().closed(),
-            Action::Onward => self.clone().toggled(),
-            Action::Tick => self.clone().ticked(),
+            Action::Onward => self.clone().toggle_play(),
+            Action::Tick => self.clone().tick(),
             Action::Speed(speed) => Session { speed, ..self.clone() },
-            Action::Select(target) => self.clone().selecting(target).comparing(None),
+            Action::Select(target) => self.clone().with_selection(target).with_compared_event(None),
             Action::Hover(hovered) => Session { hovered, ..self.clone() },
-            Action::Compare(event) => self.clone().comparing(event),
+            Action::Compare(event) => self.clone().with_compared_event(event),
             Action::SelectHere => {
                 let here = Target::Event(self.cursor);
-                self.clone().selecting(Some(here)).comparing(None)
+                self.clone().with_selection(Some(here)).with_compared_event(None)
             }
-            Action::CompareHere => self.clone().comparing(Some(self.cursor)),
-            Action::Beside(node, other) => self.clone().comparing_nodes(node, other),
+            Action::CompareHere => self.clone().with_compared_event(Some(self.cursor)),
+            Action::Beside(node, other) => self.clone().with_compared_node(node, other),
             Action::Origin(node, row, cell) => match self.origin(node, &row, &cell) {
-                Some(event) => self.clone().selecting(Some(Target::Event(event))),
+                Some(event) => self.clone().with_selection(Some(Target::Event(event))),
                 None => self.clone(),
             },
-            Action::ToggleClocks => self.clone().showing_clocks(!self.clocks()),
-            Action::Escape if self.selected.is_some() => self.clone().selecting(None),
-            Action::Escape => self.clone().cutting(None),
+            Action::ToggleClocks => self.clone().with_clocks(!self.clocks()),
+            Action::Escape if self.selected.is_some() => self.clone().with_selection(None),
+            Action::Escape => self.clone().with_cut(None),
             Action::ToggleCut => {
                 let cut = Cut::at(&self.trace, self.cursor);
-                self.clone().cutting(self.cut.is_none().then_some(cut))
+                self.clone().with_cut(self.cut.is_none().then_some(cut))
             }
-            Action::Next(kind) => self.clone().next(kind),
-            Action::Cut(cut) => self.clone().cutting(cut),
+            Action::Next(kind) => self.clone().select_next(kind),
+            Action::Cut(cut) => self.clone().with_cut(cut),
             Action::Ghost(ghost) => Session { ghost, ..self.clone() },
             Action::Explore if self.story.is_some() => self.clone(),
             Action::Explore => {
@@ -334,7 +337,7 @@ impl Session {
                 None => self.clone(),
             },
             Action::Tell => Session { story: None, ..self.opened(catalog, self.link.clone()) },
-            Action::Notes(notes) => self.clone().noted(&notes),
+            Action::Notes(notes) => self.clone().with_notes(&notes),
             Action::Guess(beat, guess) => {
                 let mut next = self.clone();
                 next.guesses.insert(beat, guess);
@@ -342,7 +345,7 @@ impl Session {
             }
             Action::AddAct(text) => self.intervened(catalog, self.intervention(&text)),
             Action::SetClock(node, offset_us, rate_ppm) => {
-                self.intervened(catalog, self.clock_set(node, offset_us, rate_ppm))
+                self.intervened(catalog, self.clock_intervention(node, offset_us, rate_ppm))
             }
             Action::Reset if self.exercise.is_some() => self.restarted(catalog),
             Action::SetParam(..)
@@ -363,13 +366,13 @@ impl Session {
         }
     }
 
-    fn moved(mut self, cursor: u32) -> Session {
+    fn seek(mut self, cursor: u32) -> Session {
         self.playing = false;
-        self.at(cursor)
+        self.with_cursor(cursor)
     }
 
-    fn at(mut self, cursor: u32) -> Session {
-        (self.from, self.pending_parts) = (self.cursor, 0);
+    fn with_cursor(mut self, cursor: u32) -> Session {
+        (self.previous_cursor, self.pending_parts) = (self.cursor, 0);
         self.cursor = cursor.min(self.trace.last());
         self.seen = self.seen.max(self.cursor);
         self.link.at = (self.cursor != self.opening()).then(|| self.cursor.to_string());
@@ -380,7 +383,7 @@ impl Session {
     /// Moves past the last event to the story's closing page, with its recap and next steps.
     fn closed(self) -> Session {
         let last = self.trace.last();
-        let mut closed = self.moved(last);
+        let mut closed = self.seek(last);
         if closed.follows() && closed.embed().is_none() {
             closed.link.at = Some(END.to_string());
         }
@@ -392,7 +395,7 @@ impl Session {
         self.story.is_none() && self.link.at.as_deref() == Some(END) && !self.hides_story()
     }
 
-    fn toggled(mut self) -> Session {
+    fn toggle_play(mut self) -> Session {
         self.playing = !self.playing;
         if self.playing {
             // Resuming playback skips an open question.
@@ -401,21 +404,21 @@ impl Session {
                 self.guesses.insert(beat, Guess::Skipped);
             }
             if self.cursor == self.trace.last() {
-                return self.at(0);
+                return self.with_cursor(0);
             }
         }
         self
     }
 
-    fn ticked(mut self) -> Session {
+    fn tick(mut self) -> Session {
         if !self.playing {
             return self;
         }
         let next = self.cursor + 1;
-        self = self.at(next).at_first_part();
+        self = self.with_cursor(next).at_first_part();
         if self.cursor == self.trace.last()
             || self.follows() && self.stops_at(self.cursor)
-            || self.has_note(self.cursor)
+            || self.has_stopping_note(self.cursor)
         {
             self.playing = false;
         }
@@ -425,16 +428,16 @@ impl Session {
     /// Returns the event of the next story part (`by` is 1) or the previous one (−1). If the story
     /// is hidden, the notes take the place of its parts.
     fn adjacent_part(&self, by: i32) -> u32 {
-        let places: Vec<u32> = if self.hides_story() {
+        let events: Vec<u32> = if self.hides_story() {
             self.notes.iter().map(|note| note.at).collect()
         } else {
             self.trace.beats.iter().filter_map(|part| part.at).collect()
         };
-        let mut places = places.into_iter();
+        let mut events = events.into_iter();
         if by > 0 {
-            places.find(|at| *at > self.cursor).unwrap_or(self.trace.last())
+            events.find(|at| *at > self.cursor).unwrap_or(self.trace.last())
         } else {
-            places.take_while(|at| *at < self.cursor).last().unwrap_or(0)
+            events.take_while(|at| *at < self.cursor).last().unwrap_or(0)
         }
     }
 

@@ -31,12 +31,12 @@ impl Session {
         };
         let now = find(self.cursor)?;
         // A node's state changes only in its own events, so skip all others except the start.
-        let mine = |at: &u32| {
+        let is_own = |at: &u32| {
             let record = self.trace.record(*at);
             record.node == Some(node) || *at == 0
         };
         let mut origin = None;
-        for at in (0..=self.cursor).rev().filter(mine) {
+        for at in (0..=self.cursor).rev().filter(is_own) {
             match find(at) {
                 Some(then) if then.says(&now) => origin = Some(at),
                 _ => break,
@@ -55,8 +55,8 @@ impl Session {
             return Vec::new();
         };
         let sent = |at: u32| {
-            let letters = trace.record(at).sent.iter().map(|id| &trace.letters[*id as usize]);
-            letters.filter(|letter| letter.copy_of.is_none()).count()
+            let messages = trace.record(at).sent.iter().map(|id| &trace.letters[*id as usize]);
+            messages.filter(|message| message.copy_of.is_none()).count()
         };
         // The crash is scheduled 1 µs before this event, and takes effect after a given number of
         // sends. That number must include the messages that the node sends in earlier events with
@@ -92,12 +92,12 @@ mod tests {
     use crate::link::Link;
     use crate::patterns::catalog;
     use crate::run::trace::{RecordKind, StretchKind};
-    use crate::session::{Action, Place};
+    use crate::session::{Action, Route};
 
     fn open(link: &str) -> Session {
-        match Place::open(&catalog(), Link::parse(link)) {
-            Place::Lesson(session) => (*session).clone(),
-            Place::Home(..) => panic!("{link} does not open"),
+        match Route::open(&catalog(), Link::parse(link)) {
+            Route::Lesson(session) => (*session).clone(),
+            Route::Home(..) => panic!("{link} does not open"),
         }
     }
 

@@ -8,10 +8,13 @@
 use super::Session;
 use crate::link::Complaint;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::session_notes::*;
+
 /// Maximum number of notes in a link.
 pub const NOTES_MAX: usize = 20;
 /// Maximum number of characters in a note.
-pub const LETTERS_MAX: usize = 280;
+pub const CHARS_MAX: usize = 280;
 
 /// The value of `note=` that hides the story. A real note starts with an event number, so this
 /// value cannot clash with a note in an existing link.
@@ -42,7 +45,7 @@ impl Note {
 
     /// Formats the note for a link, truncating a text that is too long.
     pub fn typed(&self) -> String {
-        let text: String = self.text.chars().take(LETTERS_MAX).collect();
+        let text: String = self.text.chars().take(CHARS_MAX).collect();
         format!("{}{}.{}", self.at, if self.stops { "" } else { "-" }, text.trim())
     }
 }
@@ -51,14 +54,14 @@ impl Note {
 /// notes in event order, and complaints about those that were dropped or truncated.
 pub(super) fn read(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
-    for (place, text) in typed.iter().filter(|text| *text != NO_STORY).enumerate() {
+    for (index, text) in typed.iter().filter(|text| *text != NO_STORY).enumerate() {
         let why = match Note::read(text) {
             None => "a note needs an event number and a text, as in note=17.Why?".to_string(),
             Some(note) if note.at > last => format!("the last event is {last}"),
-            Some(_) if place >= NOTES_MAX => format!("a link can have at most {NOTES_MAX} notes"),
-            Some(note) if note.text.chars().count() > LETTERS_MAX => {
-                notes.push(Note { text: note.text.chars().take(LETTERS_MAX).collect(), ..note });
-                format!("a note can have at most {LETTERS_MAX} characters; the rest is left out")
+            Some(_) if index >= NOTES_MAX => format!("a link can have at most {NOTES_MAX} notes"),
+            Some(note) if note.text.chars().count() > CHARS_MAX => {
+                notes.push(Note { text: note.text.chars().take(CHARS_MAX).collect(), ..note });
+                format!("a note can have at most {CHARS_MAX} characters; the rest is left out")
             }
             Some(note) => {
                 notes.push(note);
@@ -88,25 +91,25 @@ impl Session {
     }
 
     /// Whether a note stops playback at this event.
-    pub(super) fn has_note(&self, at: u32) -> bool {
+    pub(super) fn has_stopping_note(&self, at: u32) -> bool {
         self.notes.iter().any(|note| note.at == at && note.stops)
     }
 
     /// Returns the notes to show now: those of the latest annotated event up to the cursor. Returns
     /// none if the story has since moved on to a new part.
     pub fn notes_now(&self) -> &[Note] {
-        let come = self.notes.partition_point(|note| note.at <= self.cursor);
-        let Some(last) = self.notes[..come].last() else { return &[] };
+        let reached = self.notes.partition_point(|note| note.at <= self.cursor);
+        let Some(last) = self.notes[..reached].last() else { return &[] };
         let part_event = self.beat_now().and_then(|part| part.at).filter(|_| self.follows());
         if part_event.is_some_and(|at| at > last.at) {
             return &[];
         }
         let first = self.notes.partition_point(|note| note.at < last.at);
-        &self.notes[first..come]
+        &self.notes[first..reached]
     }
 
     /// Replaces the session's notes.
-    pub(super) fn noted(mut self, notes: &[Note]) -> Session {
+    pub(super) fn with_notes(mut self, notes: &[Note]) -> Session {
         self.link.notes.retain(|text| text == NO_STORY);
         self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));
         self.notes = read(&self.link.notes, self.trace.last()).0;

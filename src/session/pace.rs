@@ -17,10 +17,10 @@ const PLAYBACK_MAX_MS: f64 = 240_000.0;
 const READING_SPEED_MAX: u16 = 200;
 /// Reading speed at 1×, in words per minute.
 const WORDS_PER_MINUTE: f64 = 200.0;
-/// Maximum reading time for one caption (`SENTENCE_MS`) and for all captions of a run
-/// (`SENTENCES_MS`).
-const SENTENCE_MS: f64 = 3_000.0;
-const SENTENCES_MS: f64 = 40_000.0;
+/// Maximum reading time for one caption (`CAPTION_MAX_MS`) and for all captions of a run
+/// (`CAPTIONS_MAX_MS`).
+const CAPTION_MAX_MS: f64 = 3_000.0;
+const CAPTIONS_MAX_MS: f64 = 40_000.0;
 
 /// Pacing statistics of a whole run.
 #[derive(Copy, Clone, Debug)]
@@ -28,7 +28,7 @@ pub(super) struct Pace {
     /// The median of the gaps between events that are not simultaneous.
     typical_us: u64,
     /// The factor, at most 1, by which the reading time of every caption is scaled so that the
-    /// total stays within `SENTENCES_MS`.
+    /// total stays within `CAPTIONS_MAX_MS`.
     reading_fraction: f64,
 }
 
@@ -38,8 +38,8 @@ impl Pace {
         let gaps = pairs.map(|pair| pair[1].time.since(pair[0].time).0);
         let mut gaps: Vec<u64> = gaps.filter(|gap| *gap > 0).collect();
         sort_by_key(&mut gaps, |gap| *gap);
-        let whole: f64 = (0..=trace.last()).map(|at| sentence_ms(trace, at)).sum();
-        let reading_fraction = (SENTENCES_MS / whole.max(1.0)).min(1.0);
+        let whole: f64 = (0..=trace.last()).map(|at| caption_ms(trace, at)).sum();
+        let reading_fraction = (CAPTIONS_MAX_MS / whole.max(1.0)).min(1.0);
         Pace { typical_us: gaps.get(gaps.len() / 2).copied().unwrap_or(1_000), reading_fraction }
     }
 
@@ -62,14 +62,14 @@ impl Pace {
 
 /// Returns the time to read an event's caption. It is 0 unless the node announced something in that
 /// event (`Record::notes`).
-fn sentence_ms(trace: &Trace, at: u32) -> f64 {
+fn caption_ms(trace: &Trace, at: u32) -> f64 {
     let record = trace.record(at);
     let notes = record.notes.iter().map(|note| note.text.as_str());
     let words = |text: &str| text.split_whitespace().count();
     match notes.clone().next() {
         Some(_) => {
             let all = words(&record.text) + notes.map(words).sum::<usize>();
-            (all as f64 * 60_000.0 / WORDS_PER_MINUTE).min(SENTENCE_MS)
+            (all as f64 * 60_000.0 / WORDS_PER_MINUTE).min(CAPTION_MAX_MS)
         }
         None => 0.0,
     }
@@ -111,7 +111,7 @@ impl Session {
     /// not follow the story, or if playback stops at this event anyway.
     fn reading_ms(&self) -> f64 {
         match self.follows() && !self.stops_at(self.cursor) {
-            true => sentence_ms(&self.trace, self.cursor) * self.pace.reading_fraction,
+            true => caption_ms(&self.trace, self.cursor) * self.pace.reading_fraction,
             false => 0.0,
         }
     }

@@ -32,7 +32,7 @@ impl Question<'_> {
     /// has not reached the deciding event.
     pub fn verdict(&self) -> Option<bool> {
         match (self.guess?, self.answer?) {
-            (Guess::Chose(said), (right, _)) => Some(said == right),
+            (Guess::Chose(chosen), (right, _)) => Some(chosen == right),
             (Guess::Skipped, _) => None,
         }
     }
@@ -86,7 +86,7 @@ impl Session {
         let count = question.options.len();
         let checksum: usize = question.question.bytes().map(usize::from).sum();
         let shift = if self.chapter.is_some() { 0 } else { checksum };
-        (0..count).map(|place| (place + shift) % count).collect()
+        (0..count).map(|index| (index + shift) % count).collect()
     }
 
     /// Returns the number of answers that have a verdict.
@@ -97,8 +97,8 @@ impl Session {
     /// Returns the questions reached so far, in order.
     fn reached(&self) -> impl Iterator<Item = Question<'_>> {
         let seen = |event: u32| event <= self.cursor;
-        let come = self.trace.beats.iter().filter(move |part| part.at.is_some_and(seen));
-        come.filter_map(move |part| {
+        let past = self.trace.beats.iter().filter(move |part| part.at.is_some_and(seen));
+        past.filter_map(move |part| {
             let puzzle = part.predict.as_ref()?;
             let guess = self.guesses.get(part.name).copied();
             let answer = puzzle.answer.filter(|(_, event)| seen(*event));
@@ -137,8 +137,8 @@ mod tests {
         while let Some((part, puzzle)) = session.question() {
             let shown = session.predictions().now.expect("what is asked is shown").told.name;
             assert_eq!(shown, part.name, "{}: another question is shown", session.link);
-            let said = session.guesses.iter().count() % puzzle.options.len();
-            let guess = Action::Guess(part.name, Guess::Chose(said));
+            let chosen = session.guesses.iter().count() % puzzle.options.len();
+            let guess = Action::Guess(part.name, Guess::Chose(chosen));
             session = session.update(catalog, guess);
         }
         session

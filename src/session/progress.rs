@@ -202,10 +202,10 @@ impl Progress {
     /// `RETRY_AFTER` questions ago, one that was never asked, any other that was answered badly, or
     /// the least recently asked one.
     pub fn next(&self, all: &[String]) -> Option<usize> {
-        let place = |answer: &Answer| all.iter().position(|known| *known == answer.question);
+        let index_of = |answer: &Answer| all.iter().position(|known| *known == answer.question);
         // The index of each question already asked and whether it went well, most recent first.
         let known: Vec<(usize, bool)> =
-            self.answers.iter().filter_map(|it| Some((place(it)?, it.well))).collect();
+            self.answers.iter().filter_map(|it| Some((index_of(it)?, it.well))).collect();
         let badly = |latest: usize| known.iter().skip(latest).rfind(|(_, well)| !well);
         let fresh = || (0..all.len()).find(|at| known.iter().all(|(asked, _)| asked != at));
         let again = |found: Option<&(usize, bool)>| found.map(|(at, _)| *at);

@@ -2,7 +2,7 @@
 //! moment of the run. The link changes when the user intervenes, changes a setting, or presses the
 //! browser's Back or Forward button.
 
-use super::{Action, Authorship, Guess, Session, pointer};
+use super::{Action, Authorship, Guess, Session, target_text};
 use crate::lesson::Catalog;
 use crate::link::{Link, intervention};
 use crate::run::Trace;
@@ -15,12 +15,12 @@ use std::rc::Rc;
 const RUNS_REMEMBERED: usize = 20;
 
 impl Session {
-    pub(super) fn with_act(&self, place: u32, text: Option<String>) -> Link {
+    pub(super) fn with_act(&self, index: u32, text: Option<String>) -> Link {
         let mut link = self.link.clone();
-        let place = place as usize;
+        let index = index as usize;
         match text {
-            Some(text) if place < link.acts.len() => link.acts[place] = text,
-            None if place < link.acts.len() => drop(link.acts.remove(place)),
+            Some(text) if index < link.acts.len() => link.acts[index] = text,
+            None if index < link.acts.len() => drop(link.acts.remove(index)),
             _ => {}
         }
         link
@@ -50,12 +50,12 @@ impl Session {
             Action::Switch(line, on) => self.switched(line, *on),
             Action::AddAct(text) => self.with_intervention(self.intervention(text)),
             Action::SetClock(node, offset_us, rate_ppm) => {
-                self.with_intervention(self.clock_set(*node, *offset_us, *rate_ppm))
+                self.with_intervention(self.clock_intervention(*node, *offset_us, *rate_ppm))
             }
             Action::Insert(text) => self.inserted(text.clone()),
-            Action::Arrive(letter, time) => self.arriving(*letter, *time),
-            Action::EditAct(place, text) => self.with_act(*place, Some(text.clone())),
-            Action::RemoveAct(place) => self.with_act(*place, None),
+            Action::Arrive(message, time) => self.with_arrival(*message, *time),
+            Action::EditAct(index, text) => self.with_act(*index, Some(text.clone())),
+            Action::RemoveAct(index) => self.with_act(*index, None),
             Action::Skip(line) => self.with_skip(*line, true),
             Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
             Action::Unskip(line) => self.with_skip(*line, false),
@@ -69,7 +69,7 @@ impl Session {
                 (None, Some(_)) => self.story_link(),
                 (None, None) => return None,
             },
-            Action::Onward => self.after_chapter()?,
+            Action::Onward => self.link_after_chapter()?,
             Action::Open(link) if !link.same_experiment(&self.link) => (**link).clone(),
             _ => return None,
         })
@@ -84,7 +84,12 @@ impl Session {
     /// Prepares an intervention that sets the clock of `node` at the current moment. Returns its
     /// index in `link.acts` and its text. If the link already sets that clock at that moment, the
     /// index is that of the existing intervention, which is then replaced.
-    pub(super) fn clock_set(&self, node: NodeId, offset_us: i64, rate_ppm: u32) -> (usize, String) {
+    pub(super) fn clock_intervention(
+        &self,
+        node: NodeId,
+        offset_us: i64,
+        rate_ppm: u32,
+    ) -> (usize, String) {
         let time = self.act_time();
         let prefix = format!("clock.{}.", self.trace.cast[node.index()].code);
         let sign = if offset_us < 0 { "-" } else { "" };
@@ -95,15 +100,15 @@ impl Session {
             intervention::split_time(text)
                 .is_some_and(|(at, rest)| at == time && rest.starts_with(&prefix))
         };
-        let place = self.link.acts.iter().position(earlier);
-        (place.unwrap_or(self.link.acts.len()), act)
+        let index = self.link.acts.iter().position(earlier);
+        (index.unwrap_or(self.link.acts.len()), act)
     }
 
     /// Returns the link with `act` at position `index` of its interventions. It replaces the
     /// intervention there, or is appended if there is none.
-    fn with_intervention(&self, (place, act): (usize, String)) -> Link {
+    fn with_intervention(&self, (index, act): (usize, String)) -> Link {
         let mut link = self.link.clone();
-        match link.acts.get_mut(place) {
+        match link.acts.get_mut(index) {
             Some(old) => *old = act,
             None => link.acts.push(act),
         }
@@ -113,10 +118,10 @@ impl Session {
     /// Applies an intervention and moves to its effect: the intervention's own event, or the
     /// arrival of a message that it released.
     pub(super) fn intervened(&self, catalog: &Catalog, act: (usize, String)) -> Session {
-        let place = act.0 as u32;
+        let index = act.0 as u32;
         let next = self.rerun(catalog, self.with_intervention(act));
         let planned = &next.trace.acts;
-        let own = planned.iter().find(|act| act.source == Source::Link(place));
+        let own = planned.iter().find(|act| act.source == Source::Link(index));
         let Some(event) = own.and_then(|act| act.event) else {
             return next;
         };
@@ -124,7 +129,7 @@ impl Session {
         let arrives = record.message.is_some()
             && after.kind == RecordKind::Deliver
             && (record.message, record.time) == (after.message, after.time);
-        next.at(event + u32::from(arrives))
+        next.with_cursor(event + u32::from(arrives))
     }
 
     /// Returns the time that a new intervention would get.
@@ -141,20 +146,20 @@ impl Session {
 
     /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
     /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
-    pub(super) fn arriving(&self, letter: u32, time: Time) -> Link {
-        let Some(letter) = self.trace.letters.get(letter as usize) else {
+    pub(super) fn with_arrival(&self, message: u32, time: Time) -> Link {
+        let Some(message) = self.trace.letters.get(message as usize) else {
             return self.link.clone();
         };
-        let name = pointer::message_name(&self.trace, letter);
-        let span = Span(time.since(letter.sent).0.max(1)).exact();
+        let name = target_text::message_name(&self.trace, message);
+        let span = Span(time.since(message.sent).0.max(1)).exact();
         let prefix = format!("delay.{name}.");
-        let act = format!("{}.{prefix}{span}", letter.sent.exact());
+        let act = format!("{}.{prefix}{span}", message.sent.exact());
         let mut link = self.link.clone();
         let earlier = |act: &&mut String| {
             intervention::split_time(act).is_some_and(|(_, rest)| rest.starts_with(&prefix))
         };
         match link.acts.iter_mut().find(earlier) {
-            Some(place) => *place = act,
+            Some(index) => *index = act,
             None => link.acts.push(act),
         }
         link
@@ -167,12 +172,12 @@ impl Session {
         let Some(fresh) = Session::open(catalog, link) else {
             return self.clone();
         };
-        if let Some(why) = self.refuses(&fresh) {
+        if let Some(why) = self.refusal(&fresh) {
             return Session { refused: Some(why), ..self.clone() };
         }
         let left_chapter = self.chapter.or(self.left_chapter).filter(|_| fresh.chapter.is_none());
         let authorship = self.authorship_of(&fresh);
-        let next = Session { authorship, left_chapter, ..self.followed_by(fresh) };
+        let next = Session { authorship, left_chapter, ..self.carry_over(fresh) };
         let differs = next.previous.as_ref().and_then(|(_, differs)| *differs);
         let cursor = match differs {
             Some(first) if self.cursor >= first => {
@@ -184,45 +189,44 @@ impl Session {
         // After an exercise's last intervention, the selection's menu would only cover the result.
         let was_last = next.link.acts.len() > self.link.acts.len() && next.is_budget_spent();
         let select = select.filter(|_| !was_last);
-        let selected = select.and_then(|text| pointer::read(&next.trace, &text));
+        let selected = select.and_then(|text| target_text::read(&next.trace, &text));
         let cut = next.cut.clone();
         // After a change by the user, reveal the whole run.
         let next = Session { seen: next.trace.last(), ..next };
-        next.at(cursor).selecting(selected).cutting(cut)
+        next.with_cursor(cursor).with_selection(selected).with_cut(cut)
     }
 
     /// Returns the newly opened session `fresh`, with the state that carries over from this one:
     /// the speed, the revealed events, the reader's answers and the previous run.
-    pub(super) fn followed_by(&self, fresh: Session) -> Session {
+    pub(super) fn carry_over(&self, fresh: Session) -> Session {
         let differs = first_difference(&self.trace, &fresh.trace);
         let until = differs.unwrap_or(u32::MAX);
         let known = self.seen.min(until.saturating_sub(1)).min(fresh.trace.last());
-        let same = |title: &str| {
-            let part = fresh.trace.beats.iter().find(|part| part.name == title);
+        let same = |name: &str| {
+            let part = fresh.trace.beats.iter().find(|part| part.name == name);
             part.and_then(|part| part.at).is_some_and(|at| at < until)
         };
         // The reader may already have seen the verdict on an answer in the old run, at an event
         // that differs in the new run. Mark such an answer as skipped, instead of grading it
         // against the new run.
-        let judged = |title: &str| {
-            let part = self.trace.beats.iter().find(|part| part.name == title);
+        let judged = |name: &str| {
+            let part = self.trace.beats.iter().find(|part| part.name == name);
             let answer = part.and_then(|part| part.predict.as_ref()?.answer);
             answer.is_some_and(|(_, event)| event >= until && event <= self.seen)
         };
         let kept = self
             .guesses
             .iter()
-            .filter(|(title, _)| same(title))
-            .map(|(title, guess)| (title, if judged(title) { &Guess::Skipped } else { guess }));
+            .filter(|(name, _)| same(name))
+            .map(|(name, guess)| (name, if judged(name) { &Guess::Skipped } else { guess }));
         let mut guesses: SortedMap<&'static str, Guess> =
-            kept.map(|(title, guess)| (*title, *guess)).collect();
+            kept.map(|(name, guess)| (*name, *guess)).collect();
         // Remember the answers of each run by its digest, so that undoing a change restores the
         // answers given before it.
         let mut answered = self.answered.clone();
         answered.retain(|(run, _)| *run != self.trace.digest());
         let before = answered.iter().find(|(run, _)| *run == fresh.trace.digest());
-        guesses
-            .extend(before.iter().flat_map(|(_, all)| all).map(|(title, guess)| (*title, *guess)));
+        guesses.extend(before.iter().flat_map(|(_, all)| all).map(|(name, guess)| (*name, *guess)));
         answered.push((self.trace.digest(), self.guesses.clone()));
         answered.drain(..answered.len().saturating_sub(RUNS_REMEMBERED));
         Session {
@@ -233,7 +237,7 @@ impl Session {
             previous: Some((self.trace.clone(), differs)),
             ghost: self.ghost,
             story: self.story.clone(),
-            left_part: self.last_part(),
+            left_part: self.last_part_link(),
             ..fresh
         }
     }
@@ -256,11 +260,11 @@ impl Session {
                 if self.chapter.is_some()
                     && fresh.chapter.is_some_and(|it| Some(it) != self.chapter)
                 {
-                    Session { previous: None, seen: fresh.seen, ..self.followed_by(fresh) }
+                    Session { previous: None, seen: fresh.seen, ..self.carry_over(fresh) }
                 } else if fresh.exercise != self.exercise {
-                    Session { previous: None, ..self.followed_by(fresh) }
+                    Session { previous: None, ..self.carry_over(fresh) }
                 } else {
-                    self.followed_by(fresh)
+                    self.carry_over(fresh)
                 }
             },
         )

@@ -1,5 +1,5 @@
 //! A deprecated round-robin scheduler that runs several model checks side by side. Its replacement
-//! is `jobs::Desk`.
+//! is `jobs::Scheduler`.
 #![allow(deprecated, reason = "what is deprecated is here")]
 
 use crate::lesson::{Checked, Checking};
@@ -8,15 +8,15 @@ use std::collections::VecDeque;
 /// The queue of running checks. The caller identifies each by its index in the pattern's list of
 /// checks. The check at the front runs next.
 #[derive(Default)]
-#[deprecated(note = "now `jobs::Desk`")]
+#[deprecated(note = "now `jobs::Scheduler`")]
 pub struct Rounds {
     all: VecDeque<(usize, Box<dyn Checking>)>,
 }
 
 impl Rounds {
     /// Whether the check with this index is running.
-    pub fn has(&self, place: usize) -> bool {
-        self.all.iter().any(|(at, _)| *at == place)
+    pub fn has(&self, index: usize) -> bool {
+        self.all.iter().any(|(at, _)| *at == index)
     }
 
     /// Whether no check is running.
@@ -25,20 +25,20 @@ impl Rounds {
     }
 
     /// Starts a check alongside those already running.
-    pub fn begin(&mut self, place: usize, check: Box<dyn Checking>) {
-        self.stop(place);
-        self.all.push_back((place, check));
+    pub fn begin(&mut self, index: usize, check: Box<dyn Checking>) {
+        self.stop(index);
+        self.all.push_back((index, check));
     }
 
     /// Cancels the check with this index.
-    pub fn stop(&mut self, place: usize) {
-        self.all.retain(|(at, _)| *at != place);
+    pub fn stop(&mut self, index: usize) {
+        self.all.retain(|(at, _)| *at != index);
     }
 
     /// Advances the next check in steps of about `states` states, while `more` returns true.
     /// Returns its index and progress. A finished check leaves the queue.
     pub fn turn(&mut self, states: u32, more: impl Fn() -> bool) -> Option<(usize, Checked)> {
-        let (place, mut check) = self.all.pop_front()?;
+        let (index, mut check) = self.all.pop_front()?;
         let checked = loop {
             let checked = check.go(states);
             if checked.found.is_some() || !more() {
@@ -46,16 +46,16 @@ impl Rounds {
             }
         };
         if checked.found.is_none() {
-            self.all.push_back((place, check));
+            self.all.push_back((index, check));
         }
-        Some((place, checked))
+        Some((index, checked))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Found;
+    use crate::lesson::CheckResult;
 
     /// A fake check. Its fields are the number of states explored so far, and the number after
     /// which it reports that the property holds.
@@ -64,7 +64,7 @@ mod tests {
     impl Checking for Holds {
         fn go(&mut self, more: u32) -> Checked {
             self.0 = (self.0 + more).min(self.1);
-            let found = (self.0 == self.1).then_some(Found::Holds);
+            let found = (self.0 == self.1).then_some(CheckResult::Holds);
             Checked { states: self.0, depth: 1, found }
         }
     }
@@ -74,8 +74,8 @@ mod tests {
         let mut rounds = Rounds::default();
         rounds.begin(0, Box::new(Holds(0, 30)));
         let one = |rounds: &mut Rounds| {
-            let (place, checked) = rounds.turn(10, || false).expect("something is under way");
-            (place, checked.states, checked.found.is_some())
+            let (index, checked) = rounds.turn(10, || false).expect("something is under way");
+            (index, checked.states, checked.found.is_some())
         };
         assert_eq!(one(&mut rounds), (0, 10, false));
         rounds.begin(3, Box::new(Holds(0, 20)));
@@ -88,12 +88,12 @@ mod tests {
     #[test]
     fn stopping_one_leaves_the_others_running() {
         let mut rounds = Rounds::default();
-        for place in [1, 2] {
-            rounds.begin(place, Box::new(Holds(0, 1_000)));
+        for index in [1, 2] {
+            rounds.begin(index, Box::new(Holds(0, 1_000)));
         }
         rounds.stop(1);
         assert!(!rounds.has(1) && rounds.has(2));
-        let (place, checked) = rounds.turn(10, || true).expect("the other");
-        assert_eq!((place, checked.states), (2, 1_000), "as long as there is time");
+        let (index, checked) = rounds.turn(10, || true).expect("the other");
+        assert_eq!((index, checked.states), (2, 1_000), "as long as there is time");
     }
 }

@@ -14,13 +14,16 @@ mod tally;
 
 use crate::lesson::statement::violation_by_title;
 use crate::lesson::{
-    AnyLesson, Figures, Kind, Param, Params, Plot, Spacing, Sweep, Theory, Value, Values,
+    AnyLesson, Kind, MetricKind, Param, Params, Plot, Spacing, Sweep, Theory, Value, Values,
 };
 use crate::link::Link;
 use crate::run::Summary;
 use crate::sim::sorted::{SortedMap, sort_by_key};
 pub use tally::Tally;
 use tally::seeded;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::session_survey::*;
 
 /// Maximum number of runs per row.
 pub const RUNS_MAX: u32 = 10_000;
@@ -33,7 +36,7 @@ pub struct Survey {
     /// The base link, from which the links of all runs are derived.
     pub link: Link,
     /// The varied parameter, if any.
-    pub over: Option<Over>,
+    pub over: Option<VariedParam>,
     /// The requested number of runs per row.
     pub runs: u32,
     /// The results. There is at least one line.
@@ -42,7 +45,7 @@ pub struct Survey {
 
 /// The parameter that is varied.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Over {
+pub struct VariedParam {
     /// Its name in links.
     pub name: &'static str,
     /// Its label in the settings form.
@@ -97,7 +100,7 @@ pub struct Finding {
 
 /// A batch of pending runs: the row's index in `Survey::rows`, the row's link, and an inclusive
 /// range of seeds.
-pub type Parcel = (usize, Link, (u32, u32));
+pub type Batch = (usize, Link, (u32, u32));
 
 /// The measured values of one metric.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -116,14 +119,14 @@ impl Survey {
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
         let found =
-            vary.and_then(|name| Some((params.get(name)?, spread(&params, &values, name)?)));
+            vary.and_then(|name| Some((params.get(name)?, values_to_try(&params, &values, name)?)));
         let (over, texts) = match found {
             Some((param, texts)) => {
                 let spacing = match param.kind {
                     Kind::Span => Spacing::Log,
                     _ => Spacing::Linear,
                 };
-                (Some(Over { name: param.name, label: param.label, spacing }), texts)
+                (Some(VariedParam { name: param.name, label: param.label, spacing }), texts)
             }
             None => (None, vec![String::new()]),
         };
@@ -142,7 +145,8 @@ impl Survey {
     pub fn declared(lesson: &dyn AnyLesson, sweep: &Sweep) -> Survey {
         let (params, pattern) = (lesson.params(), lesson.about().name);
         let param = params.get(sweep.over).expect("a sweep over a parameter of the pattern");
-        let over = Some(Over { name: param.name, label: param.label, spacing: sweep.spacing });
+        let over =
+            Some(VariedParam { name: param.name, label: param.label, spacing: sweep.spacing });
         let line = |setting| {
             let link = sweep.link(pattern, setting);
             let row = |text: &&str| SurveyRow::new(&params, &link, over, text.to_string());
@@ -178,19 +182,19 @@ impl Survey {
     }
 
     /// Splits the pending runs into batches for about `workers` workers.
-    pub fn parcels(&self, workers: usize) -> Vec<Parcel> {
+    pub fn parcels(&self, workers: usize) -> Vec<Batch> {
         let open = self.rows().enumerate().flat_map(|(at, row)| {
             row.pending_seeds(self.runs).map(move |(from, to)| (at, row, from, to))
         });
         let open: Vec<_> = open.collect();
         let parts = workers.div_ceil(open.len().max(1)) as u32;
-        let parcel = |(at, row, from, to): (usize, &SurveyRow, u32, u32)| {
+        let batch = |(at, row, from, to): (usize, &SurveyRow, u32, u32)| {
             let size = (to - from + 1).div_ceil(parts).max(1);
             let first = (from..=to).step_by(size as usize);
-            let parcel = move |first| (at, row.link.clone(), (first, to.min(first + size - 1)));
-            first.map(parcel).collect::<Vec<Parcel>>()
+            let batch = move |first| (at, row.link.clone(), (first, to.min(first + size - 1)));
+            first.map(batch).collect::<Vec<Batch>>()
         };
-        open.into_iter().flat_map(parcel).collect()
+        open.into_iter().flat_map(batch).collect()
     }
 
     /// Merges a batch's results into the row with index `at` in `Survey::rows`.
@@ -260,7 +264,7 @@ impl Survey {
 }
 
 impl SurveyRow {
-    fn new(params: &Params, line: &Link, over: Option<Over>, value: String) -> SurveyRow {
+    fn new(params: &Params, line: &Link, over: Option<VariedParam>, value: String) -> SurveyRow {
         let link = match over {
             Some(over) => line.clone().with_param(over.name, Some(&value)),
             None => line.clone(),
@@ -285,8 +289,8 @@ impl SurveyRow {
     pub fn summary(&self, plot: &Plot) -> Option<Summary> {
         let figures = &self.samples.get(plot.metric)?.figures;
         match plot.figures {
-            Figures::Amounts => Summary::of(figures),
-            Figures::Shares => Summary::share(figures),
+            MetricKind::Amounts => Summary::of(figures),
+            MetricKind::Shares => Summary::share(figures),
         }
     }
 
@@ -312,7 +316,7 @@ impl SurveyRow {
 
 /// Returns the values to try for the parameter `name`, as text: all available choices, or up to
 /// nine numbers or durations within its range.
-fn spread(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
+fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec<String>> {
     let param = params.get(name)?;
     let (least, most) = param.range_for(values);
     let amounts: Vec<i64> = match param.kind {

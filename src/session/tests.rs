@@ -19,18 +19,18 @@ fn after(text: &str, actions: &[Action]) -> Session {
 
 #[test]
 fn an_unknown_pattern_leads_home_with_a_complaint() {
-    match Place::open(&catalog(), Link::parse("#/nothing?n=3")) {
-        Place::Home(link, Some(complaint)) => {
+    match Route::open(&catalog(), Link::parse("#/nothing?n=3")) {
+        Route::Home(link, Some(complaint)) => {
             assert_eq!(link.to_string(), "/nothing?n=3", "what was typed is kept");
             assert_eq!(complaint.part, "nothing");
         }
         _ => panic!("home was expected"),
     }
-    assert!(matches!(Place::open(&catalog(), Link::parse("")), Place::Home(_, None)));
+    assert!(matches!(Route::open(&catalog(), Link::parse("")), Route::Home(_, None)));
 }
 
 #[test]
-fn the_view_half_is_parsed_and_errors_are_reported() {
+fn view_state_is_parsed_and_errors_are_reported() {
     for (text, cursor, selected, complaints) in [
         ("quorum", 0, None, 0),
         ("quorum?at=4", 4, None, 0),
@@ -78,8 +78,8 @@ fn view_changes_update_the_link_without_a_rerun() {
 fn message_names_round_trip() {
     let session = open("quorum?dup=50%");
     for at in 0..session.trace.letters.len() as u32 {
-        let text = pointer::text(&session.trace, Target::Letter(at));
-        let read = pointer::read(&session.trace, &text);
+        let text = target_text::text(&session.trace, Target::Letter(at));
+        let read = target_text::read(&session.trace, &text);
         assert_eq!(read, Some(Target::Letter(at)), "{text}");
     }
 }
@@ -104,9 +104,9 @@ fn undoing_a_change_restores_earlier_answers() {
     let asked = open("quorum?seed=1&at=2");
     let (part, _) = asked.question().expect("a question");
     let part = part.name;
-    let said = asked.update(&catalog, Action::Guess(part, Guess::Chose(1)));
-    assert_eq!(said.guesses.get(part), Some(&Guess::Chose(1)));
-    let other = said.update(&catalog, Action::SetParam("n", Some("4".to_string())));
+    let answered = asked.update(&catalog, Action::Guess(part, Guess::Chose(1)));
+    assert_eq!(answered.guesses.get(part), Some(&Guess::Chose(1)));
+    let other = answered.update(&catalog, Action::SetParam("n", Some("4".to_string())));
     assert_eq!(other.guesses.get(part), None, "another run asks anew");
     let back = other.update(&catalog, Action::SetParam("n", None));
     assert_eq!(back.guesses.get(part), Some(&Guess::Chose(1)));
@@ -181,11 +181,11 @@ fn a_shared_link_reports_whether_its_run_is_reproduced() {
     let session = after("quorum?seed=7", &[Action::Go(5)]);
     let shared = session.share();
     let opened = open(&shared.to_string());
-    assert_eq!(opened.shared, Some(Reproduced::Yes));
+    assert_eq!(opened.shared, Some(DigestMatch::Yes));
     assert_eq!(opened.cursor, 5);
     let other = shared.with_param("seed", Some("8"));
-    assert!(matches!(open(&other.to_string()).shared, Some(Reproduced::Differs(..))));
-    assert_eq!(open("quorum?run=x").shared, Some(Reproduced::Unreadable));
+    assert!(matches!(open(&other.to_string()).shared, Some(DigestMatch::Differs(..))));
+    assert_eq!(open("quorum?run=x").shared, Some(DigestMatch::Unreadable));
 }
 
 #[test]

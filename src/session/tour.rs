@@ -11,6 +11,9 @@ use super::{Guess, Session};
 use crate::run::trace::NarratedPart;
 use crate::sim::sorted::sort_by_key;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::session_tour::*;
+
 /// A stop of the tour: one or more story parts at the same event.
 #[derive(Clone, Debug)]
 pub struct Stop<'s> {
@@ -22,20 +25,20 @@ pub struct Stop<'s> {
 
 /// A graded answer.
 #[derive(Clone, Debug)]
-pub struct Judged<'s> {
+pub struct GradedAnswer<'s> {
     /// The question, with the reader's answer and the correct one.
     pub question: Question<'s>,
     /// The explanation of the correct answer, or `None` if the current story part gives it.
     pub reason: Option<String>,
 }
 
-impl Judged<'_> {
+impl GradedAnswer<'_> {
     /// If the reader's answer is wrong, returns another run in which that answer would be right.
     /// The run is given as a link's query, without the pattern's name.
     pub fn elsewhere(&self) -> Option<&'static str> {
-        let Some(Guess::Chose(said)) = self.question.guess else { return None };
+        let Some(Guess::Chose(chosen)) = self.question.guess else { return None };
         let runs = &self.question.puzzle.elsewhere;
-        let own = runs.iter().find(|(answer, _)| *answer == said);
+        let own = runs.iter().find(|(answer, _)| *answer == chosen);
         own.map(|(_, run)| *run).filter(|_| self.question.verdict() == Some(false))
     }
 }
@@ -51,11 +54,11 @@ pub struct Page<'s> {
     pub parts: Vec<&'s NarratedPart>,
     /// The answers whose verdict is new: they were decided during the cursor's last move, or since
     /// the current stop.
-    pub judged: Vec<Judged<'s>>,
+    pub judged: Vec<GradedAnswer<'s>>,
     /// The question that the reader has yet to answer, or that the run has yet to decide.
     pub question: Option<Question<'s>>,
     /// The answers graded earlier.
-    pub earlier: Vec<Judged<'s>>,
+    pub earlier: Vec<GradedAnswer<'s>>,
 }
 
 impl Session {
@@ -100,7 +103,7 @@ impl Session {
 
     /// Whether playback stops at this event, for a note, a story part or a graded answer.
     pub(super) fn stops_at(&self, at: u32) -> bool {
-        self.has_note(at)
+        self.has_stopping_note(at)
             || !self.hides_story()
                 && self.trace.beats.iter().any(|part| {
                     let answer = part.predict.as_ref().and_then(|question| question.answer);
@@ -171,14 +174,14 @@ impl Session {
                 // In a chapter, the verdict is new only in the part right after the question.
                 // `place` counts from 0 and `number` from 1, so that part's number is `place + 2`.
                 let is_next = question.told.place as usize + 2 == number;
-                let judged = Judged { question, reason: Some(reason.to_string()) };
+                let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
                 if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
-            } else if event > self.from || event >= since {
+            } else if event > self.previous_cursor || event >= since {
                 let reason = self.reason(event, &mut page.parts);
-                page.judged.push(Judged { question, reason });
+                page.judged.push(GradedAnswer { question, reason });
             } else {
                 let reason = self.reason(event, &mut Vec::new());
-                page.earlier.push(Judged { question, reason });
+                page.earlier.push(GradedAnswer { question, reason });
             }
         }
         page
@@ -272,12 +275,12 @@ mod tests {
     #[test]
     fn an_answer_is_judged_with_its_reason() {
         let catalog = catalog();
-        for (said, elsewhere) in [(0, false), (1, true), (2, true)] {
+        for (chosen, elsewhere) in [(0, false), (1, true), (2, true)] {
             let mut session = open("quorum?seed=1&at=12");
             let (part, question) = session.question().expect("what will the doctor see?");
             let name = part.name;
             assert_eq!(question.options.len(), 3);
-            session = session.update(&catalog, Action::Guess(name, Guess::Chose(said)));
+            session = session.update(&catalog, Action::Guess(name, Guess::Chose(chosen)));
             let page = session.page();
             assert!(page.judged.is_empty(), "not before it is seen");
             assert_eq!(page.question.map(|it| it.told.name), Some(name), "it waits for the run");
@@ -285,14 +288,14 @@ mod tests {
             session = session.update(&catalog, Action::Go(event));
             let page = session.page();
             let judged = page.judged.last().expect("a verdict");
-            assert_eq!(judged.question.verdict(), Some(said == 0));
+            assert_eq!(judged.question.verdict(), Some(chosen == 0));
             let reason = judged.reason.as_deref().unwrap_or_default();
             assert!(reason.len() > 40 && !page.parts.is_empty(), "{reason}");
             assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
             assert_eq!(judged.elsewhere().is_some(), elsewhere);
             // Later it is one of the earlier answers.
             let end = session.update(&catalog, Action::Step(1)).update(&catalog, Action::End);
-            assert_eq!(end.page().earlier.len(), 1, "{said}");
+            assert_eq!(end.page().earlier.len(), 1, "{chosen}");
         }
     }
 

@@ -16,13 +16,13 @@
 mod table;
 mod values;
 
-use super::pointer;
-use crate::export::document::end_word;
+use super::target_text;
+use crate::export::json::end_word;
 use crate::lesson::statement::violation_by_title;
-use crate::lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values, figure};
+use crate::lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values, format_number};
 use crate::link::Link;
 use crate::link::intervention;
-use crate::run::trace::{Planned, Source, Standing, Trace, Verdict};
+use crate::run::trace::{PlannedIntervention, PropertyStatus, Source, Trace, Verdict};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::NodeId;
 use crate::sim::world::Status;
@@ -316,11 +316,13 @@ impl Outcome {
         let fact = |topic, label: &str, cell| Fact { about: (topic, label.to_string()), cell };
         let verdicts = trace.verdicts.iter();
         let mut facts: Vec<Fact> =
-            verdicts.map(|it| fact(Topic::Guarantee, it.title, standing(it))).collect();
+            verdicts.map(|it| fact(Topic::Guarantee, it.title, verdict_cell(it))).collect();
         let metrics = trace.metrics.iter();
-        facts.extend(metrics.map(|it| fact(Topic::Figure, it.label, plain(figure(it.value)))));
+        facts.extend(
+            metrics.map(|it| fact(Topic::Figure, it.label, plain(format_number(it.value)))),
+        );
         let costs = trace.costs.figures().into_iter();
-        facts.extend(costs.map(|(label, it)| fact(Topic::Cost, label, plain(figure(it)))));
+        facts.extend(costs.map(|(label, it)| fact(Topic::Cost, label, plain(format_number(it)))));
         let nodes = (0..).map(NodeId).zip(&trace.cast);
         facts.extend(nodes.filter_map(|(node, actor)| {
             let label = format!("{} at the end", actor.name);
@@ -328,7 +330,7 @@ impl Outcome {
         }));
         let lasts_ms = trace.record(trace.last()).time.0 as f64 / 1_000.0;
         facts.push(fact(Topic::End, "events", plain(trace.last().to_string())));
-        facts.push(fact(Topic::End, "lasts, ms", plain(figure(Some(lasts_ms)))));
+        facts.push(fact(Topic::End, "lasts, ms", plain(format_number(Some(lasts_ms)))));
         facts.push(fact(Topic::End, "ends", plain(end_word(trace.end).to_string())));
         let unused =
             trace.acts.iter().filter_map(|act| Some((act.source, unused(link, trace, act)?)));
@@ -353,13 +355,13 @@ fn choice_description(param: &Param, text: &str) -> &'static str {
 }
 
 /// Returns the cell for a guarantee's final verdict, whether or not it is promised.
-fn standing(verdict: &Verdict) -> Cell {
+fn verdict_cell(verdict: &Verdict) -> Cell {
     let (word, tone, event) = match &verdict.standing {
-        Standing::Held => ("holds", Tone::Good, None),
-        Standing::Broken(event, _) => ("broken", Tone::Bad, Some(*event)),
-        Standing::Reached(event) => ("reached", Tone::Good, Some(*event)),
-        Standing::NeverReached => ("not reached", Tone::Plain, None),
-        Standing::Unjudged(_) => ("not judged", Tone::Plain, None),
+        PropertyStatus::Held => ("holds", Tone::Good, None),
+        PropertyStatus::Broken(event, _) => ("broken", Tone::Bad, Some(*event)),
+        PropertyStatus::Reached(event) => ("reached", Tone::Good, Some(*event)),
+        PropertyStatus::NeverReached => ("not reached", Tone::Plain, None),
+        PropertyStatus::Unjudged(_) => ("not judged", Tone::Plain, None),
     };
     let promised = if verdict.promised.is_ok() { "" } else { ", not guaranteed" };
     Cell { text: format!("{word}{promised}"), tone, event }
@@ -386,18 +388,18 @@ fn final_state(trace: &Trace, node: NodeId) -> Option<Cell> {
 
 /// Explains why an intervention had no effect. Returns `None` if it had one, or was skipped on
 /// purpose.
-fn unused(link: &Link, trace: &Trace, planned: &Planned) -> Option<String> {
+fn unused(link: &Link, trace: &Trace, planned: &PlannedIntervention) -> Option<String> {
     if planned.skipped {
         return None;
     }
     let typed = match planned.source {
-        Source::Link(place) => link.acts.get(place as usize).map(String::as_str),
-        Source::Given(place) => link.given.get(place as usize).map(String::as_str),
+        Source::Link(index) => link.acts.get(index as usize).map(String::as_str),
+        Source::Given(index) => link.given.get(index as usize).map(String::as_str),
         Source::Script(_) => None,
     };
     // A fault on a message that does not exist yet is not rejected: it waits for that message to be
     // sent. So check separately whether the message was ever sent.
-    let sent = |name| pointer::read(trace, name).is_some();
+    let sent = |name| target_text::read(trace, name).is_some();
     let unsent = typed.and_then(intervention::message).is_some_and(|name| !sent(name));
     let why = match (&planned.unread, planned.void, planned.event) {
         (Some(why), ..) => why.as_str(),

@@ -2,8 +2,11 @@
 
 use super::Session;
 use super::blame::Blame;
-use crate::lesson::text::capital;
-use crate::run::trace::{Standing, Verdict};
+use crate::lesson::text::capitalize;
+use crate::run::trace::{PropertyStatus, Verdict};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::session_verdict::*;
 
 /// The status icon beside a guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -18,7 +21,7 @@ pub enum Sign {
 
 /// The status of a guarantee at the current event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Now {
+pub struct GuaranteeStatus {
     /// The status icon.
     pub sign: Sign,
     /// The status in a few words.
@@ -54,7 +57,9 @@ impl Session {
         }
         let statements = self.trace.statements();
         let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.standing {
-            Standing::Broken(event, why) if *event <= self.cursor => Some((verdict, *event, why)),
+            PropertyStatus::Broken(event, why) if *event <= self.cursor => {
+                Some((verdict, *event, why))
+            }
             _ => None,
         });
         let (verdict, event, why) = broken.min_by_key(|(verdict, ..)| {
@@ -62,7 +67,7 @@ impl Session {
         })?;
         Some(Violation {
             headline: statements.headline(verdict),
-            reason: format!("{}.", capital(why.trim_end_matches('.'))),
+            reason: format!("{}.", capitalize(why.trim_end_matches('.'))),
             event,
             unpromised: verdict.promised.clone().err(),
             culprit: blame.culprit(verdict),
@@ -70,36 +75,40 @@ impl Session {
     }
 
     /// Returns the status of `verdict` at the cursor.
-    pub fn stands(&self, verdict: &Verdict) -> Now {
+    pub fn stands(&self, verdict: &Verdict) -> GuaranteeStatus {
         let over = self.cursor == self.trace.last();
         let reached = |event: u32| event <= self.cursor;
         let statements = self.trace.statements();
-        let happened = |or: &str| capital(statements.happened(verdict.name).unwrap_or(or));
-        let absent = |or: &str| capital(statements.absent(verdict.name).unwrap_or(or));
+        let happened = |or: &str| capitalize(statements.happened(verdict.name).unwrap_or(or));
+        let absent = |or: &str| capitalize(statements.absent(verdict.name).unwrap_or(or));
         let not_yet = |or: &str| match statements.absent(verdict.name) {
-            Some(absent) => format!("{} yet", capital(absent)),
+            Some(absent) => format!("{} yet", capitalize(absent)),
             None => or.to_string(),
         };
-        let (sign, words, event) = match (&verdict.standing, verdict.when) {
-            (Standing::Broken(event, why), _) if reached(*event) => {
+        let (sign, text, event) = match (&verdict.standing, verdict.when) {
+            (PropertyStatus::Broken(event, why), _) if reached(*event) => {
                 (Sign::Broken, why.clone(), Some(*event))
             }
-            (Standing::Reached(event), _) if reached(*event) => {
+            (PropertyStatus::Reached(event), _) if reached(*event) => {
                 (Sign::Holds, happened("Reached"), Some(*event))
             }
             // A "sometimes" guarantee only has to be reached in some run, so missing it in this run
             // is not a violation.
-            (Standing::NeverReached, _) if over => (Sign::Open, absent("Not in this run"), None),
+            (PropertyStatus::NeverReached, _) if over => {
+                (Sign::Open, absent("Not in this run"), None)
+            }
             (_, "sometimes") => (Sign::Open, not_yet("Not reached yet"), None),
-            (Standing::Unjudged(why), _) if over => {
+            (PropertyStatus::Unjudged(why), _) if over => {
                 (Sign::Open, format!("This run cannot be judged: {why}"), None)
             }
-            (Standing::Held, "finally") if over => (Sign::Holds, absent("Holds at the end"), None),
+            (PropertyStatus::Held, "finally") if over => {
+                (Sign::Holds, absent("Holds at the end"), None)
+            }
             (_, "finally") => (Sign::Open, "Judged at the end".into(), None),
-            (Standing::Unjudged(_), _) => (Sign::Open, "Not broken so far".into(), None),
+            (PropertyStatus::Unjudged(_), _) => (Sign::Open, "Not broken so far".into(), None),
             _ if over => (Sign::Holds, absent("Held at every event"), None),
             _ => (Sign::Holds, not_yet("Holds so far"), None),
         };
-        Now { sign, words, event }
+        GuaranteeStatus { sign, words: text, event }
     }
 }

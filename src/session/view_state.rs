@@ -10,7 +10,7 @@
 
 use super::chapters::split_part;
 use super::experiments::SETUP;
-use super::{END, Kind, Session, notes, pointer};
+use super::{END, Kind, Session, notes, target_text};
 use crate::exercise::assignment;
 use crate::lesson::{CommandSpec, Params, inspect};
 use crate::link::{Complaint, Link, intervention};
@@ -23,7 +23,7 @@ use crate::view::Target;
 
 /// The highlight of an item, which is the same in every view.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Lit {
+pub enum Emphasis {
     /// The item is selected, belongs to the selected item (see `Session::belongs`), or is compared
     /// with it.
     Selected,
@@ -73,11 +73,16 @@ pub struct Change {
 
 /// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
 /// as the user entered them.
-pub fn exactly(params: &Params, commands: &[CommandSpec], trace: &Trace, link: Link) -> Link {
+pub fn canonical_link(
+    params: &Params,
+    commands: &[CommandSpec],
+    trace: &Trace,
+    link: Link,
+) -> Link {
     let mut link = canonical_view(trace, link);
     link.params = params.exactly(&link.params);
     for text in link.acts.iter_mut().take(ACTS_MAX) {
-        *text = intervention::exactly(commands, &trace.cast, text);
+        *text = intervention::canonicalize(commands, &trace.cast, text);
     }
     link
 }
@@ -89,13 +94,13 @@ fn canonical_view(trace: &Trace, mut link: Link) -> Link {
         let number = text.trim_matches(|c: char| !c.is_ascii_digit());
         (!text.contains(['-', '−'])).then(|| number.to_string())
     };
-    let thing = |text: &str| Some(intervention::thing(&trace.cast, text));
+    let target = |text: &str| Some(intervention::normalize_selection(&trace.cast, text));
     let listed = |text: &str| Some(text.replace([' ', ';', '.'], ",").replace(",,", ","));
-    let is_thing = |text: &str| pointer::read(trace, text).is_some();
-    let repair = |said: &mut Option<String>,
+    let is_target = |text: &str| target_text::read(trace, text).is_some();
+    let repair = |value: &mut Option<String>,
                   fits: &dyn Fn(&str) -> bool,
                   repaired: &dyn Fn(&str) -> Option<String>| {
-        if let Some(text) = said.as_mut().filter(|text| !fits(text))
+        if let Some(text) = value.as_mut().filter(|text| !fits(text))
             && let Some(other) = repaired(text).filter(|other| fits(other))
         {
             *text = other;
@@ -105,8 +110,8 @@ fn canonical_view(trace: &Trace, mut link: Link) -> Link {
         [END, SETUP].contains(&text) || text.parse::<u32>().is_ok() || split_part(text).is_some()
     };
     repair(&mut link.at, &is_moment, &event);
-    repair(&mut link.select, &is_thing, &thing);
-    repair(&mut link.with, &is_thing, &thing);
+    repair(&mut link.select, &is_target, &target);
+    repair(&mut link.with, &is_target, &target);
     repair(&mut link.cut, &|text| Cut::read(trace, text).is_some(), &listed);
     link
 }
@@ -116,7 +121,7 @@ impl Session {
     pub(super) fn with_view_state(mut self) -> Session {
         let last = self.trace.last();
         self.link = canonical_view(&self.trace, self.link);
-        (self.cursor, self.from) = (self.opening(), self.opening());
+        (self.cursor, self.previous_cursor) = (self.opening(), self.opening());
         (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
         self.pending_parts = 0;
         self.complaints.clear();
@@ -159,14 +164,14 @@ impl Session {
             self.complaints.push(Complaint::new(&format!("{name}={text}"), why));
         };
         if let Some(text) = &self.link.select {
-            self.selected = pointer::read(&self.trace, text);
+            self.selected = target_text::read(&self.trace, text);
             if self.selected.is_none() {
                 let why = "there is no such node, event or message; nothing is selected";
                 complain("select", text, why);
             }
         }
         if let Some(text) = &self.link.with {
-            match (pointer::read(&self.trace, text), self.selected) {
+            match (target_text::read(&self.trace, text), self.selected) {
                 (Some(Target::Event(event)), _) => self.compared = Some(event),
                 (Some(Target::Node(other)), Some(Target::Node(_))) => self.beside = Some(other),
                 _ => complain("with", text, "there is no such event or node; nothing is compared"),
@@ -190,43 +195,43 @@ impl Session {
         self
     }
 
-    pub(super) fn selecting(mut self, target: Option<Target>) -> Session {
+    pub(super) fn with_selection(mut self, target: Option<Target>) -> Session {
         let same = self.selected == target;
         self.selected = target;
-        self.link.select = target.map(|target| pointer::text(&self.trace, target));
+        self.link.select = target.map(|target| target_text::text(&self.trace, target));
         self.complaints.retain(|complaint| !complaint.part.starts_with("select="));
         match target {
             Some(_) if same => self,
             Some(Target::Event(_)) if self.beside.is_none() => self,
-            _ => self.comparing(None),
+            _ => self.with_compared_event(None),
         }
     }
 
-    pub(super) fn comparing(mut self, event: Option<u32>) -> Session {
+    pub(super) fn with_compared_event(mut self, event: Option<u32>) -> Session {
         if event.is_some() && !matches!(self.selected, Some(Target::Event(_))) {
             let here = Target::Event(self.cursor);
-            self = self.selecting(Some(here));
+            self = self.with_selection(Some(here));
         }
         let last = self.trace.last();
         self.compared = event.filter(|event| *event <= last);
         self.beside = None;
         let target = self.compared.map(Target::Event);
-        self.link.with = target.map(|target| pointer::text(&self.trace, target));
+        self.link.with = target.map(|target| target_text::text(&self.trace, target));
         self.complaints.retain(|complaint| !complaint.part.starts_with("with="));
         self
     }
 
-    pub(super) fn comparing_nodes(self, node: NodeId, other: Option<NodeId>) -> Session {
-        let mut next = self.selecting(Some(Target::Node(node))).comparing(None);
+    pub(super) fn with_compared_node(self, node: NodeId, other: Option<NodeId>) -> Session {
+        let mut next = self.with_selection(Some(Target::Node(node))).with_compared_event(None);
         next.beside = other.filter(|other| *other != node);
         let target = next.beside.map(Target::Node);
-        next.link.with = target.map(|target| pointer::text(&next.trace, target));
+        next.link.with = target.map(|target| target_text::text(&next.trace, target));
         next
     }
 
-    pub(super) fn showing_clocks(mut self, written: bool) -> Session {
-        let written = written && !self.trace.counters().is_empty();
-        self.link.clocks = written.then(|| "1".to_string());
+    pub(super) fn with_clocks(mut self, is_shown: bool) -> Session {
+        let is_shown = is_shown && !self.trace.counters().is_empty();
+        self.link.clocks = is_shown.then(|| "1".to_string());
         self.complaints.retain(|complaint| !complaint.part.starts_with("clocks="));
         self
     }
@@ -236,7 +241,7 @@ impl Session {
         self.link.clocks.as_deref() == Some("1") && !self.trace.counters().is_empty()
     }
 
-    pub(super) fn cutting(mut self, cut: Option<Cut>) -> Session {
+    pub(super) fn with_cut(mut self, cut: Option<Cut>) -> Session {
         self.link.cut = cut.as_ref().map(Cut::text);
         self.cut = cut;
         self.complaints.retain(|complaint| !complaint.part.starts_with("cut="));
@@ -244,7 +249,7 @@ impl Session {
     }
 
     /// Selects the next node or the next message in flight, and wraps around after the last.
-    pub(super) fn next(self, kind: Kind) -> Session {
+    pub(super) fn select_next(self, kind: Kind) -> Session {
         let all: Vec<Target> = match kind {
             Kind::Letter => {
                 self.trace.in_flight(self.cursor).map(|(id, _)| Target::Letter(id)).collect()
@@ -254,7 +259,7 @@ impl Session {
         let now = all.iter().position(|target| Some(*target) == self.selected);
         let next = now.map_or(0, |now| (now + 1) % all.len());
         match all.get(next) {
-            Some(target) => self.selecting(Some(*target)),
+            Some(target) => self.with_selection(Some(*target)),
             None => self,
         }
     }
@@ -271,13 +276,13 @@ impl Session {
     }
 
     /// Returns the highlight of `target`, so that every view highlights the same items.
-    pub fn lit(&self, target: Target) -> Option<Lit> {
+    pub fn lit(&self, target: Target) -> Option<Emphasis> {
         let shows = |of: Option<Target>| of.is_some_and(|of| self.belongs(target, of));
         let with = self.compared.map(Target::Event).or(self.beside.map(Target::Node));
         if shows(self.selected) || with == Some(target) {
-            return Some(Lit::Selected);
+            return Some(Emphasis::Selected);
         }
-        shows(self.hovered).then_some(Lit::Hovered)
+        shows(self.hovered).then_some(Emphasis::Hovered)
     }
 
     /// Whether `target` is highlighted along with `of`. Every item belongs to itself. A message
@@ -370,7 +375,7 @@ const CELLS_LISTED_MAX: usize = 3;
 /// single change that only names the row: if no cell or mark changed, and if too many cells
 /// changed.
 fn cell_changes(old: &inspect::Row, new: &inspect::Row) -> Vec<Change> {
-    let beside = inspect::beside(&old.cells, &new.cells);
+    let beside = inspect::diff_cells(&old.cells, &new.cells);
     let changed: Vec<_> = beside.iter().filter(|one| one.changed()).collect();
     let moved: Vec<_> = new.marks.iter().filter(|mark| mark.moved(&old.marks)).collect();
     if changed.len() + moved.len() == 0 || changed.len() > CELLS_LISTED_MAX {

@@ -3,8 +3,8 @@
 //! run.
 
 use super::Session;
-use super::view_state::exactly;
-use crate::exercise::Words;
+use super::view_state::canonical_link;
+use crate::exercise::Vocabulary;
 use crate::lesson::Catalog;
 use crate::link::Link;
 use crate::worksheet::{Answer, Item, Kind, Worksheet};
@@ -18,11 +18,12 @@ impl Session {
         student: &str,
         opened: Option<usize>,
     ) -> Option<usize> {
-        let shows = |at: &usize| sheet.items.get(*at).is_some_and(|it| self.shows(it, student));
+        let shows =
+            |at: &usize| sheet.items.get(*at).is_some_and(|it| self.matches_item(it, student));
         opened.into_iter().chain(0..sheet.items.len()).find(shows)
     }
 
-    fn shows(&self, item: &Item, student: &str) -> bool {
+    fn matches_item(&self, item: &Item, student: &str) -> bool {
         match &item.kind {
             Kind::Exercise(_) => item.is_attempted_by(&self.hand_in(), student),
             Kind::Chapter(link) | Kind::Run(link) if link.pattern != self.link.pattern => false,
@@ -31,7 +32,7 @@ impl Session {
                 // changed the settings or interventions.
                 let has_notes = !link.notes.is_empty() && link.notes == self.link.notes;
                 let (params, commands) = (&self.declared.params, &self.declared.commands);
-                let link = exactly(params, commands, &self.trace, link.clone());
+                let link = canonical_link(params, commands, &self.trace, link.clone());
                 let is_same = link.notes == self.link.notes && link.same_experiment(&self.link);
                 self.exercise.is_none() && (has_notes || is_same)
             }
@@ -65,7 +66,7 @@ impl Session {
     fn solves(&self, catalog: &Catalog, task: &Link) -> bool {
         let Some(exercise) = catalog.exercise(task) else { return false };
         let (params, commands) = (&self.declared.params, &self.declared.commands);
-        let words = Words { params, commands, cast: &self.trace.cast };
+        let words = Vocabulary { params, commands, cast: &self.trace.cast };
         exercise.judge(&self.link, &self.trace, &words).is_solved()
     }
 }

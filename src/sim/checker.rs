@@ -7,16 +7,19 @@
 //! [`World::apply`]: super::World::apply
 
 use super::fault::Fault;
-use super::protocol::{Effect, Protocol, Routine};
-use super::search::in_flight::{Letter, add, take};
-use super::search::reduction::{Orbits, Reduction};
+use super::protocol::{Effect, PendingActivity, Protocol};
+use super::search::in_flight::{Packet, add, take};
+use super::search::reduction::{Reduction, SymmetryReduction};
 pub use super::search::{Explored, Move, Search, Violation};
-use super::search::{Local, Place, Recalling, Space, Start, compute_successors};
+use super::search::{Local, Memoized, SearchState, Space, Start, compute_successors};
 use super::sorted::SortedMap;
 use super::symmetry::{Renaming, Symmetry};
 use super::time::{NodeId, Time};
 use super::world::{Applied, Event, Status};
 use std::rc::Rc;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_checker::*;
 
 /// A protocol to model check, and the bounds of the search.
 #[derive(Clone, Debug)]
@@ -40,7 +43,7 @@ pub struct Checker<P: Protocol> {
     /// Maximum number of duplicated messages.
     pub duplicates: u8,
     /// Whether a delivered message stays in the network.
-    pub mail: Mail,
+    pub mail: DeliveryMode,
     /// Whether timers may fire.
     pub timers: bool,
     /// Maximum total number of timer firings, or `u8::MAX` for no limit. Periodic timers need a
@@ -52,7 +55,7 @@ pub struct Checker<P: Protocol> {
 
 /// The network model: whether delivery consumes a message.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Mail {
+pub enum DeliveryMode {
     /// Delivery removes the message. Drops and duplicates are separate moves, limited by `drops`
     /// and `duplicates`.
     Taken,
@@ -63,14 +66,14 @@ pub enum Mail {
 }
 
 /// The multiset of messages in flight.
-type InFlight<P> = SortedMap<Letter<<P as Protocol>::Message>, u8>;
+type InFlight<P> = SortedMap<Packet<<P as Protocol>::Message>, u8>;
 
-type State<P> = Place<P, InFlight<P>, Spent>;
+type State<P> = SearchState<P, InFlight<P>, BudgetUsage>;
 
 /// The number of commands issued so far, and the number of faults and timeouts counted against each
 /// of the checker's bounds.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
-pub struct Spent {
+pub struct BudgetUsage {
     commands: u8,
     crashes: u8,
     /// Crashes per node. Tracked only if `crashes_each` is below `u8::MAX`.
@@ -94,7 +97,7 @@ impl<P: Protocol> Checker<P> {
             restarts: 0,
             drops: 0,
             duplicates: 0,
-            mail: Mail::Taken,
+            mail: DeliveryMode::Taken,
             timers: true,
             timeouts: u8::MAX,
             states_max: 1_000_000,
@@ -107,21 +110,21 @@ impl<P: Protocol> Checker<P> {
     /// # Panics
     ///
     /// If a move of the opening is not enabled when its turn comes.
-    fn opened(&self, start: State<P>) -> Vec<Start<Self>> {
+    fn play_opening(&self, start: State<P>) -> Vec<Start<Self>> {
         let any = u8::MAX;
-        let free =
+        let unbounded =
             Checker { crashes: any, restarts: any, drops: any, timeouts: any, ..self.clone() };
         let mut all = vec![(Vec::new(), start)];
         for code in self.opening {
             let mut next = Vec::new();
             for (mut prefix, state) in all {
-                let mut moves = free.moves(&state).into_iter();
+                let mut moves = unbounded.moves(&state).into_iter();
                 let mv = moves.find(|mv| {
                     let protocol = &self.protocol;
                     mv.code(protocol) == *code || mv.words(protocol) == *code
                 });
                 let mv = mv.unwrap_or_else(|| panic!("now there is no move {code}"));
-                let states = free.successors(&state, &mv);
+                let states = unbounded.successors(&state, &mv);
                 prefix.push(mv);
                 next.extend(states.into_iter().map(|state| (prefix.clone(), state)));
             }
@@ -129,14 +132,14 @@ impl<P: Protocol> Checker<P> {
         }
         for (_, state) in &mut all {
             let commands = state.rest.commands;
-            *state.rest_mut() = Spent { commands, ..Spent::default() };
+            *state.rest_mut() = BudgetUsage { commands, ..BudgetUsage::default() };
         }
         all
     }
 
     /// Counts `event` in `spent`. Commands always count. A timeout or a fault counts only if it has
     /// a bound.
-    fn spend(&self, spent: &mut Rc<Spent>, event: &Event<P>) {
+    fn spend(&self, spent: &mut Rc<BudgetUsage>, event: &Event<P>) {
         match event {
             Event::Command { .. } => Rc::make_mut(spent).commands += 1,
             Event::Timer { .. } if self.timeouts < u8::MAX => Rc::make_mut(spent).timeouts += 1,
@@ -155,7 +158,7 @@ impl<P: Protocol> Checker<P> {
     /// Runs the search. Checks the properties named in `only`, or all promised properties if `only`
     /// is empty.
     pub fn explore(&self, only: &[&str]) -> Explored<P> {
-        Search::new(Recalling::new(self.clone()), only).finish()
+        Search::new(Memoized::new(self.clone()), only).finish()
     }
 
     /// Like [`explore`](Self::explore), but treats states as equal if they differ only in the names
@@ -165,14 +168,15 @@ impl<P: Protocol> Checker<P> {
     }
 
     /// Starts a search with symmetry reduction.
-    pub(crate) fn reduced_search(self, only: &[&str]) -> Search<Recalling<Self>> {
+    pub(crate) fn reduced_search(self, only: &[&str]) -> Search<Memoized<Self>> {
         let reduction = self.symmetry().map(|symmetry| {
-            let rename_spent = |spent: &mut Spent, _: &_, names: &Renaming| {
+            let rename_spent = |spent: &mut BudgetUsage, _: &_, names: &Renaming| {
                 names.keys(&mut spent.crashed);
             };
-            Box::new(Orbits::new(symmetry, rename_mail, rename_spent)) as Box<dyn Reduction<_>>
+            Box::new(SymmetryReduction::new(symmetry, rename_messages, rename_spent))
+                as Box<dyn Reduction<_>>
         });
-        Search::reduced(Recalling::new(self), only, reduction)
+        Search::reduced(Memoized::new(self), only, reduction)
     }
 
     /// Returns the protocol's symmetry among the nodes that receive no command, if there are two or
@@ -187,17 +191,17 @@ impl<P: Protocol> Checker<P> {
 }
 
 /// Renames the nodes in the messages in flight, including their senders and receivers.
-fn rename_mail<P: Protocol>(mail: &mut InFlight<P>, symmetry: &Symmetry<P>, names: &Renaming) {
-    for (letter, copies) in std::mem::take(mail) {
-        let (mut from, mut to, mut message) = (*letter).clone();
+fn rename_messages<P: Protocol>(mail: &mut InFlight<P>, symmetry: &Symmetry<P>, names: &Renaming) {
+    for (packet, copies) in std::mem::take(mail) {
+        let (mut from, mut to, mut message) = (*packet).clone();
         names.node(&mut from);
         names.node(&mut to);
         (symmetry.rename_message)(&mut message, names);
-        let is_same = letter.is(from, to, &message);
-        let letter = if is_same { letter } else { Letter::new(from, to, &message) };
+        let is_same = packet.matches(from, to, &message);
+        let packet = if is_same { packet } else { Packet::new(from, to, &message) };
         // The renaming may be a projection, which gives several nodes the same name. Different
         // messages can then become equal, so add up their counts.
-        let count = mail.entry(letter).or_insert(0);
+        let count = mail.entry(packet).or_insert(0);
         *count = count.saturating_add(copies);
     }
 }
@@ -205,22 +209,22 @@ fn rename_mail<P: Protocol>(mail: &mut InFlight<P>, symmetry: &Symmetry<P>, name
 impl<P: Protocol> Space for Checker<P> {
     type Protocol = P;
     type Mail = InFlight<P>;
-    type Rest = Spent;
+    type Rest = BudgetUsage;
 
     fn protocol(&self) -> &P {
         &self.protocol
     }
 
     fn starts(&self) -> Vec<Start<Self>> {
-        let start = Place::start(&self.protocol);
+        let start = SearchState::start(&self.protocol);
         let all = self.successors(&start, &Move::Event(Event::Start));
-        all.into_iter().flat_map(|state| self.opened(state)).collect()
+        all.into_iter().flat_map(|state| self.play_opening(state)).collect()
     }
 
     /// Firing a background (periodic) timer counts as idle.
     fn is_idle(&self, mv: &Move<P>) -> bool {
         let Move::Event(Event::Timer { timer, .. }) = mv else { return false };
-        self.protocol.background(Routine::Timer(timer))
+        self.protocol.background(PendingActivity::Timer(timer))
     }
 
     fn states_max(&self) -> u32 {
@@ -236,8 +240,8 @@ impl<P: Protocol> Space for Checker<P> {
             let command = command.clone();
             moves.push(Move::Event(Event::Command { node: *node, command }));
         }
-        for letter in state.mail.keys() {
-            let (from, to, ref message) = **letter;
+        for packet in state.mail.keys() {
+            let (from, to, ref message) = **packet;
             moves.push(Move::Event(Event::Deliver { from, to, message: message.clone() }));
             if spent.drops < self.drops {
                 moves.push(Move::Drop(from, to, message.clone()));
@@ -253,8 +257,8 @@ impl<P: Protocol> Space for Checker<P> {
             let may_fire = self.timers && spent.timeouts < self.timeouts;
             let timers = slot.timers.iter().filter(|_| may_fire);
             moves.extend(timers.map(|t| Move::Event(Event::Timer { node: id, timer: *t })));
-            let mine = spent.crashed.get(&id).copied().unwrap_or(0);
-            let may_crash = spent.crashes < self.crashes && mine < self.crashes_each;
+            let node_crashes = spent.crashed.get(&id).copied().unwrap_or(0);
+            let may_crash = spent.crashes < self.crashes && node_crashes < self.crashes_each;
             if may_crash && slot.status != Status::Down {
                 moves.push(Move::Event(Event::Fault(Fault::Crash(id))));
             }
@@ -292,25 +296,27 @@ impl<P: Protocol> Local for Checker<P> {
     fn post(&self, state: &mut State<P>, mv: &Move<P>, applied: &Applied<P>) {
         match mv {
             Move::Drop(from, to, message) => {
-                take(state.mail_mut(), |letter| letter.is(*from, *to, message));
+                take(state.mail_mut(), |packet| packet.matches(*from, *to, message));
                 state.rest_mut().drops += 1;
             }
             Move::Duplicate(from, to, message) => {
-                add(state.mail_mut(), Letter::new(*from, *to, message));
+                add(state.mail_mut(), Packet::new(*from, *to, message));
                 state.rest_mut().duplicates += 1;
             }
             Move::Event(event) => self.spend(&mut state.rest, event),
             Move::Tick(_) => unreachable!("here no time passes"),
         }
-        if let (Move::Event(Event::Deliver { from, to, message }), Mail::Taken) = (mv, self.mail) {
-            take(state.mail_mut(), |letter| letter.is(*from, *to, message));
+        if let (Move::Event(Event::Deliver { from, to, message }), DeliveryMode::Taken) =
+            (mv, self.mail)
+        {
+            take(state.mail_mut(), |packet| packet.matches(*from, *to, message));
         }
         for (from, effect) in &applied.effects {
             if let Effect::Send { to, message } = effect {
-                let key = Letter::new(*from, *to, message);
+                let key = Packet::new(*from, *to, message);
                 match self.mail {
-                    Mail::Kept if state.mail.contains_key(&key) => {}
-                    Mail::Taken | Mail::Kept => add(state.mail_mut(), key),
+                    DeliveryMode::Kept if state.mail.contains_key(&key) => {}
+                    DeliveryMode::Taken | DeliveryMode::Kept => add(state.mail_mut(), key),
                 }
             }
         }

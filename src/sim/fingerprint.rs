@@ -11,10 +11,10 @@
 
 use super::fault::{Fault, MessageFault};
 use super::protocol::OpId;
-use super::search::Quick;
+use super::search::FastHasher;
 use super::sorted::{SortedMap, SortedSet};
 use super::time::{LocalTime, NodeId, Span, Time};
-use super::vector::{Dot, Listed, VectorClock};
+use super::vector::{Dot, OrderedClock, VectorClock};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -22,11 +22,11 @@ use std::rc::Rc;
 /// A value with a hash that is the same in every version and on every platform.
 pub(crate) trait Fingerprint {
     /// Feeds the value to `hasher`.
-    fn feed(&self, hasher: &mut Quick);
+    fn feed(&self, hasher: &mut FastHasher);
 
     /// Feeds the items of a slice to `hasher`. Primitive types override this with
     /// `Hash::hash_slice`, which feeds a slice of integers as one run of bytes.
-    fn feed_slice(items: &[Self], hasher: &mut Quick)
+    fn feed_slice(items: &[Self], hasher: &mut FastHasher)
     where
         Self: Sized,
     {
@@ -36,7 +36,7 @@ pub(crate) trait Fingerprint {
 
 /// Returns the fingerprint of `value`.
 pub(crate) fn fingerprint(value: &impl Fingerprint) -> u64 {
-    let mut hasher = Quick::default();
+    let mut hasher = FastHasher::default();
     value.feed(&mut hasher);
     hasher.finish()
 }
@@ -57,7 +57,7 @@ macro_rules! fingerprints {
         impl$(<$($param: $crate::sim::fingerprint::Fingerprint $(+ $bound)?),+>)?
             $crate::sim::fingerprint::Fingerprint for $name$(<$($param),+>)?
         {
-            fn feed(&self, hasher: &mut $crate::sim::search::Quick) {
+            fn feed(&self, hasher: &mut $crate::sim::search::FastHasher) {
                 $crate::sim::fingerprint::fingerprints!(@$kind self hasher $($body)*);
             }
         }
@@ -88,7 +88,7 @@ fingerprints! {
     struct Span { 0 }
     struct OpId { at, number }
     struct Dot<K> { who, count }
-    struct Listed<K: Ord> { 0 }
+    struct OrderedClock<K: Ord> { 0 }
     struct VectorClock<K: Ord> { 0 }
     enum Fault {
         Crash(node),
@@ -109,11 +109,11 @@ fingerprints! {
 macro_rules! primitives {
     ($($type:ty),*) => {$(
         impl Fingerprint for $type {
-            fn feed(&self, hasher: &mut Quick) {
+            fn feed(&self, hasher: &mut FastHasher) {
                 self.hash(hasher);
             }
 
-            fn feed_slice(items: &[$type], hasher: &mut Quick) {
+            fn feed_slice(items: &[$type], hasher: &mut FastHasher) {
                 Hash::hash_slice(items, hasher);
             }
         }
@@ -124,7 +124,7 @@ primitives!(bool, u8, u16, u32, u64, u128, i32, i64, i128, String);
 macro_rules! tuples {
     ($(($($param:ident $index:tt),*))*) => {$(
         impl<$($param: Fingerprint),*> Fingerprint for ($($param,)*) {
-            fn feed(&self, hasher: &mut Quick) {
+            fn feed(&self, hasher: &mut FastHasher) {
                 $(self.$index.feed(hasher);)*
             }
         }
@@ -135,7 +135,7 @@ tuples!((A 0, B 1) (A 0, B 1, C 2) (A 0, B 1, C 2, D 3));
 macro_rules! pointers {
     ($($type:ty),*) => {$(
         impl<T: Fingerprint + ?Sized> Fingerprint for $type {
-            fn feed(&self, hasher: &mut Quick) {
+            fn feed(&self, hasher: &mut FastHasher) {
                 T::feed(self, hasher);
             }
         }
@@ -144,13 +144,13 @@ macro_rules! pointers {
 pointers!(&T, Box<T>, Rc<T>);
 
 impl Fingerprint for str {
-    fn feed(&self, hasher: &mut Quick) {
+    fn feed(&self, hasher: &mut FastHasher) {
         self.hash(hasher);
     }
 }
 
 impl<T: Fingerprint> Fingerprint for Option<T> {
-    fn feed(&self, hasher: &mut Quick) {
+    fn feed(&self, hasher: &mut FastHasher) {
         self.is_some().feed(hasher);
         if let Some(value) = self {
             value.feed(hasher);
@@ -159,26 +159,26 @@ impl<T: Fingerprint> Fingerprint for Option<T> {
 }
 
 impl<T: Fingerprint> Fingerprint for [T] {
-    fn feed(&self, hasher: &mut Quick) {
+    fn feed(&self, hasher: &mut FastHasher) {
         hasher.write_usize(self.len());
         T::feed_slice(self, hasher);
     }
 }
 
 impl<T: Fingerprint, const N: usize> Fingerprint for [T; N] {
-    fn feed(&self, hasher: &mut Quick) {
+    fn feed(&self, hasher: &mut FastHasher) {
         self.as_slice().feed(hasher);
     }
 }
 
 impl<T: Fingerprint> Fingerprint for Vec<T> {
-    fn feed(&self, hasher: &mut Quick) {
+    fn feed(&self, hasher: &mut FastHasher) {
         self.as_slice().feed(hasher);
     }
 }
 
 impl<T: Fingerprint> Fingerprint for VecDeque<T> {
-    fn feed(&self, hasher: &mut Quick) {
+    fn feed(&self, hasher: &mut FastHasher) {
         // Feed the items one by one. The queue's two internal slices depend on its history, so
         // equal queues can split differently.
         hasher.write_usize(self.len());
@@ -187,13 +187,13 @@ impl<T: Fingerprint> Fingerprint for VecDeque<T> {
 }
 
 impl<T: Fingerprint> Fingerprint for SortedSet<T> {
-    fn feed(&self, hasher: &mut Quick) {
+    fn feed(&self, hasher: &mut FastHasher) {
         self.iter().as_slice().feed(hasher);
     }
 }
 
 impl<K: Fingerprint, V: Fingerprint> Fingerprint for SortedMap<K, V> {
-    fn feed(&self, hasher: &mut Quick) {
+    fn feed(&self, hasher: &mut FastHasher) {
         hasher.write_usize(self.len());
         self.iter().for_each(|entry| entry.feed(hasher));
     }

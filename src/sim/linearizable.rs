@@ -11,6 +11,9 @@ use super::sorted::SortedSet;
 use crate::sim::sorted::sort_by_key;
 use std::collections::BTreeSet;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_linearizable::*;
+
 /// The sequential specification of an object.
 pub trait Model {
     /// The object's state.
@@ -69,13 +72,13 @@ pub type History<M> = [Operation<<M as Model>::Call, <M as Model>::Answer>];
 /// Checks whether `history` is linearizable, in at most `bound` steps. Minimizing a counterexample
 /// may take up to 5 × `bound` further steps. If those steps run out, the counterexample is valid
 /// but may not be the smallest.
-pub fn judge<M: Model>(model: &M, history: &History<M>, bound: u32) -> Verdict {
+pub fn check_linearizable<M: Model>(model: &M, history: &History<M>, bound: u32) -> Verdict {
     if history.len() <= bound as usize && is_valid_sequential(model, history) {
         return Verdict::Linearizable;
     }
     let every = vec![true; history.len()];
-    let mut left = bound;
-    match is_linearizable(model, history, &every, &mut left) {
+    let mut steps_left = bound;
+    match is_linearizable(model, history, &every, &mut steps_left) {
         Some(true) => Verdict::Linearizable,
         Some(false) => Verdict::Not(minimize(model, history, bound.saturating_mul(5))),
         None => Verdict::Unknown,
@@ -84,12 +87,12 @@ pub fn judge<M: Model>(model: &M, history: &History<M>, bound: u32) -> Verdict {
 
 /// Fast path: whether no calls overlap and every answer is correct, so that no search is needed.
 fn is_valid_sequential<M: Model>(model: &M, history: &History<M>) -> bool {
-    let (mut state, mut over) = (model.start(), None);
+    let (mut state, mut last_return) = (model.start(), None);
     history.iter().all(|op| {
         let Some((returned, seen)) = &op.returned else { return false };
-        let is_next = Some(op.invoked) > over;
+        let is_next = Some(op.invoked) > last_return;
         let (after, answer) = model.step(&state, &op.call);
-        (state, over) = (after, Some(*returned));
+        (state, last_return) = (after, Some(*returned));
         is_next && answer == *seen
     })
 }
@@ -100,7 +103,7 @@ fn is_linearizable<M: Model>(
     model: &M,
     history: &History<M>,
     kept: &[bool],
-    left: &mut u32,
+    steps_left: &mut u32,
 ) -> Option<bool> {
     let answers = || {
         let kept = history.iter().zip(kept).filter(|(_, kept)| **kept);
@@ -120,7 +123,8 @@ fn is_linearizable<M: Model>(
     for ops in segments(&ops) {
         let mut after = SortedSet::new();
         for state in states {
-            let mut search = Search { model, ops, seen: BTreeSet::new(), left: &mut *left };
+            let mut search =
+                Search { model, ops, seen: BTreeSet::new(), steps_left: &mut *steps_left };
             after.extend(search.run(state)?);
         }
         states = after;
@@ -131,7 +135,7 @@ fn is_linearizable<M: Model>(
 /// Splits operations, sorted by invocation, at quiescent points, where no operation is pending. A
 /// linearization of the whole history is a concatenation of linearizations of the segments.
 fn segments<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C, A>]> {
-    let mut left = ops;
+    let mut steps_left = ops;
     std::iter::from_fn(move || {
         let mut open_until = 0;
         let is_cut = |(at, op): (usize, &Operation<C, A>)| {
@@ -139,9 +143,9 @@ fn segments<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C
             open_until = open_until.max(op.returned.as_ref().map_or(u32::MAX, |(at, _)| *at));
             is_cut
         };
-        let cut = left.iter().enumerate().position(is_cut).unwrap_or(left.len());
-        let (segment, rest) = left.split_at(cut);
-        left = rest;
+        let cut = steps_left.iter().enumerate().position(is_cut).unwrap_or(steps_left.len());
+        let (segment, rest) = steps_left.split_at(cut);
+        steps_left = rest;
         (!segment.is_empty()).then_some(segment)
     })
 }
@@ -153,7 +157,7 @@ struct Search<'s, M: Model> {
     /// state. This is a B-tree rather than a `SortedSet`, because a long search inserts many
     /// thousands in no particular order.
     seen: BTreeSet<(Vec<u64>, M::State)>,
-    left: &'s mut u32,
+    steps_left: &'s mut u32,
 }
 
 impl<M: Model> Search<'_, M> {
@@ -162,7 +166,7 @@ impl<M: Model> Search<'_, M> {
     fn run(&mut self, state: M::State) -> Option<SortedSet<M::State>> {
         if let [Operation { call, returned: Some((_, seen)), .. }] = self.ops {
             // Fast path: most calls overlap no other call, so there is only one order.
-            *self.left = self.left.checked_sub(1)?;
+            *self.steps_left = self.steps_left.checked_sub(1)?;
             let (after, answer) = self.model.step(&state, call);
             return Some(Some(after).filter(|_| answer == *seen).into_iter().collect());
         }
@@ -176,7 +180,7 @@ impl<M: Model> Search<'_, M> {
             }
             let mut branches = Vec::new();
             for at in next {
-                *self.left = self.left.checked_sub(1)?;
+                *self.steps_left = self.steps_left.checked_sub(1)?;
                 let op = &self.ops[at];
                 let (after, answer) = self.model.step(&state, &op.call);
                 if op.returned.as_ref().is_some_and(|(_, seen)| *seen != answer) {
@@ -234,9 +238,9 @@ impl<M: Model> Search<'_, M> {
 /// First removes operations one at a time to get a minimal set. Then tries all smaller sets, in
 /// order of increasing size. Gives up at the first size for which there are more than `AFFORDABLE`
 /// sets to try.
-fn minimize<M: Model>(model: &M, history: &History<M>, mut left: u32) -> Vec<usize> {
+fn minimize<M: Model>(model: &M, history: &History<M>, mut steps_left: u32) -> Vec<usize> {
     let mut broken =
-        |kept: &[bool]| is_linearizable(model, history, kept, &mut left) == Some(false);
+        |kept: &[bool]| is_linearizable(model, history, kept, &mut steps_left) == Some(false);
     let mut kept = vec![true; history.len()];
     for at in 0..history.len() {
         kept[at] = false;
@@ -348,7 +352,11 @@ mod tests {
             Operation { call, invoked: from.parse().unwrap(), returned }
         };
         let history: Vec<_> = text.split(", ").map(op).collect();
-        assert_eq!(judge(&Register { start: 0 }, &history, 100_000), expected, "{text}");
+        assert_eq!(
+            check_linearizable(&Register { start: 0 }, &history, 100_000),
+            expected,
+            "{text}"
+        );
     }
 
     #[test]
@@ -390,6 +398,6 @@ mod tests {
         let mut history: Vec<_> = (1..12).map(write).collect();
         let (invoked, returned) = (200, Some((201, Some(77))));
         history.push(Operation { call: RegisterCall::Read, invoked, returned });
-        assert_eq!(judge(&Register { start: 0 }, &history, 50), Verdict::Unknown);
+        assert_eq!(check_linearizable(&Register { start: 0 }, &history, 50), Verdict::Unknown);
     }
 }

@@ -27,20 +27,25 @@ pub mod timed_checker;
 pub mod vector;
 pub mod world;
 
-pub use checker::{Checker, Mail};
+pub use checker::{Checker, DeliveryMode};
 pub use fault::{Fault, Intervention, MessageFault, MessageName};
 pub use lines::Lines;
 pub use network::{Delay, Network};
-pub use protocol::{Context, Effect, Input, OpId, Property, Protocol, Role, Routine, Scope, When};
+pub use protocol::{
+    Context, Effect, Input, OpId, PendingActivity, Property, Protocol, Role, Scope, When,
+};
 pub use random::Random;
 pub use search::{Explored, Move, Search, Space, Violation};
-pub use simulation::{End, Envelope, Journey, Limits, Loss, Simulation, Step};
+pub use simulation::{DeliveryStatus, End, Envelope, Limits, Loss, Simulation, Step};
 pub use sorted::{SortedMap, SortedSet};
 pub use symmetry::{Renaming, Symmetry};
 pub use time::{Clock, LocalTime, NodeId, Span, Time};
 pub use timed_checker::TimedChecker;
-pub use vector::{Dot, Listed, VectorClock};
+pub use vector::{Dot, OrderedClock, VectorClock};
 pub use world::{Applied, Event, NodeSlot, Outcome, Status, World};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::sim::*;
 
 /// Deprecated aliases of the items above.
 #[allow(deprecated, reason = "programs that say them keep working")]
@@ -58,5 +63,5 @@ pub type Counted<P> = TimedChecker<P>;
 /// The old name of [`timed_checker`].
 #[deprecated(note = "now called `timed_checker`")]
 pub mod counted {
-    pub use super::timed_checker::{Due, TimedChecker as Counted};
+    pub use super::timed_checker::{TimedChecker as Counted, TimedState as Due};
 }

@@ -11,6 +11,9 @@ use super::world::World;
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
 
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_protocol::*;
+
 /// A distributed protocol with its configuration. Handlers must depend only on their arguments.
 ///
 /// Protocol state must derive `Hash`, use only ordered collections ([`SortedMap`] and
@@ -132,14 +135,14 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Whether a timer or message is periodic background activity, such as a heartbeat or gossip. A
     /// run may end when only background activity is pending.
-    fn background(&self, _routine: Routine<'_, Self>) -> bool {
+    fn background(&self, _routine: PendingActivity<'_, Self>) -> bool {
         false
     }
 }
 
 /// A pending timer or message, which may be background activity.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Routine<'a, P: Protocol> {
+pub enum PendingActivity<'a, P: Protocol> {
     /// An armed timer.
     Timer(&'a P::Timer),
     /// A message in flight.
@@ -203,7 +206,7 @@ pub enum Effect<P: Protocol> {
 pub struct Context<'a, P: Protocol> {
     me: NodeId,
     now: LocalTime,
-    ran: LocalTime,
+    monotonic_now: LocalTime,
     random: &'a mut Random,
     /// The effects requested so far. Each is paired with this node's id, because
     /// [`Applied`](super::Applied) stores them that way.
@@ -218,7 +221,16 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// single handler.
     pub fn new(me: NodeId, now: LocalTime, random: &'a mut Random) -> Self {
         let (off, lines) = (Lines::NONE, Lines::NONE);
-        Context { me, now, ran: now, random, effects: Vec::new(), rolls: Vec::new(), off, lines }
+        Context {
+            me,
+            now,
+            monotonic_now: now,
+            random,
+            effects: Vec::new(),
+            rolls: Vec::new(),
+            off,
+            lines,
+        }
     }
 
     /// Creates the context that the world uses for one step of `me` at true time `now`.
@@ -229,8 +241,8 @@ impl<'a, P: Protocol> Context<'a, P> {
         now: Time,
         random: &'a mut Random,
     ) -> Self {
-        let (ran, off) = (clock.stopwatch(now), protocol.switched_off());
-        Context { ran, off, ..Context::new(me, clock.local(now), random) }
+        let (monotonic_now, off) = (clock.stopwatch(now), protocol.switched_off());
+        Context { monotonic_now, off, ..Context::new(me, clock.local(now), random) }
     }
 
     /// Returns the requested effects in order, and the random values that were drawn.
@@ -239,7 +251,7 @@ impl<'a, P: Protocol> Context<'a, P> {
     }
 
     /// Like `finish`, but pairs each effect with this node's id.
-    pub(super) fn close(self) -> (Vec<(NodeId, Effect<P>)>, Vec<u32>) {
+    pub(super) fn into_effects(self) -> (Vec<(NodeId, Effect<P>)>, Vec<u32>) {
         (self.effects, self.rolls)
     }
 
@@ -269,7 +281,7 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// Returns this node's monotonic time. Use it for durations: it does not jump when the clock is
     /// set. It does drift with the clock's rate.
     pub fn stopwatch(&self) -> LocalTime {
-        self.ran
+        self.monotonic_now
     }
 
     /// Returns a random integer from `0` to `sides − 1`. This is the only source of randomness that

@@ -19,11 +19,11 @@ mod wide_hash;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod worker;
 
-pub(crate) use index::Quick;
+pub(crate) use index::FastHasher;
 pub use index::hash;
 pub(super) use memoize::compute_successors;
-pub use memoize::{Local, Recalling};
-pub use parts::{Place, State};
+pub use memoize::{Local, Memoized};
+pub use parts::{SearchState, State};
 
 use super::protocol::{Property, Protocol, Scope, When};
 use super::sorted::SortedMap;
@@ -34,6 +34,9 @@ use parts::Parts;
 use reduction::Reduction;
 use std::cell::LazyCell;
 use std::hash::Hash;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_search::*;
 
 /// An initial state, with the moves that led to it.
 pub type Start<S> = (Vec<Move<<S as Space>::Protocol>>, State<S>);
@@ -61,7 +64,7 @@ pub trait Space: Sized {
     fn successors(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Vec<State<Self>>;
     /// Adds all successors of a state to `next`. The state is given by its `key`, which lists the
     /// ids of its parts in `parts`. Returns whether that state is quiescent.
-    fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Following) -> bool {
+    fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Successors) -> bool {
         let state = parts.state(key);
         let moves = self.moves(&state);
         for (number, mv) in (0..).zip(&moves) {
@@ -81,12 +84,12 @@ pub trait Space: Sized {
 /// The successors of a state. Holds their keys, concatenated, and the index of the move that leads
 /// to each successor.
 #[derive(Default)]
-pub struct Following {
+pub struct Successors {
     moves: Vec<u32>,
     keys: Vec<u32>,
 }
 
-impl Following {
+impl Successors {
     /// Adds a successor as a copy of `key`, and returns the copy for the caller to modify.
     fn add(&mut self, mv: u32, key: &[u32]) -> &mut [u32] {
         let from = self.keys.len();
@@ -145,15 +148,15 @@ pub struct Search<S: Space> {
     reduction: Option<Box<dyn Reduction<S>>>,
     /// The keys of all visited states, concatenated.
     keys: Vec<u32>,
-    known: Vec<Visited>,
+    visited: Vec<Visited>,
     starts: SortedMap<u32, Vec<Move<S::Protocol>>>,
     /// The id of the next state to expand.
     next: u32,
     /// Number of distinct histories checked so far. History ids are assigned sequentially, so a
     /// history has been checked if its id is below this number.
-    judged: u32,
+    histories_checked: u32,
     /// Reused buffer for the successors of a state.
-    following: Following,
+    successors: Successors,
     /// Maximum number of distinct states to explore.
     states_max: u32,
     /// The results so far.
@@ -196,11 +199,11 @@ impl<S: Space> Search<S> {
             index: Index::default(),
             reduction,
             keys: Vec::new(),
-            known: Vec::new(),
+            visited: Vec::new(),
             starts: SortedMap::new(),
             next: 0,
-            judged: 0,
-            following: Following::default(),
+            histories_checked: 0,
+            successors: Successors::default(),
             explored,
         };
         for (prefix, state) in starts {
@@ -245,8 +248,8 @@ impl<S: Space> Search<S> {
     }
 
     fn expand(&mut self, id: u32) {
-        let (width, depth) = (self.parts.width(), self.known[id as usize].depth + 1);
-        let mut next = std::mem::take(&mut self.following);
+        let (width, depth) = (self.parts.width(), self.visited[id as usize].depth + 1);
+        let mut next = std::mem::take(&mut self.successors);
         let key = &self.keys[id as usize * width..][..width];
         if self.space.follow(&mut self.parts, key, &mut next) {
             self.check_properties(When::Finally, Scope::World, id);
@@ -255,7 +258,7 @@ impl<S: Space> Search<S> {
             self.visit(key, Some((id, number)), depth);
         }
         next.keys.clear();
-        self.following = next;
+        self.successors = next;
     }
 
     fn key(&self, id: u32) -> &[u32] {
@@ -278,7 +281,7 @@ impl<S: Space> Search<S> {
         }
         let id = self.index.add(hash);
         self.keys.extend(key);
-        self.known.push(Visited { from, depth });
+        self.visited.push(Visited { from, depth });
         self.explored.states += 1;
         self.explored.depth = self.explored.depth.max(depth);
         let scope = self.scope(key);
@@ -290,8 +293,8 @@ impl<S: Space> Search<S> {
     /// checked.
     fn scope(&mut self, key: &[u32]) -> Scope {
         let history = key[key.len() - 3];
-        let scope = if history < self.judged { Scope::World } else { Scope::History };
-        self.judged = self.judged.max(history + 1);
+        let scope = if history < self.histories_checked { Scope::World } else { Scope::History };
+        self.histories_checked = self.histories_checked.max(history + 1);
         scope
     }
 
@@ -352,7 +355,7 @@ impl<S: Space> Search<S> {
 
     fn path(&self, mut id: u32) -> Vec<Move<S::Protocol>> {
         let mut path = Vec::new();
-        while let Some((from, number)) = self.known[id as usize].from {
+        while let Some((from, number)) = self.visited[id as usize].from {
             path.push(self.nth_move(from, number));
             id = from;
         }

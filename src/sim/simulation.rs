@@ -4,7 +4,10 @@ mod delivery;
 mod event_queue;
 mod node_events;
 
-pub use delivery::{Envelope, Journey, Loss};
+pub use delivery::{DeliveryStatus, Envelope, Loss};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_simulation::*;
 
 /// The old name of [`Envelope`].
 #[allow(deprecated, reason = "programs that say it keep working")]
@@ -12,7 +15,7 @@ pub use delivery::Flight;
 
 use super::fault::{Fault, Intervention, MessageFault, MessageName};
 use super::network::Network;
-use super::protocol::{Effect, Protocol, Routine};
+use super::protocol::{Effect, PendingActivity, Protocol};
 use super::random::{Random, Tag};
 use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
@@ -76,7 +79,7 @@ pub struct Step<P: Protocol> {
 
 impl<P: Protocol> Step<P> {
     /// Whether the step may have changed the cluster. A lost message never reaches a node.
-    pub(crate) fn touched(&self) -> bool {
+    pub(crate) fn may_have_changed_world(&self) -> bool {
         let lost = matches!(self.applied.outcome, Outcome::Lost(_));
         match &self.event {
             Some(Event::Deliver { .. }) => !lost,
@@ -101,23 +104,23 @@ pub enum Priority {
 enum Item<P: Protocol> {
     Message(u32),
     Timer { node: NodeId, timer: P::Timer },
-    Forced(Write),
+    Fsync(PendingFsync),
     Intervention { act: Intervention<P>, number: u32, cause: Option<u32> },
 }
 
 /// A pending forced write (fsync).
 #[derive(Copy, Clone, Debug)]
-struct Write {
+struct PendingFsync {
     node: NodeId,
     token: u64,
     cause: u32,
-    asked: Time,
+    requested: Time,
     /// The latency drawn from the network model. It applies unless a disk fault overrides it.
-    usual: Span,
+    default_latency: Span,
 }
 
 #[derive(Clone, Debug)]
-struct Armed {
+struct ArmedTimer {
     key: Option<Key>,
     start: Time,
     deadline: LocalTime,
@@ -132,10 +135,10 @@ pub struct Simulation<'p, P: Protocol> {
     limits: Limits,
     world: World<P>,
     now: Time,
-    last_act: Time,
+    last_intervention: Time,
     steps: u32,
     queue: EventQueue<Item<P>>,
-    timers: SortedMap<(NodeId, P::Timer), Armed>,
+    timers: SortedMap<(NodeId, P::Timer), ArmedTimer>,
     flights: Vec<Envelope<P>>,
     ordinals: SortedMap<(NodeId, NodeId), u32>,
     pending_faults: SortedMap<MessageName, Vec<MessageFault>>,
@@ -143,7 +146,7 @@ pub struct Simulation<'p, P: Protocol> {
     node_rngs: Vec<Random>,
     draws: Vec<u64>,
     /// Whether every new message is held, unless a message fault is already waiting for it.
-    holds_rest: bool,
+    holds_new_messages: bool,
 }
 
 impl<'p, P: Protocol> Simulation<'p, P> {
@@ -159,7 +162,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             limits,
             world,
             now: Time(0),
-            last_act: Time(0),
+            last_intervention: Time(0),
             steps: 0,
             queue: EventQueue::new(),
             timers: SortedMap::new(),
@@ -169,7 +172,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             backlogs: node_rngs.iter().map(|_| Vec::new()).collect(),
             node_rngs,
             draws,
-            holds_rest: false,
+            holds_new_messages: false,
         }
     }
 
@@ -178,7 +181,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     pub(crate) fn restart(&mut self, first: &World<P>, seed: u64) {
         self.seed = seed;
         self.world.clone_from(first);
-        (self.now, self.last_act, self.steps) = (Time(0), Time(0), 0);
+        (self.now, self.last_intervention, self.steps) = (Time(0), Time(0), 0);
         self.queue.clear();
         self.timers.clear();
         self.flights.clear();
@@ -191,8 +194,8 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 
     /// Sets whether every message sent from now on is held, unless a message fault is already
     /// waiting for it.
-    pub(crate) fn hold_rest(&mut self, holds: bool) {
-        self.holds_rest = holds;
+    pub(crate) fn hold_new_messages(&mut self, holds: bool) {
+        self.holds_new_messages = holds;
     }
 
     /// Returns the current state of the cluster.
@@ -256,14 +259,16 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         let Some((key, item)) = self.queue.first() else { return };
         let (node, event) = match item {
             Item::Message(id) => {
-                let Envelope { name, message, doom: None, .. } = &self.flights[*id as usize] else {
+                let Envelope { name, message, pending_loss: None, .. } =
+                    &self.flights[*id as usize]
+                else {
                     return;
                 };
                 let (from, to) = (name.from, name.to);
                 (to, Event::Deliver { from, to, message: message.clone() })
             }
             Item::Timer { node, timer } => (*node, Event::Timer { node: *node, timer: *timer }),
-            Item::Forced(_) | Item::Intervention { .. } => return,
+            Item::Fsync(_) | Item::Intervention { .. } => return,
         };
         let random = &mut self.node_rngs[node.index()].clone();
         self.world.clone().apply(self.protocol, &event, key.0, random);
@@ -277,15 +282,16 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             return Err(End::Messages);
         }
         let Some((key, item)) = self.queue.first() else {
-            let stuck =
-                |flight: &Envelope<P>| matches!(flight.journey, Journey::Held | Journey::Waiting);
+            let stuck = |flight: &Envelope<P>| {
+                matches!(flight.journey, DeliveryStatus::Held | DeliveryStatus::Waiting)
+            };
             let stuck = self.flights.iter().any(stuck);
             return Err(if stuck { End::Waiting } else { End::Quiet });
         };
         if key.0 > self.limits.time {
             return Err(End::Time);
         }
-        if is_background(self.protocol, &self.flights, item) && key.0 > self.settled() {
+        if is_background(self.protocol, &self.flights, item) && key.0 > self.settle_deadline() {
             let background = |item| is_background(self.protocol, &self.flights, item);
             if self.queue.items().all(background) {
                 return Err(End::Settled);
@@ -295,9 +301,9 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Returns the time at which the run ends if only background activity remains.
-    fn settled(&self) -> Time {
-        let rests = self.protocol.rests(&self.world).unwrap_or(self.limits.settle);
-        self.last_act.after(rests.min(self.limits.settle))
+    fn settle_deadline(&self) -> Time {
+        let wait = self.protocol.rests(&self.world).unwrap_or(self.limits.settle);
+        self.last_intervention.after(wait.min(self.limits.settle))
     }
 
     /// Processes one item from the queue. Returns `None` if the item was deferred because its node
@@ -305,7 +311,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     fn dispatch(&mut self, item: Item<P>) -> Option<Step<P>> {
         let target = match &item {
             Item::Message(id) => Some(self.flights[*id as usize].name.to),
-            Item::Timer { node, .. } | Item::Forced(Write { node, .. }) => Some(*node),
+            Item::Timer { node, .. } | Item::Fsync(PendingFsync { node, .. }) => Some(*node),
             Item::Intervention { act: Intervention::Command(node, _), .. } => Some(*node),
             Item::Intervention { .. } => None,
         };
@@ -323,23 +329,30 @@ impl<'p, P: Protocol> Simulation<'p, P> {
                 let applied = self.apply(&event, node);
                 self.finish(Some(event), None, Some(armed.cause), None, applied)
             }
-            Item::Forced(Write { node, token, cause, .. }) => {
+            Item::Fsync(PendingFsync { node, token, cause, .. }) => {
                 let event = Event::Forced { node, token };
                 let applied = self.apply(&event, node);
                 self.finish(Some(event), None, Some(cause), None, applied)
             }
-            Item::Intervention { act, number, cause } => self.act(act, number, cause),
+            Item::Intervention { act, number, cause } => {
+                self.apply_intervention(act, number, cause)
+            }
         })
     }
 
-    fn act(&mut self, act: Intervention<P>, number: u32, cause: Option<u32>) -> Step<P> {
-        self.last_act = self.now;
+    fn apply_intervention(
+        &mut self,
+        act: Intervention<P>,
+        number: u32,
+        cause: Option<u32>,
+    ) -> Step<P> {
+        self.last_intervention = self.now;
         let event = match act {
             Intervention::Command(node, command) => Event::Command { node, command },
             Intervention::Fault(fault) => Event::Fault(fault),
             Intervention::Fate(name, fate) => {
                 let (outcome, sent) = self.apply_message_fault(name, fate);
-                let applied = Applied::nothing(outcome);
+                let applied = Applied::without_effects(outcome);
                 let mut step = self.finish(None, None, cause, Some(number), applied);
                 step.fate = Some((name, fate));
                 step.flight = self.find(name);
@@ -395,7 +408,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
                 Effect::Arm { timer, least, most } => self.arm(*node, *timer, *least, *most),
                 Effect::Disarm(timer) => self.disarm(*node, *timer),
                 Effect::Force(token) => {
-                    self.force(*node, *token);
+                    self.request_fsync(*node, *token);
                 }
                 Effect::Note(_) => {}
             }
@@ -424,9 +437,11 @@ fn node_rngs(seed: u64, nodes: usize) -> Vec<Random> {
 
 fn is_background<P: Protocol>(protocol: &P, flights: &[Envelope<P>], item: &Item<P>) -> bool {
     match item {
-        Item::Timer { timer, .. } => protocol.background(Routine::Timer(timer)),
-        Item::Message(id) => protocol.background(Routine::Message(&flights[*id as usize].message)),
-        Item::Forced(_) | Item::Intervention { .. } => false,
+        Item::Timer { timer, .. } => protocol.background(PendingActivity::Timer(timer)),
+        Item::Message(id) => {
+            protocol.background(PendingActivity::Message(&flights[*id as usize].message))
+        }
+        Item::Fsync(_) | Item::Intervention { .. } => false,
     }
 }
 

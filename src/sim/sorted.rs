@@ -18,15 +18,15 @@ use std::ops::Index;
 use std::slice::{Iter, IterMut};
 use std::vec::IntoIter;
 
-mod order;
+mod stable_sort;
 mod radix;
 mod set;
 #[cfg(test)]
 mod tests;
 
-pub use order::{sort_by, sort_by_key};
 pub use radix::sort_numbers;
 pub use set::SortedSet;
+pub use stable_sort::{sort_by, sort_by_key};
 
 /// A map that is sorted by key.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]

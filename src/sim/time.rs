@@ -220,12 +220,12 @@ impl Clock {
 
     /// Returns the wall-clock reading at true time `now`.
     pub fn local(&self, now: Time) -> LocalTime {
-        let ran = match (now.since(self.since).0, self.rate_ppm) {
+        let elapsed = match (now.since(self.since).0, self.rate_ppm) {
             // Fast path: most clocks run at the true rate, and 128-bit division is slow.
-            (ran, TRUE_RATE_PPM) => u128::from(ran),
-            (ran, rate) => u128::from(ran) * u128::from(rate) / u128::from(TRUE_RATE_PPM),
+            (elapsed, TRUE_RATE_PPM) => u128::from(elapsed),
+            (elapsed, rate) => u128::from(elapsed) * u128::from(rate) / u128::from(TRUE_RATE_PPM),
         };
-        LocalTime(self.anchor.0.saturating_add(i64::try_from(ran).unwrap_or(i64::MAX)))
+        LocalTime(self.anchor.0.saturating_add(i64::try_from(elapsed).unwrap_or(i64::MAX)))
     }
 
     /// Returns the true time at which the wall clock reaches `local`, or `now` if it already has.
@@ -245,14 +245,14 @@ impl Clock {
 
     /// Returns the true time at which the monotonic clock reaches `monotonic`, or `now` if it
     /// already has.
-    pub fn passes(&self, ran: LocalTime, now: Time) -> Time {
-        self.reaches(LocalTime(ran.0.saturating_add(self.offset_us)), now)
+    pub fn passes(&self, monotonic: LocalTime, now: Time) -> Time {
+        self.reaches(LocalTime(monotonic.0.saturating_add(self.offset_us)), now)
     }
 
     /// Returns the true time at which the monotonic clock reaches `monotonic`, which may be in the
     /// past. The result is never earlier than the time at which the clock was last set.
-    pub fn when(&self, ran: LocalTime) -> Time {
-        self.passes(ran, self.since)
+    pub fn when(&self, monotonic: LocalTime) -> Time {
+        self.passes(monotonic, self.since)
     }
 
     /// Changes the offset (µs) and the rate (parts per million) from `now` on.

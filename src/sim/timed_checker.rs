@@ -17,13 +17,16 @@
 
 use super::fault::Fault;
 use super::protocol::{Effect, Protocol};
-use super::search::in_flight::{Letter, add, take};
+use super::search::in_flight::{Packet, add, take};
 use super::search::{
-    Explored, Local, Move, Place, Recalling, Search, Space, Start, compute_successors,
+    Explored, Local, Memoized, Move, Search, SearchState, Space, Start, compute_successors,
 };
 use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
 use super::world::{Applied, Event, Status, World};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_timed_checker::*;
 
 /// A protocol to model check in discrete time, and the bounds of the search.
 #[derive(Clone, Debug)]
@@ -56,18 +59,18 @@ pub struct TimedChecker<P: Protocol> {
 }
 
 /// The multiset of messages in flight, each with the last tick at which it may arrive.
-type InFlight<P> = SortedMap<(Letter<<P as Protocol>::Message>, u32), u8>;
+type InFlight<P> = SortedMap<(Packet<<P as Protocol>::Message>, u32), u8>;
 
-type State<P> = Place<P, InFlight<P>, Due<<P as Protocol>::Timer>>;
+type State<P> = SearchState<P, InFlight<P>, TimedState<<P as Protocol>::Timer>>;
 
 /// The current tick, the pending deadlines, and the number of commands and faults used so far.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub struct Due<T> {
+pub struct TimedState<T> {
     tick: u32,
     /// Armed timers, with the first and last tick at which each may fire.
     timers: SortedMap<(NodeId, T), (u32, u32)>,
     /// Maps each pending forced write, as (node, token), to the tick by which it must be durable.
-    forcing: SortedMap<(NodeId, u64), u32>,
+    pending_fsyncs: SortedMap<(NodeId, u64), u32>,
     commands: u8,
     crashes: u8,
     restarts: u8,
@@ -75,11 +78,20 @@ pub struct Due<T> {
     pauses: u8,
 }
 
-impl<T> Default for Due<T> {
+impl<T> Default for TimedState<T> {
     fn default() -> Self {
         let (timers, forcing) = (SortedMap::new(), SortedMap::new());
         let (commands, crashes, restarts, drops, pauses) = (0, 0, 0, 0, 0);
-        Due { tick: 0, timers, forcing, commands, crashes, restarts, drops, pauses }
+        TimedState {
+            tick: 0,
+            timers,
+            pending_fsyncs: forcing,
+            commands,
+            crashes,
+            restarts,
+            drops,
+            pauses,
+        }
     }
 }
 
@@ -105,7 +117,7 @@ impl<P: Protocol> TimedChecker<P> {
     /// Runs the search. Checks the properties named in `only`, or all promised properties if `only`
     /// is empty.
     pub fn explore(&self, only: &[&str]) -> Explored<P> {
-        Search::new(Recalling::new(self.clone()), only).finish()
+        Search::new(Memoized::new(self.clone()), only).finish()
     }
 
     fn time(&self, tick: u32) -> Time {
@@ -149,16 +161,19 @@ impl<P: Protocol> TimedChecker<P> {
             .timers
             .iter()
             .any(|((node, _), (_, last))| *last <= state.rest.tick && up(node));
-        let write =
-            state.rest.forcing.iter().any(|((node, _), last)| *last <= state.rest.tick && up(node));
+        let write = state
+            .rest
+            .pending_fsyncs
+            .iter()
+            .any(|((node, _), last)| *last <= state.rest.tick && up(node));
         state.rest.tick < self.ticks && !mail && !timer && !write
     }
 
     fn faults(&self, state: &State<P>) -> Vec<Fault> {
         let mut all = Vec::new();
-        let may = |id: NodeId| self.failing.is_empty() || self.failing.contains(&id);
+        let may_fail = |id: NodeId| self.failing.is_empty() || self.failing.contains(&id);
         let slots = (0..).map(NodeId).zip(state.world.slots());
-        for (id, slot) in slots.filter(|(id, _)| may(*id)) {
+        for (id, slot) in slots.filter(|(id, _)| may_fail(*id)) {
             match slot.status {
                 Status::Paused => all.push(Fault::Resume(id)),
                 Status::Up if state.rest.pauses < self.pauses => all.push(Fault::Pause(id)),
@@ -196,14 +211,14 @@ impl<P: Protocol> TimedChecker<P> {
                 state.rest_mut().timers.remove(&(*node, *timer));
             }
             Event::Forced { node, token } => {
-                state.rest_mut().forcing.remove(&(*node, *token));
+                state.rest_mut().pending_fsyncs.remove(&(*node, *token));
             }
             Event::Command { .. } => state.rest_mut().commands += 1,
             Event::Fault(Fault::Crash(id)) => {
                 let rest = state.rest_mut();
                 rest.crashes += 1;
                 rest.timers.retain(|(node, _), _| node != id);
-                rest.forcing.retain(|(node, _), _| node != id);
+                rest.pending_fsyncs.retain(|(node, _), _| node != id);
             }
             Event::Fault(Fault::Restart(_)) => state.rest_mut().restarts += 1,
             Event::Fault(Fault::Pause(_)) => state.rest_mut().pauses += 1,
@@ -215,14 +230,14 @@ impl<P: Protocol> TimedChecker<P> {
 impl<P: Protocol> Space for TimedChecker<P> {
     type Protocol = P;
     type Mail = InFlight<P>;
-    type Rest = Due<P::Timer>;
+    type Rest = TimedState<P::Timer>;
 
     fn protocol(&self) -> &P {
         &self.protocol
     }
 
     fn starts(&self) -> Vec<Start<Self>> {
-        let blank = Place::start(&self.protocol);
+        let blank = SearchState::start(&self.protocol);
         let mut all = Vec::new();
         for faults in self.clocks(&blank.world) {
             let mut start = blank.clone();
@@ -246,16 +261,16 @@ impl<P: Protocol> Space for TimedChecker<P> {
                 moves.push(Move::Event(Event::Timer { node: *node, timer: *timer }));
             }
         }
-        for (node, token) in state.rest.forcing.keys().filter(|(node, _)| up(*node)) {
+        for (node, token) in state.rest.pending_fsyncs.keys().filter(|(node, _)| up(*node)) {
             moves.push(Move::Event(Event::Forced { node: *node, token: *token }));
         }
-        let mut before: Option<&Letter<P::Message>> = None;
-        for (letter, _) in state.mail.keys() {
-            let (from, to, message) = &**letter;
+        let mut before: Option<&Packet<P::Message>> = None;
+        for (packet, _) in state.mail.keys() {
+            let (from, to, message) = &**packet;
             // Identical messages are adjacent, sorted by deadline. Only the first needs a move,
             // because a move always takes the copy with the earliest deadline.
-            let again = before.replace(letter) == Some(letter);
-            if again || state.world.slot(*to).status == Status::Paused {
+            let is_duplicate = before.replace(packet) == Some(packet);
+            if is_duplicate || state.world.slot(*to).status == Status::Paused {
                 continue;
             }
             let (from, to, message) = (*from, *to, message.clone());
@@ -308,13 +323,13 @@ impl<P: Protocol> Local for TimedChecker<P> {
         for (from, effect) in &applied.effects {
             match effect {
                 Effect::Send { to, message } if state.world.reaches(*from, *to) => {
-                    add(state.mail_mut(), (Letter::new(*from, *to, message), last));
+                    add(state.mail_mut(), (Packet::new(*from, *to, message), last));
                 }
                 Effect::Arm { timer, least, most } => {
                     let clock = &state.world.slot(*from).clock;
-                    let ran = clock.stopwatch(now).0;
+                    let monotonic_now = clock.stopwatch(now).0;
                     let due = |wait: &Span| {
-                        let at = LocalTime(ran.saturating_add_unsigned(wait.0));
+                        let at = LocalTime(monotonic_now.saturating_add_unsigned(wait.0));
                         self.tick_at(clock.passes(at, now))
                     };
                     let due = (due(least), due(most));
@@ -324,7 +339,7 @@ impl<P: Protocol> Local for TimedChecker<P> {
                     state.rest_mut().timers.remove(&(*from, *timer));
                 }
                 Effect::Force(token) => {
-                    state.rest_mut().forcing.insert((*from, *token), last);
+                    state.rest_mut().pending_fsyncs.insert((*from, *token), last);
                 }
                 Effect::Send { .. } | Effect::Note(_) => {}
             }
@@ -335,6 +350,6 @@ impl<P: Protocol> Local for TimedChecker<P> {
 impl<P: Protocol> State<P> {
     /// Removes the copy of this message that has the earliest deadline.
     fn take(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
-        take(self.mail_mut(), |(letter, _)| letter.is(from, to, message));
+        take(self.mail_mut(), |(packet, _)| packet.matches(from, to, message));
     }
 }

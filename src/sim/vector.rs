@@ -13,6 +13,9 @@ use super::time::NodeId;
 use std::cmp::Ordering;
 use std::fmt::{self, Debug, Display};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::sim_vector::*;
+
 /// A vector clock: one counter per participant. A missing entry counts as 0.
 ///
 /// Zero entries are never stored, so equality, order and hash depend only on the counters' values.
@@ -56,8 +59,8 @@ impl<K: Ord + Copy> VectorClock<K> {
     /// Takes the entry-wise maximum, which is the least upper bound of the two clocks.
     pub fn merge(&mut self, other: &Self) {
         for (who, count) in &other.0 {
-            let mine = self.0.entry(*who).or_insert(0);
-            *mine = (*mine).max(*count);
+            let own_count = self.0.entry(*who).or_insert(0);
+            *own_count = (*own_count).max(*count);
         }
     }
 
@@ -176,21 +179,21 @@ fn joined<T: Display>(entries: impl IntoIterator<Item = T>, between: &str) -> St
 /// A vector clock with a total, lexicographic order, for use in messages and keys. This order says
 /// nothing about causality; compare the inner clocks for that.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Listed<K: Ord = NodeId>(pub VectorClock<K>);
+pub struct OrderedClock<K: Ord = NodeId>(pub VectorClock<K>);
 
-impl<K: Ord + Copy> Default for Listed<K> {
+impl<K: Ord + Copy> Default for OrderedClock<K> {
     fn default() -> Self {
-        Listed(VectorClock::new())
+        OrderedClock(VectorClock::new())
     }
 }
 
-impl<K: Ord> Ord for Listed<K> {
+impl<K: Ord> Ord for OrderedClock<K> {
     fn cmp(&self, other: &Self) -> Ordering {
         self.0.0.cmp(&other.0.0)
     }
 }
 
-impl<K: Ord> PartialOrd for Listed<K> {
+impl<K: Ord> PartialOrd for OrderedClock<K> {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
@@ -257,7 +260,7 @@ mod tests {
 
     #[test]
     fn listed_clocks_are_totally_ordered() {
-        let listed = |counts| Listed(clock(counts));
+        let listed = |counts| OrderedClock(clock(counts));
         assert!(listed(&[0, 1]) > listed(&[1, 0]), "node 0 has no entry in the first");
         assert_eq!(listed(&[1, 2, 0]).cmp(&listed(&[1, 2])), Ordering::Equal);
         assert!(listed(&[]) < listed(&[1]));

@@ -110,7 +110,7 @@ pub struct Applied<P: Protocol> {
 
 impl<P: Protocol> Applied<P> {
     /// Creates a result with this outcome and no effects.
-    pub(super) fn nothing(outcome: Outcome) -> Self {
+    pub(super) fn without_effects(outcome: Outcome) -> Self {
         let (effects, rolls, lines) = (Vec::new(), Vec::new(), Lines::NONE);
         Applied { effects, rolls, outcome, crashed: None, lines }
     }
@@ -237,7 +237,7 @@ impl<P: Protocol> World<P> {
     pub fn groups(
         &self,
         members: impl Iterator<Item = NodeId>,
-        near: impl Fn(NodeId) -> Vec<NodeId>,
+        neighbors: impl Fn(NodeId) -> Vec<NodeId>,
     ) -> Vec<Vec<NodeId>> {
         let linked = |a: NodeId, b: NodeId| self.reaches(a, b) && self.reaches(b, a);
         let mut left: SortedSet<NodeId> = members.filter(|id| self.is_up(*id)).collect();
@@ -246,8 +246,8 @@ impl<P: Protocol> World<P> {
             let mut group = vec![first];
             let mut at = 0;
             while let Some(one) = group.get(at).copied() {
-                let near = near(one).into_iter().filter(|id| linked(one, *id));
-                group.extend(near.filter(|id| left.remove(id)));
+                let neighbors = neighbors(one).into_iter().filter(|id| linked(one, *id));
+                group.extend(neighbors.filter(|id| left.remove(id)));
                 at += 1;
             }
             groups.push(group);
@@ -285,7 +285,7 @@ impl<P: Protocol> World<P> {
             Event::Start => unreachable!("it concerns every node"),
             Event::Deliver { from, to, message } => {
                 if !self.reaches(*from, *to) {
-                    return Applied::nothing(Outcome::Lost("the connection is cut"));
+                    return Applied::without_effects(Outcome::Lost("the connection is cut"));
                 }
                 let input = Input::Message { from: *from, message: message.clone() };
                 self.step(protocol, *to, input, now, random)
@@ -306,7 +306,7 @@ impl<P: Protocol> World<P> {
     }
 
     fn start(&mut self, protocol: &P, now: Time, random: &mut Random) -> Applied<P> {
-        let mut all = Applied::nothing(Outcome::Done);
+        let mut all = Applied::without_effects(Outcome::Done);
         for id in 0..self.slots.len() {
             let id = NodeId(u16::try_from(id).expect("checked in new"));
             let one = self.step(protocol, id, Input::Boot, now, random);
@@ -327,14 +327,14 @@ impl<P: Protocol> World<P> {
     ) -> Applied<P> {
         match self.slot(id).status {
             Status::Up => {}
-            Status::Down => return Applied::nothing(Outcome::Lost("the node is down")),
-            Status::Paused => return Applied::nothing(Outcome::Lost("the node is paused")),
+            Status::Down => return Applied::without_effects(Outcome::Lost("the node is down")),
+            Status::Paused => return Applied::without_effects(Outcome::Lost("the node is paused")),
         }
         let slot = Rc::make_mut(&mut self.slots[id.index()]);
         let mut io = Context::at(protocol, id, &slot.clock, now, random);
         protocol.step(&mut slot.node, input, &mut io);
         let lines = io.lines();
-        let (mut effects, mut rolls) = io.close();
+        let (mut effects, mut rolls) = io.into_effects();
         let crashes = slot.count_down_fuse(&mut effects);
         effects.iter().for_each(|(_, effect)| slot.record(effect));
         let crashed = crashes.then_some(id);
@@ -352,7 +352,7 @@ impl<P: Protocol> World<P> {
         random: &mut Random,
     ) -> Applied<P> {
         let status = |id: &NodeId| self.slots[id.index()].status;
-        let mut applied = Applied::nothing(Outcome::Done);
+        let mut applied = Applied::without_effects(Outcome::Done);
         match fault {
             Fault::Crash(id) if status(id) == Status::Down => {
                 applied.outcome = Outcome::Void("it is down already");
@@ -410,7 +410,7 @@ impl<P: Protocol> World<P> {
             for token in forcing.into_iter().take(kept as usize) {
                 let mut io = Context::at(protocol, id, &slot.clock, now, random);
                 protocol.step(&mut slot.node, Input::Forced(token), &mut io);
-                rolls.extend(io.close().1);
+                rolls.extend(io.into_effects().1);
             }
         }
         slot.timers.clear();
@@ -464,8 +464,8 @@ impl<P: Protocol> NodeSlot<P> {
                 self.timers.remove(timer);
             }
             Effect::Force(token) => {
-                let again = self.forcing.contains(token);
-                assert!(!again, "write {token} is asked for again before it is durable");
+                let is_duplicate = self.forcing.contains(token);
+                assert!(!is_duplicate, "write {token} is asked for again before it is durable");
                 self.forcing.push_back(*token);
             }
             Effect::Send { .. } | Effect::Note(_) => {}

@@ -2,12 +2,15 @@
 
 use super::ring::log_strip;
 use super::shapes::Target;
-use crate::lesson::inspect::grouped;
+use crate::lesson::inspect::has_groups;
 use crate::lesson::{Card, Cell, Tone};
-use crate::run::trace::{Ending, Look, Message, RecordKind, StretchKind, Trace};
+use crate::run::trace::{Ending, Message, MessageRole, RecordKind, StretchKind, Trace};
 use crate::sim::simulation::Loss;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Status;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::view_labels::*;
 
 /// The smallest font size in a drawing.
 pub const SMALL: f64 = 12.0;
@@ -79,52 +82,52 @@ pub fn event(trace: &Trace, event: u32) -> String {
 }
 
 /// Returns a message's name, such as "ACK v2 from Clinic B to Clinic A". Copies are marked as such.
-fn letter_name(trace: &Trace, letter: &Message) -> String {
-    let (from, to) = (trace.name(letter.name.from), trace.name(letter.name.to));
-    let to = match letter.name.from == letter.name.to {
+fn message_name(trace: &Trace, message: &Message) -> String {
+    let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
+    let to = match message.name.from == message.name.to {
         true => "itself",
         false => to,
     };
-    let copy = match letter.copy_of {
+    let copy = match message.copy_of {
         Some(_) => " (a copy)",
         None => "",
     };
-    format!("{}{copy} from {from} to {to}", trace.message_title(letter))
+    format!("{}{copy} from {from} to {to}", trace.message_title(message))
 }
 
 /// Returns a message's label, including its outcome: "ACK v2 from Clinic B to Clinic A, sent 13 ms,
 /// arrives 10 ms later".
-pub fn letter(trace: &Trace, letter: &Message) -> String {
-    let name = letter_name(trace, letter);
+pub fn message_label(trace: &Trace, message: &Message) -> String {
+    let name = message_name(trace, message);
     if !trace.is_timed() {
         return name;
     }
-    let held = match letter.held {
+    let held = match message.held {
         Some(time) => format!(", held by hand at {time}"),
         None => String::new(),
     };
     // Report the latency instead of the end time, which could round to the same text as the send
     // time.
-    let later = |event: u32| trace.record(event).time.since(letter.sent);
-    let end = match letter.ending {
+    let later = |event: u32| trace.record(event).time.since(message.sent);
+    let end = match message.ending {
         Ending::Arrived(event) => format!("arrives {} later", later(event)),
         Ending::Lost(event, why) => format!("lost {} later: {}", later(event), loss(why)),
         Ending::Open(Some(due)) => format!("due {due}, after the end of the run"),
         Ending::Open(None) => "never delivered in this run".to_string(),
     };
-    format!("{name}, sent {}{held}, {end}", letter.sent)
+    format!("{name}, sent {}{held}, {end}", message.sent)
 }
 
 /// Returns a message's label as of `now`, without revealing its outcome. `waits` is true if the
 /// message is waiting for a paused receiver.
-pub fn letter_so_far(trace: &Trace, letter: &Message, now: Time, waits: bool) -> String {
-    let name = letter_name(trace, letter);
-    let state = match letter.held {
+pub fn message_label_so_far(trace: &Trace, message: &Message, now: Time, waits: bool) -> String {
+    let name = message_name(trace, message);
+    let state = match message.held {
         Some(held) if held <= now => format!("held by hand since {held}"),
-        _ if waits => format!("waiting until {} goes on", trace.name(letter.name.to)),
+        _ if waits => format!("waiting until {} goes on", trace.name(message.name.to)),
         _ => "on its way".to_string(),
     };
-    format!("{name}, sent {}, {state}", letter.sent)
+    format!("{name}, sent {}, {state}", message.sent)
 }
 
 /// Describes why a message was lost.
@@ -141,38 +144,39 @@ pub fn loss(loss: Loss) -> &'static str {
 /// node, it includes `since`, the time at which the node stopped.
 pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Time) -> String {
     let name = trace.name(node);
-    let said = match status {
+    let summary = match status {
         Status::Down => return format!("{name}, crashed at {since}"),
         Status::Paused => format!("{name}, paused at {since}, {}: {}", card.badge, card.line),
         Status::Up if card.badge.is_empty() => format!("{name}: {}", card.line),
         Status::Up => format!("{name}, {}: {}", card.badge, card.line),
     };
-    if !card.marks.is_empty() || grouped(&card.cells) {
-        return said + &log_strip::told(&card.cells, &card.marks);
+    if !card.marks.is_empty() || has_groups(&card.cells) {
+        return summary + &log_strip::accessible_label(&card.cells, &card.marks);
     }
     let cell = |cell: &Cell| format!("; {} {}", cell.label, cell.value);
     let cells: String = card.cells.iter().map(cell).collect();
-    said + &cells
+    summary + &cells
 }
 
 /// Returns the time at which `node` crashed or paused, if it is still stopped at event `at`.
 pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
-    let mine = |kind: &StretchKind| match kind {
+    let stops_node = |kind: &StretchKind| match kind {
         StretchKind::Down(of) | StretchKind::Paused(of) => *of == node,
         StretchKind::Skewed(_) | StretchKind::Slow(_) | StretchKind::Cut(_) => false,
     };
     let open = |from: u32, to: Option<u32>| from <= at && to.is_none_or(|to| to > at);
     let mut all = trace.stretches.iter().rev();
-    let stretch = all.find(|stretch| mine(&stretch.kind) && open(stretch.from, stretch.to))?;
+    let stretch =
+        all.find(|stretch| stops_node(&stretch.kind) && open(stretch.from, stretch.to))?;
     Some(trace.record(stretch.from).time)
 }
 
 /// Returns the CSS class of a message style.
-pub fn look_class(look: Look) -> &'static str {
+pub fn look_class(look: MessageRole) -> &'static str {
     match look {
-        Look::Request => "look-request",
-        Look::Answer => "look-answer",
-        Look::Question => "look-question",
+        MessageRole::Request => "look-request",
+        MessageRole::Answer => "look-answer",
+        MessageRole::Question => "look-question",
     }
 }
 

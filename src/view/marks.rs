@@ -2,22 +2,27 @@
 //! request, a cross marks something broken or lost, and two bars mark a pause.
 
 use super::shapes::{Dial, Group, Point, Shape, Track};
-use super::svg::path::Stroke;
-use crate::run::trace::{Look, Trace};
+use super::svg::path::PathData;
+use crate::run::trace::{MessageRole, Trace};
 use crate::sim::time::NodeId;
 
 /// Draws a message's marker: a disc, a hollow diamond or a triangle.
-pub fn look_mark(look: Look, r: f64) -> Shape {
+pub fn look_mark(look: MessageRole, r: f64) -> Shape {
     match look {
-        Look::Request => disc(r, "mark"),
-        Look::Answer => {
+        MessageRole::Request => disc(r, "mark"),
+        MessageRole::Answer => {
             let r = r * 1.25;
-            let d = Stroke::default().moved(0.0, -r).to(r, 0.0).to(0.0, r).to(-r, 0.0);
+            let d = PathData::default()
+                .move_to(0.0, -r)
+                .line_to(r, 0.0)
+                .line_to(0.0, r)
+                .line_to(-r, 0.0);
             Shape::path(d.closed(), "mark")
         }
-        Look::Question => {
+        MessageRole::Question => {
             let (wide, low) = (r * 1.15, r * 0.85);
-            let d = Stroke::default().moved(0.0, -r * 1.2).to(wide, low).to(-wide, low);
+            let d =
+                PathData::default().move_to(0.0, -r * 1.2).line_to(wide, low).line_to(-wide, low);
             Shape::path(d.closed(), "mark")
         }
     }
@@ -46,61 +51,69 @@ pub fn dial(trace: &Trace, node: NodeId, cursor: u32, at: Point, r: f64) -> Opti
 
 /// Draws a cross, which means broken, lost or cut.
 pub fn cross(at: Point, r: f64, class: &'static str) -> Shape {
-    Shape::path(crossed(Stroke::default(), at, r), class)
+    Shape::path(crossed(PathData::default(), at, r), class)
 }
 
 /// Appends a cross to a path.
-pub fn crossed(stroke: Stroke, at: Point, r: f64) -> Stroke {
+pub fn crossed(stroke: PathData, at: Point, r: f64) -> PathData {
     let (left, right, top, low) = (at.x - r, at.x + r, at.y - r, at.y + r);
-    stroke.moved(left, top).to(right, low).moved(right, top).to(left, low)
+    stroke.move_to(left, top).line_to(right, low).move_to(right, top).line_to(left, low)
 }
 
 /// Draws the pause symbol.
 pub fn bars(at: Point, r: f64, class: &'static str) -> Shape {
     let (left, right, top) = (at.x - r * 0.45, at.x + r * 0.45, at.y - r);
     let high = 2.0 * r;
-    Shape::path(Stroke::default().moved(left, top).down(high).moved(right, top).down(high), class)
+    Shape::path(
+        PathData::default().move_to(left, top).down(high).move_to(right, top).down(high),
+        class,
+    )
 }
 
 /// Draws a clock: an octagon with two hands.
 pub fn clock(r: f64, class: &'static str) -> Shape {
     let near = r * 0.42;
-    let d = Stroke::default().moved(near, -r).to(r, -near).to(r, near).to(near, r);
-    let d = d.to(-near, r).to(-r, near).to(-r, -near).to(-near, -r).closed();
-    Shape::path(d.moved(0.0, -r * 0.6).to(0.0, 0.0).to(r * 0.5, 0.0), class)
+    let d =
+        PathData::default().move_to(near, -r).line_to(r, -near).line_to(r, near).line_to(near, r);
+    let d = d.line_to(-near, r).line_to(-r, near).line_to(-r, -near).line_to(-near, -r).closed();
+    Shape::path(d.move_to(0.0, -r * 0.6).line_to(0.0, 0.0).line_to(r * 0.5, 0.0), class)
 }
 
 /// Draws a disk: a cylinder with a rim.
 pub fn disk(r: f64, class: &'static str) -> Shape {
     let (wide, rim) = (r * 0.9, r * 0.35);
-    let d = Stroke::default().moved(-wide, -r + rim).to(0.0, -r).to(wide, -r + rim);
-    let d = d.to(wide, r - rim).to(0.0, r).to(-wide, r - rim).closed();
+    let d = PathData::default().move_to(-wide, -r + rim).line_to(0.0, -r).line_to(wide, -r + rim);
+    let d = d.line_to(wide, r - rim).line_to(0.0, r).line_to(-wide, r - rim).closed();
     let rim_low = -r + 2.0 * rim;
-    Shape::path(d.moved(-wide, -r + rim).to(0.0, rim_low).to(wide, -r + rim), class)
+    Shape::path(d.move_to(-wide, -r + rim).line_to(0.0, rim_low).line_to(wide, -r + rim), class)
 }
 
 /// Draws a check mark, which means restarted, resumed or healed.
 pub fn tick(r: f64, class: &'static str) -> Shape {
-    Shape::path(Stroke::default().moved(-r, 0.0).to(-r * 0.2, r * 0.8).to(r, -r), class)
+    Shape::path(
+        PathData::default().move_to(-r, 0.0).line_to(-r * 0.2, r * 0.8).line_to(r, -r),
+        class,
+    )
 }
 
 /// Draws a square frame around the origin.
 pub fn frame(r: f64, class: &'static str) -> Shape {
     let side = 2.0 * r;
-    let d = Stroke::default().moved(-r, -r).right(side).down(side).right(-side);
+    let d = PathData::default().move_to(-r, -r).right(side).down(side).right(-side);
     Shape::path(d.closed(), class)
 }
 
 /// Draws the marker for a user's intervention, such as a command: a square with a stem on top.
 pub fn square(r: f64, class: &'static str) -> Shape {
     let side = 2.0 * r;
-    let d = Stroke::default().moved(-r, -r).right(side).down(side).right(-side).closed();
-    Shape::path(d.moved(0.0, -r).down(-r), class)
+    let d = PathData::default().move_to(-r, -r).right(side).down(side).right(-side).closed();
+    Shape::path(d.move_to(0.0, -r).down(-r), class)
 }
 
 /// Draws the marker for a completed fsync: a flat bar.
 pub fn bar(r: f64, class: &'static str) -> Shape {
     let (wide, high) = (2.4 * r, 1.2 * r);
-    let d = Stroke::default().moved(-wide / 2.0, -high / 2.0).right(wide).down(high).right(-wide);
+    let d =
+        PathData::default().move_to(-wide / 2.0, -high / 2.0).right(wide).down(high).right(-wide);
     Shape::path(d.closed(), class)
 }

@@ -27,7 +27,7 @@ pub mod svg;
 pub mod tree;
 
 pub use chart::ChartOptions;
-pub use diagram::export::keepsake;
+pub use diagram::export::diagram_with_charts;
 pub use diagram::{Axis, Ghost, SpacetimeOptions, spacetime};
 pub use ring::{TopologyOptions, topology};
 pub use shapes::{Anchor, Dial, Grip, Group, Motion, Point, Scene, Shape, Target, Track};
@@ -36,13 +36,13 @@ pub use svg::{Sheet, svg};
 // Used by the page to turn pointer positions into actions, and to animate.
 #[doc(hidden)]
 pub use {
-    chart::y_axis::Rise,
+    chart::y_axis::YAxis,
     diagram::layout::lane_height,
     diagram::viewport::{frontier_at, least_width, panned, share_at, time_at, zoomed},
     diagram::{event_near, share_of, sides},
     ring::log_strip::group_class,
-    ring::thumbnail::tableau,
-    ring::{enlarged, sides_of_line},
+    ring::thumbnail::thumbnail,
+    ring::{max_zoom, sides_of_line},
     svg::path::number,
 };
 

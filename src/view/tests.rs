@@ -17,7 +17,7 @@ use crate::link::intervention::ArgKind;
 use crate::run::trace::{Ending, Relation, Trace};
 use crate::sim::time::NodeId;
 use crate::sim::world::Status;
-use invariants::{check, class_of, finite, groups, texts};
+use invariants::{assert_finite, check, class_of, groups, texts};
 
 /// Returns (link, trace) for every experiment of every pattern, for each pattern's default run, and
 /// for each pattern under every kind of fault.
@@ -156,9 +156,9 @@ fn a_whole_run_shows_every_event_and_every_message_once() {
         };
         let events: Vec<_> = (0..=trace.last()).map(|at| Some(Target::Event(at))).collect();
         assert_eq!(targets("event"), events, "{link}");
-        let letters = 0..trace.letters.len() as u32;
-        let letters: Vec<_> = letters.map(|id| Some(Target::Letter(id))).collect();
-        assert_eq!(targets("letter"), letters, "{link}");
+        let messages = 0..trace.letters.len() as u32;
+        let messages: Vec<_> = messages.map(|id| Some(Target::Letter(id))).collect();
+        assert_eq!(targets("letter"), messages, "{link}");
         assert_eq!(targets("playhead").len(), 1, "{link}");
     }
 }
@@ -179,9 +179,9 @@ fn ten_thousand_events_stay_few_elements() {
                         ..SpacetimeOptions::default()
                     };
                     let scene = spacetime(&trace, trace.last() / 2, &options);
-                    let place = format!("{commands} commands, {from}..{to}");
-                    assert!(scene.elements() <= ELEMENTS_MAX, "{place}: {}", scene.elements());
-                    check(&scene, &place);
+                    let case = format!("{commands} commands, {from}..{to}");
+                    assert!(scene.elements() <= ELEMENTS_MAX, "{case}: {}", scene.elements());
+                    check(&scene, &case);
                 }
             }
         }
@@ -189,7 +189,7 @@ fn ten_thousand_events_stay_few_elements() {
 }
 
 #[test]
-fn a_place_on_the_axis_finds_its_event() {
+fn an_x_coordinate_maps_to_its_event() {
     for (link, trace) in runs() {
         for axis in [Axis::Time, Axis::Steps] {
             let options = SpacetimeOptions { axis, ..SpacetimeOptions::default() };
@@ -218,7 +218,7 @@ fn odd_sizes_do_no_harm() {
     let Some((_, trace)) = runs.first() else { return };
     for size in [f64::NAN, -5.0, 0.0, 1.0, 90.0, 1e5, f64::INFINITY] {
         let options = TopologyOptions { width: size, height: size, ..Default::default() };
-        finite(&topology(trace, 3, &options), "odd stage");
+        assert_finite(&topology(trace, 3, &options), "odd stage");
         let options = SpacetimeOptions {
             width: size,
             lane_height: size,
@@ -226,7 +226,7 @@ fn odd_sizes_do_no_harm() {
             to: -size,
             ..Default::default()
         };
-        finite(&spacetime(trace, u32::MAX, &options), "odd diagram");
+        assert_finite(&spacetime(trace, u32::MAX, &options), "odd diagram");
         event_near(trace, &options, Point::new(size, size));
     }
 }
@@ -237,7 +237,7 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
         for cursor in (0..=trace.last()).step_by(1 + trace.records.len() / 40) {
             let scene = topology(&trace, cursor, &TopologyOptions::default());
             let statuses = trace.stage().statuses(cursor);
-            let mut letters = 0;
+            let mut messages = 0;
             for group in groups(&scene.shapes) {
                 match group.target {
                     Some(Target::Node(id)) => {
@@ -255,16 +255,16 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
                         let shown = shown || group.class.contains(" small");
                         assert!(shown, "{link} at {cursor}: {group:?}");
                     }
-                    Some(Target::Letter(_)) => letters += 1,
+                    Some(Target::Letter(_)) => messages += 1,
                     _ => {}
                 }
             }
-            let ended = trace.letters.iter().filter(|letter| match letter.ending {
+            let ended = trace.letters.iter().filter(|message| match message.ending {
                 Ending::Arrived(event) | Ending::Lost(event, _) => event == cursor,
                 Ending::Open(_) => false,
             });
             let expected = trace.in_flight(cursor).count() + ended.count();
-            assert_eq!(letters, expected.min(400), "{link} at {cursor}");
+            assert_eq!(messages, expected.min(400), "{link} at {cursor}");
         }
     }
 }
@@ -280,17 +280,17 @@ fn an_arrow_in_flight_is_solid_up_to_the_playhead_and_faint_after() {
         let cursor = trace.last() / 2;
         let options = SpacetimeOptions { axis: Axis::Steps, ..Default::default() };
         let scene = spacetime(trace, cursor, &options);
-        for (id, letter) in trace.in_flight(cursor) {
+        for (id, message) in trace.in_flight(cursor) {
             let target = Some(Target::Letter(id));
             let all = groups(&scene.shapes);
             let arrow: Vec<&&Group> = all.iter().filter(|group| group.target == target).collect();
             let has = |class: &str| {
                 arrow.iter().any(|group| group.shapes.iter().any(|s| class_of(s) == class))
             };
-            let begun = letter.sent_by < cursor;
+            let begun = message.sent_by < cursor;
             let waits = has("arrow wait future");
-            assert!(has("arrow future") || waits, "{link}: {letter:?}");
-            assert!(has("arrow") || !begun, "{link}: {letter:?}");
+            assert!(has("arrow future") || waits, "{link}: {message:?}");
+            assert!(has("arrow") || !begun, "{link}: {message:?}");
         }
     }
 }
@@ -304,28 +304,28 @@ fn nothing_after_the_last_revealed_event_is_drawn() {
                 let until = Some(known);
                 let options = SpacetimeOptions { until, axis, ..SpacetimeOptions::default() };
                 let scene = spacetime(&trace, cursor, &options);
-                let place = format!("{link}, {known} known at {cursor}");
-                check(&scene, &place);
+                let case = format!("{link}, {known} known at {cursor}");
+                check(&scene, &case);
                 let edge = scale_of(&trace, &options).x_event(&trace, known) + 0.1;
                 for group in groups(&scene.shapes) {
                     let (later, ended) = match group.target {
                         Some(Target::Event(at)) => (at > known, true),
                         Some(Target::Letter(id)) => {
-                            let letter = &trace.letters[id as usize];
-                            let ended = match letter.ending {
+                            let message = &trace.letters[id as usize];
+                            let ended = match message.ending {
                                 Ending::Arrived(at) | Ending::Lost(at, _) => at <= known,
                                 Ending::Open(_) => false,
                             };
-                            (letter.sent_by > known, ended)
+                            (message.sent_by > known, ended)
                         }
                         _ => continue,
                     };
-                    assert!(!later, "{place}: {group:?}");
+                    assert!(!later, "{case}: {group:?}");
                     let label = group.label.as_deref().unwrap_or_default();
-                    let tells = label.contains("later") || group.class.contains("lost");
-                    assert!(ended || !tells, "{place}: {group:?}");
+                    let reveals_outcome = label.contains("later") || group.class.contains("lost");
+                    assert!(ended || !reveals_outcome, "{case}: {group:?}");
                     let heads = group.shapes.iter().any(|it| class_of(it).starts_with("head"));
-                    assert!(ended || !heads, "{place}: {group:?}");
+                    assert!(ended || !heads, "{case}: {group:?}");
                 }
                 if axis == Axis::Time && cursor == known {
                     let future = |shape: &Shape| match shape {
@@ -334,7 +334,7 @@ fn nothing_after_the_last_revealed_event_is_drawn() {
                     };
                     let all = groups(&scene.shapes);
                     let pale = all.iter().flat_map(|group| &group.shapes).find(|it| future(it));
-                    assert!(pale.is_none(), "{place}: {pale:?}");
+                    assert!(pale.is_none(), "{case}: {pale:?}");
                 }
             }
         }

@@ -12,7 +12,7 @@
 //! ```
 
 use super::shapes::{Class, Point, Scene, Shape};
-use super::svg::path::Stroke;
+use super::svg::path::PathData;
 use crate::lesson::tree::{Operator, Progress, Tree};
 
 /// The height of a row, in drawing units.
@@ -37,7 +37,7 @@ pub fn rows(tree: &Tree) -> Vec<Row> {
     let most = tree.operators.iter().map(|it| it.weight).max().unwrap_or(0);
     let row = |(at, it): (usize, &Operator)| Row {
         guide: guide(&tree.operators, at, most),
-        said: said(tree, it),
+        said: describe(tree, it),
     };
     tree.operators.iter().enumerate().map(row).collect()
 }
@@ -52,16 +52,16 @@ fn guide(all: &[Operator], at: usize, most: u64) -> Scene {
     let it = &all[at];
     let x = |depth: u16| INDENT * (f64::from(depth) + 0.5);
     let (middle, here) = (ROW / 2.0, x(it.depth));
-    let mut lines = Stroke::default();
+    let mut lines = PathData::default();
     for depth in (1..it.depth).filter(|depth| has_later_sibling(all, at, *depth)) {
-        lines = lines.moved(x(depth - 1), 0.0).down(ROW);
+        lines = lines.move_to(x(depth - 1), 0.0).down(ROW);
     }
     if it.depth > 0 {
         let far = if has_later_sibling(all, at, it.depth) { ROW } else { middle };
-        lines = lines.moved(x(it.depth - 1), 0.0).down(far);
+        lines = lines.move_to(x(it.depth - 1), 0.0).down(far);
     }
     if all.get(at + 1).is_some_and(|next| next.depth > it.depth) {
-        lines = lines.moved(here, middle + MARK).down(ROW - middle - MARK);
+        lines = lines.move_to(here, middle + MARK).down(ROW - middle - MARK);
     }
     let mut shapes = vec![Shape::path(lines, "tree-lines")];
     if it.depth > 0 {
@@ -92,7 +92,7 @@ fn mark(progress: Progress, at: Point) -> Shape {
     let cross = |r: f64| {
         let down = [Point::new(at.x - r, at.y - r), Point::new(at.x + r, at.y + r)];
         let up = [Point::new(at.x - r, at.y + r), Point::new(at.x + r, at.y - r)];
-        Stroke::through(&down).and(Stroke::through(&up))
+        PathData::through(&down).and(PathData::through(&up))
     };
     match progress {
         Progress::Waiting => Shape::Circle { at, r: MARK, class: class("tree-mark waiting") },
@@ -101,12 +101,12 @@ fn mark(progress: Progress, at: Point) -> Shape {
         Progress::Failed => Shape::path(cross(MARK), "cross"),
         Progress::Skipped => {
             let ends = [Point::new(at.x - MARK, at.y), Point::new(at.x + MARK, at.y)];
-            Shape::path(Stroke::through(&ends), "tree-mark skipped")
+            Shape::path(PathData::through(&ends), "tree-mark skipped")
         }
     }
 }
 
-fn said(tree: &Tree, it: &Operator) -> String {
+fn describe(tree: &Tree, it: &Operator) -> String {
     let place = if it.place.is_empty() { String::new() } else { format!(", {}", it.place) };
     let readings = tree.columns.iter().zip(&it.readings);
     let readings = readings.filter(|(_, reading)| !reading.text.is_empty());

@@ -89,7 +89,7 @@ fn item_fields(item: &Item) -> Vec<Field> {
 /// last item. If there are no items yet, it belongs to the worksheet itself.
 pub(super) fn apply(sheet: &mut Worksheet, name: &str, value: &str) -> Result<(), String> {
     let value = clean(value);
-    if let Some(item) = started(name, &value) {
+    if let Some(item) = new_item(name, &value) {
         if sheet.items.len() == ITEMS_MAX {
             return Err(format!("a worksheet can have {ITEMS_MAX} items"));
         }
@@ -106,7 +106,7 @@ pub(super) fn apply(sheet: &mut Worksheet, name: &str, value: &str) -> Result<()
 }
 
 /// Returns the item that this field starts, if it starts one.
-fn started(name: &str, value: &str) -> Option<Item> {
+fn new_item(name: &str, value: &str) -> Option<Item> {
     let link = || Link::parse(value);
     Some(match name {
         "chapter" => Item::new("", Kind::Chapter(link())),

@@ -9,7 +9,7 @@ use class::Variant;
 use patternscope::exercise::assignment::is_practice_only;
 use patternscope::exercise::declared;
 use patternscope::guide::home::entries;
-use patternscope::lesson::{Catalog, Listed};
+use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::sim::random::{Random, Tag, below};
@@ -51,7 +51,7 @@ fn shortcuts(pattern: &str, name: &str) -> Vec<Link> {
     own.map(|query| Link::parse(&format!("{pattern}?{query}"))).collect()
 }
 
-fn measure(catalog: &Catalog, listed: &Listed, name: String) -> Measurement {
+fn measure(catalog: &Catalog, listed: &CatalogEntry, name: String) -> Measurement {
     let links = class::variants(listed, &name);
     let mut class: Vec<Variant> = links.iter().map(|link| Variant::new(catalog, link)).collect();
     let mut random = Random::stream(1, Tag::Test, [0; 3]);
@@ -77,7 +77,7 @@ fn measure(catalog: &Catalog, listed: &Listed, name: String) -> Measurement {
 }
 
 /// Returns the measurements as a table for the manual.
-pub fn figures() -> String {
+pub fn results_table() -> String {
     let row = |one: &Measurement| {
         [
             format!("`{}`", one.name),

@@ -4,7 +4,7 @@
 use crate::assert_no_problems;
 use crate::manual::Page;
 use patternscope::exercise::hand_in::HEAD;
-use patternscope::export::document::Document;
+use patternscope::export::json::Document;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use regex::Regex;

@@ -7,9 +7,9 @@ use patternscope::exercise::Goal;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
-use patternscope::run::digest::Reproduced;
+use patternscope::run::digest::DigestMatch;
 use patternscope::run::trace::Source;
-use patternscope::session::{Place, Session};
+use patternscope::session::{Route, Session};
 use regex::Regex;
 
 /// Returns the links in inline code, code blocks and link destinations. A link is either `#/name`
@@ -24,12 +24,12 @@ fn examples(page: &Page) -> Vec<String> {
 }
 
 fn problems_of(catalog: &Catalog, text: &str) -> Vec<String> {
-    let session = match Place::open(catalog, Link::parse(text)) {
-        Place::Home(_, complaint) => return complaint.iter().map(ToString::to_string).collect(),
-        Place::Lesson(session) => session,
+    let session = match Route::open(catalog, Link::parse(text)) {
+        Route::Home(_, complaint) => return complaint.iter().map(ToString::to_string).collect(),
+        Route::Lesson(session) => session,
     };
     let mut problems: Vec<String> = session.complaints().map(ToString::to_string).collect();
-    let shared = session.shared.filter(|shared| *shared != Reproduced::Yes);
+    let shared = session.shared.filter(|shared| *shared != DigestMatch::Yes);
     problems.extend(shared.map(|shared| format!("the digest does not match: {shared:?}")));
     let own = session.trace.acts.iter().filter(|act| !matches!(act.source, Source::Script(_)));
     problems

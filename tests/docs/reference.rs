@@ -2,7 +2,7 @@
 
 use crate::manual::anchor;
 use patternscope::lesson::{
-    AnyLesson, ArgKind, ArgSpec, Catalog, Kind, Listed, Param, Params, Value, Values,
+    AnyLesson, ArgKind, ArgSpec, Catalog, CatalogEntry, Kind, Param, Params, Value, Values,
 };
 use patternscope::link::Link;
 use patternscope::run::Trace;
@@ -30,7 +30,7 @@ pub fn code_list<'w>(words: impl Iterator<Item = &'w str>) -> String {
 }
 
 pub fn all_patterns(catalog: &Catalog) -> String {
-    let index = catalog.listed().iter().map(|Listed { about, also, .. }| {
+    let index = catalog.listed().iter().map(|CatalogEntry { about, also, .. }| {
         let alias = |(word, settings): &(&str, &str)| match *settings {
             "" => format!("`{word}`"),
             settings => format!("`{word}` (sets `{settings}`)"),

@@ -3,12 +3,12 @@
 use patternscope::exercise::assignment::{
     reference_solution, variant_count, variant_id, variant_index,
 };
-use patternscope::exercise::hand_in::{Marker, Row};
-use patternscope::lesson::{Catalog, Listed};
+use patternscope::exercise::hand_in::{ExerciseGrader, Row};
+use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::link::Link;
 
 /// Returns the link of each variant of the exercise `name`, in the order of their indexes.
-pub fn variants(listed: &Listed, name: &str) -> Vec<Link> {
+pub fn variants(listed: &CatalogEntry, name: &str) -> Vec<Link> {
     let count = variant_count(listed.exercises, name) as usize;
     let mut links = vec![None; count];
     for student in 0..count * 30 {
@@ -25,24 +25,25 @@ pub fn variants(listed: &Listed, name: &str) -> Vec<Link> {
 /// The grader of one variant.
 pub struct Variant {
     link: Link,
-    marker: Marker,
+    grader: ExerciseGrader,
 }
 
 impl Variant {
     pub fn new(catalog: &Catalog, link: &Link) -> Variant {
-        let marker = Marker::new(catalog, link).unwrap_or_else(|why| panic!("{link}: {why}"));
-        Variant { link: link.clone(), marker }
+        let grader =
+            ExerciseGrader::new(catalog, link).unwrap_or_else(|why| panic!("{link}: {why}"));
+        Variant { link: link.clone(), grader }
     }
 
     /// Returns the reference solution.
     pub fn solution(&self) -> Link {
-        reference_solution(self.marker.exercise()).expect("an `assign solution` line")
+        reference_solution(self.grader.exercise()).expect("an `assign solution` line")
     }
 
     /// Grades the settings and interventions of `work` as this student's hand-in.
     pub fn grade(&mut self, catalog: &Catalog, work: &Link) -> Row {
         let (params, acts) = (work.params.clone(), work.acts.clone());
         let hand_in = Link { params, acts, ..self.link.clone() };
-        self.marker.mark(catalog, 1, &format!("#{}", hand_in.address())).expect("a hand-in")
+        self.grader.mark(catalog, 1, &format!("#{}", hand_in.address())).expect("a hand-in")
     }
 }

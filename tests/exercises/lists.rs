@@ -1,7 +1,7 @@
 //! Tests parsing lists of hand-ins in the formats that spreadsheets and learning platforms export.
 
 use patternscope::encoding::text_of;
-use patternscope::exercise::hand_in::{Marker, Row, csv};
+use patternscope::exercise::hand_in::{ExerciseGrader, Row, csv};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use std::io::Write;
@@ -22,13 +22,13 @@ fn link(acts: &str) -> String {
 
 fn rows_of(exercise: &str, list: &str) -> Vec<Row> {
     let catalog = catalog();
-    let mut marker = Marker::new(&catalog, &Link::parse(exercise)).expect(exercise);
-    let hand_ins = marker.read(&text_of(list.as_bytes()));
-    hand_ins.iter().map(|hand_in| marker.mark_hand_in(&catalog, hand_in)).collect()
+    let mut grader = ExerciseGrader::new(&catalog, &Link::parse(exercise)).expect(exercise);
+    let hand_ins = grader.read(&text_of(list.as_bytes()));
+    hand_ins.iter().map(|hand_in| grader.mark_hand_in(&catalog, hand_in)).collect()
 }
 
 /// Returns the line, name and verdict of each row.
-fn marks(list: &str) -> Vec<String> {
+fn verdicts(list: &str) -> Vec<String> {
     let verdict = |row: &Row| match row.reason.as_str() {
         "" => "yes".to_string(),
         "no doctor has seen an outdated chart yet" => "not broken".to_string(),
@@ -49,8 +49,8 @@ fn cells_around_the_link_do_not_change_it() {
                 let rows = row("Zoë Quill", solution) + &row("Bo", MISS);
                 let header = ["Name", "Your link", "Grade"].join(delimiter);
                 let list = format!("\u{feff}{header}{end}{rows}");
-                assert_eq!(marks(&list), ["2 Zoë Quill: yes", "3 Bo: not broken"], "{list}");
-                assert_eq!(marks(&rows), ["1 Zoë Quill: yes", "2 Bo: not broken"], "{rows}");
+                assert_eq!(verdicts(&list), ["2 Zoë Quill: yes", "3 Bo: not broken"], "{list}");
+                assert_eq!(verdicts(&rows), ["1 Zoë Quill: yes", "2 Bo: not broken"], "{rows}");
             }
         }
     }
@@ -99,9 +99,9 @@ fn a_cell_may_hold_several_lines_or_html() {
          Ed,\"Sorry,\r\nno time\"\r\n"
     );
     let expected = ["2 Quill, Zoë: yes", "5 Bo: not broken", "6 Cy: yes", "7 Di: yes"];
-    assert_eq!(marks(&list), [&expected[..], &["9 Ed: no link found"]].concat());
-    assert_eq!(marks(&format!("Ann,\"Here:\n{yes}\nThanks\"")), ["1 Ann: yes"]);
-    assert_eq!(marks(&format!("Name;Text;ID\nAnn;{html}&nbsp;;7")), ["2 Ann: yes"]);
+    assert_eq!(verdicts(&list), [&expected[..], &["9 Ed: no link found"]].concat());
+    assert_eq!(verdicts(&format!("Ann,\"Here:\n{yes}\nThanks\"")), ["1 Ann: yes"]);
+    assert_eq!(verdicts(&format!("Name;Text;ID\nAnn;{html}&nbsp;;7")), ["2 Ann: yes"]);
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn headers_are_skipped_and_students_without_a_link_are_not() {
         (format!("Week 3\nname,link\nBo,{yes}"), &["1 Week 3: no link found", "3 Bo: yes"]),
         (format!("name,url\nAnn,{yes}\n\u{feff}name,url\nBo,{yes}"), &["2 Ann: yes", "4 Bo: yes"]),
     ] {
-        assert_eq!(marks(&list), expected, "{list}");
+        assert_eq!(verdicts(&list), expected, "{list}");
     }
 }
 
@@ -125,7 +125,7 @@ fn headers_are_skipped_and_students_without_a_link_are_not() {
 fn a_stray_quote_does_not_swallow_the_next_student() {
     let yes = link(SOLUTIONS[0]);
     let list = format!("Ann,\"{yes}\nBo,\"{yes}\"\n\"Cy {yes}\nDi {yes}");
-    assert_eq!(marks(&list), ["1 Ann: yes", "2 Bo: yes", "3 Cy: yes", "4 Di: yes"]);
+    assert_eq!(verdicts(&list), ["1 Ann: yes", "2 Bo: yes", "3 Cy: yes", "4 Di: yes"]);
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn of_several_links_the_one_for_the_exercise_is_marked() {
         "Ann,{other},{yes},1\nBo #/{EXERCISE} #/{EXERCISE}&do={}\nCy,{no},{yes}",
         SOLUTIONS[0]
     );
-    assert_eq!(marks(&list), ["1 Ann: yes", "2 Bo: yes", "3 Cy: not broken"]);
+    assert_eq!(verdicts(&list), ["1 Ann: yes", "2 Bo: yes", "3 Cy: not broken"]);
 }
 
 #[test]

@@ -8,9 +8,9 @@ mod progress;
 mod proofs;
 
 use patternscope::encoding::text_of;
-use patternscope::exercise::hand_in::{Marker, Row, csv};
+use patternscope::exercise::hand_in::{ExerciseGrader, Row, csv};
 use patternscope::exercise::solver::Solver;
-use patternscope::exercise::{declared, has_more, named};
+use patternscope::exercise::{declared, has_practice_variants, named};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::Session;
@@ -22,7 +22,7 @@ const HAND_INS: &str = include_str!("hand_ins.txt");
 #[test]
 fn solutions_are_accepted_and_near_misses_are_not() {
     let catalog = catalog();
-    let (mut marker, mut wrong) = (None, Vec::new());
+    let (mut grader, mut wrong) = (None, Vec::new());
     let (mut exercises, mut solutions, mut misses) = (0, 0, 0);
     for line in HAND_INS.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let (verdict, rest) = line.split_once(' ').unwrap_or((line, ""));
@@ -31,18 +31,19 @@ fn solutions_are_accepted_and_near_misses_are_not() {
             "no" => (false, rest.split("  # ").next().unwrap_or(rest)),
             exercise => {
                 exercises += u32::from(!exercise.contains('.'));
-                marker = Some(Marker::new(&catalog, &Link::parse(exercise)).expect(exercise));
+                grader =
+                    Some(ExerciseGrader::new(&catalog, &Link::parse(exercise)).expect(exercise));
                 continue;
             }
         };
-        let marker = marker.as_mut().expect("hand-ins follow their exercise");
-        let row = marker.mark(&catalog, 1, text).expect("a line");
+        let grader = grader.as_mut().expect("hand-ins follow their exercise");
+        let row = grader.mark(&catalog, 1, text).expect("a line");
         (solutions, misses) = (solutions + u32::from(solved), misses + u32::from(!solved));
         let used: Option<u32> = rest.split(' ').next().and_then(|it| it.parse().ok());
         let is_unread =
             ["not understood", "no link", "another"].iter().any(|it| row.reason.starts_with(it));
         // The page judges a full trace, using a different code path from the grader.
-        let link = marker.exercise().run(&Link::parse(text));
+        let link = grader.exercise().run(&Link::parse(text));
         let attempt = Session::open(&catalog, link).and_then(|session| session.attempt());
         let agrees = attempt.is_some_and(|attempt| attempt.is_solved() == solved);
         if is_unread || !agrees || row.solved != solved || solved && row.interventions != used {
@@ -55,10 +56,10 @@ fn solutions_are_accepted_and_near_misses_are_not() {
 }
 
 /// Grades each of `lines` as a hand-in for `exercise` and returns the result rows.
-fn marked(exercise: &str, lines: &str) -> Vec<Row> {
+fn grade_lines(exercise: &str, lines: &str) -> Vec<Row> {
     let catalog = catalog();
-    let mut marker = Marker::new(&catalog, &Link::parse(exercise)).expect(exercise);
-    (1..).zip(lines.lines()).filter_map(|(at, line)| marker.mark(&catalog, at, line)).collect()
+    let mut grader = ExerciseGrader::new(&catalog, &Link::parse(exercise)).expect(exercise);
+    (1..).zip(lines.lines()).filter_map(|(at, line)| grader.mark(&catalog, at, line)).collect()
 }
 
 const LOST_WRITE: &str = "0.delay.A-C.1.60ms~18ms.crash.A~20ms.restart.A~22ms.crash.B\
@@ -77,7 +78,7 @@ fn hand_ins_are_marked_as_people_paste_them() {
          =1+1 quorum?exercise=lost-write&goal=least.writes.0&may=crash&do={done}\n\
          Student 9 https://lab.example.edu/#/lease?do=1s.crash.A\n"
     );
-    let rows = marked("quorum?exercise=lost-write", &list);
+    let rows = grade_lines("quorum?exercise=lost-write", &list);
     let short = |row: &Row| {
         let Row { line, name, solved, interventions, reason, same_as, .. } = row;
         (*line, name.clone(), *solved, *interventions, reason.clone(), *same_as)
@@ -121,7 +122,7 @@ fn hostile_hand_ins_get_their_row() {
         ("https://lab.example.edu/", "no link found"),
         ("\"\",\"\",=cmd|' /C calc'!A0", "no link found"),
     ] {
-        let rows = marked("quorum?exercise=lost-write", line);
+        let rows = grade_lines("quorum?exercise=lost-write", line);
         assert_eq!(rows.len(), 1, "{reason}");
         assert!(!rows[0].solved && rows[0].reason.starts_with(reason), "{reason}: {rows:?}");
     }
@@ -140,7 +141,7 @@ fn hostile_hand_ins_get_their_row() {
 fn a_clock_may_be_set_back() {
     let own = "lease?goal=least.accepted.99&may=clock.1.B";
     let rows =
-        marked(own, &format!("{own}&do=0.clock.B.-2s,100%25\n{own}&do=0.clock.A.-2s,100%25"));
+        grade_lines(own, &format!("{own}&do=0.clock.B.-2s,100%25\n{own}&do=0.clock.A.-2s,100%25"));
     let refused: Vec<bool> = rows.iter().map(|row| row.reason.contains("not allowed")).collect();
     assert_eq!(refused, [false, true], "{rows:?}");
 }
@@ -153,7 +154,8 @@ fn an_exercise_may_be_all_in_its_link() {
     let link = Link::parse(own);
     assert_eq!(link.task.as_deref(), Some("Find a stale read. 50% do!"));
     assert_eq!(Link::parse(&link.address()), link);
-    let rows = marked(own, &format!("A {own}&do=40ms.read.A\nB {own}&do=40ms.read.B\nC {own}&w=3"));
+    let rows =
+        grade_lines(own, &format!("A {own}&do=40ms.read.A\nB {own}&do=40ms.read.B\nC {own}&w=3"));
     let solved: Vec<bool> = rows.iter().map(|row| row.solved).collect();
     assert_eq!(solved, [false, true, false], "{rows:?}");
 }
@@ -167,8 +169,8 @@ fn variants_can_be_solved() {
         let (pattern, text) = (listed.about.name, listed.exercises);
         let lesson = catalog.get(pattern).expect("a pattern");
         for one in declared(pattern, text) {
-            assert!(has_more(text, &one.id), "{pattern}: {}", one.id);
-            for number in 1..=likes(text, &one.id) {
+            assert!(has_practice_variants(text, &one.id), "{pattern}: {}", one.id);
+            for number in 1..=count_like_lines(text, &one.id) {
                 let id = format!("{}.{number}", one.id);
                 let exercise = named(pattern, text, &id).expect("a variant");
                 assert_ne!(exercise.start, one.start, "{id}");
@@ -176,7 +178,7 @@ fn variants_can_be_solved() {
                 assert!(!solver.is_solved_already(lesson), "{id}");
                 while solver.found.is_none() && solver.advance(lesson) {}
                 let (_, solution) = solver.found.unwrap_or_else(|| panic!("{id} has no solution"));
-                let rows = marked(&format!("{pattern}?exercise={id}"), &solution.to_string());
+                let rows = grade_lines(&format!("{pattern}?exercise={id}"), &solution.to_string());
                 assert!(rows[0].solved, "{id}: {rows:?}");
             }
             count += 1;
@@ -186,7 +188,7 @@ fn variants_can_be_solved() {
 }
 
 /// Returns the number of `like` lines in the exercise `id`.
-fn likes(text: &str, id: &str) -> usize {
+fn count_like_lines(text: &str, id: &str) -> usize {
     let heading = format!("{id} | ");
     let own = text.split("# ").find(|part| part.starts_with(&heading)).expect(id);
     own.lines().filter(|line| line.starts_with("like ")).count()
@@ -194,7 +196,7 @@ fn likes(text: &str, id: &str) -> usize {
 
 /// The page says "It can be done with N", so no accepted hand-in may use fewer.
 #[test]
-fn the_declared_least_is_that_of_the_best_hand_in() {
+fn the_declared_par_is_that_of_the_best_hand_in() {
     let catalog = catalog();
     for block in HAND_INS.split("\n\n").skip(1) {
         let name = block.lines().next().expect("an exercise");
@@ -214,9 +216,9 @@ fn a_verdict_is_not_reused_for_another_order_of_interventions() {
     let (crash, restart) = ("275ms.crash.B", "275ms.restart.B");
     let links =
         [format!("{exercise}&do={restart}~{crash}"), format!("{exercise}&do={crash}~{restart}")];
-    let alone = links.each_ref().map(|link| marked(exercise, link)[0].solved);
+    let alone = links.each_ref().map(|link| grade_lines(exercise, link)[0].solved);
     assert_eq!(alone, [true, false]);
     let together: Vec<bool> =
-        marked(exercise, &links.join("\n")).iter().map(|it| it.solved).collect();
+        grade_lines(exercise, &links.join("\n")).iter().map(|it| it.solved).collect();
     assert_eq!(together, alone);
 }

@@ -1,12 +1,12 @@
 //! Tests the proofs that an exercise cannot be solved with fewer interventions.
 
-use patternscope::exercise::{Exercise, Least, declared, proof};
-use patternscope::lesson::Found;
+use patternscope::exercise::{Exercise, Par, declared, proof};
+use patternscope::lesson::CheckResult;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 
 /// Returns the result of the proof for `count` interventions, or `None` if no proof method applies.
-fn prove(exercise: &Exercise, count: u32) -> Option<Found> {
+fn prove(exercise: &Exercise, count: u32) -> Option<CheckResult> {
     let lesson = catalog().get(&exercise.start.pattern).expect("a pattern");
     let mut checking = proof::begin(lesson, exercise, count)?;
     std::iter::repeat_with(|| checking.go(10_000).found).flatten().next()
@@ -19,12 +19,17 @@ fn custom(link: &str) -> Exercise {
 /// An exercise declares its minimum as proved exactly if an exhaustive search finds no solution
 /// with fewer interventions.
 #[test]
-fn what_is_said_to_be_the_least_is_proved() {
+fn a_par_is_declared_proved_exactly_if_its_proof_holds() {
     for listed in catalog().listed() {
         for exercise in declared(listed.about.name, listed.exercises) {
-            let Some(Least { count, proved }) = exercise.least else { continue };
+            let Some(Par { count, proved }) = exercise.least else { continue };
             let found = (count > 1).then(|| prove(&exercise, count - 1)).flatten();
-            assert_eq!(matches!(found, Some(Found::Holds)), proved, "{}: {found:?}", exercise.id);
+            assert_eq!(
+                matches!(found, Some(CheckResult::Holds)),
+                proved,
+                "{}: {found:?}",
+                exercise.id
+            );
         }
     }
 }
@@ -35,7 +40,7 @@ fn no_proof_rules_out_the_par() {
     for listed in catalog().listed() {
         for exercise in declared(listed.about.name, listed.exercises) {
             let found = exercise.least.and_then(|least| prove(&exercise, least.count));
-            assert!(!matches!(found, Some(Found::Holds)), "{}", exercise.id);
+            assert!(!matches!(found, Some(CheckResult::Holds)), "{}", exercise.id);
         }
     }
 }
@@ -47,9 +52,9 @@ fn a_node_may_receive_the_same_command_twice() {
         "quorum?n=2&r=1&w=2&read_repair=off&off=give-up&skip=all&given=5ms.write.A.latex\
          &goal=break.linearizable&may=read.2.B",
     );
-    assert!(matches!(prove(&exercise, 1), Some(Found::Holds)));
+    assert!(matches!(prove(&exercise, 1), Some(CheckResult::Holds)));
     let found = prove(&exercise, 2);
-    assert!(matches!(found, Some(Found::Broken(_))), "{found:?}");
+    assert!(matches!(found, Some(CheckResult::Broken(_))), "{found:?}");
 }
 
 /// Only a shipment of all 7 items includes the item that Warehouse A also ships.
@@ -59,8 +64,8 @@ fn every_amount_is_tried() {
         "version-vector?warehouses=2&opening=7&skip=all&given=1s.ship.A.1\
          &goal=break.not_oversold&may=ship.1.B",
     );
-    assert!(matches!(prove(&exercise, 0), Some(Found::Holds)));
-    assert!(matches!(prove(&exercise, 1), Some(Found::Broken(_))));
+    assert!(matches!(prove(&exercise, 0), Some(CheckResult::Holds)));
+    assert!(matches!(prove(&exercise, 1), Some(CheckResult::Broken(_))));
 }
 
 /// The delivery has to come before the shipments, because otherwise there is nothing to ship.
@@ -70,14 +75,14 @@ fn a_command_may_come_before_the_given_ones() {
         "version-vector?warehouses=2&opening=0&skip=all&given=6s.ship.B.1~6001ms.ship.A.1\
          &goal=break.not_oversold&may=receive.1.A",
     );
-    assert!(matches!(prove(&exercise, 0), Some(Found::Holds)));
-    assert!(matches!(prove(&exercise, 1), Some(Found::Broken(_))));
+    assert!(matches!(prove(&exercise, 0), Some(CheckResult::Holds)));
+    assert!(matches!(prove(&exercise, 1), Some(CheckResult::Broken(_))));
 }
 
 #[test]
 fn a_search_of_the_settings_returns_a_solution() {
     let exercise = catalog().exercise(&Link::parse("quorum?exercise=choose-quorum"));
-    let Some(Found::Broken(shown)) = prove(&exercise.expect("an exercise"), 2) else {
+    let Some(CheckResult::Broken(shown)) = prove(&exercise.expect("an exercise"), 2) else {
         panic!("two settings solve it")
     };
     let (link, _) = shown.run.expect("a link");
@@ -108,5 +113,5 @@ fn there_is_no_proof_where_the_search_would_miss_runs() {
 #[test]
 fn too_many_cases_are_refused_at_once() {
     let exercise = custom("version-vector?opening=1&skip=all&goal=break.not_oversold&may=ship.9");
-    assert!(matches!(prove(&exercise, 8), Some(Found::TooMany)));
+    assert!(matches!(prove(&exercise, 8), Some(CheckResult::TooMany)));
 }

@@ -1,7 +1,7 @@
 //! Test cases from the `.iq` files of Apache Calcite (2012–2026): outer joins over NULL keys,
 //! conditions, aggregates and unions (`outer`, `conditions`, `agg`, `set-op`).
 
-use crate::sqlite::{agrees, database};
+use crate::sqlite::{assert_agrees, database};
 use patternscope::patterns::federated_query::plan::{Plan, Query};
 use patternscope::patterns::federated_query::relation::{
     Relation, Schema, Snapshot, Type, col, count, count_distinct, count_rows, lit, when,
@@ -43,7 +43,7 @@ fn scan(name: &str) -> Query {
 #[track_caller]
 fn check(query: Query, expected: &str) {
     let (plan, tables) = (query.build().expect("a plan"), tables());
-    let answer = agrees(&database(&tables), &tables, &plan).to_string();
+    let answer = assert_agrees(&database(&tables), &tables, &plan).to_string();
     let mut found: Vec<&str> = answer.lines().collect();
     let mut expected: Vec<&str> = expected.split_whitespace().collect();
     if !matches!(plan, Plan::Sort(..)) {

@@ -1,8 +1,8 @@
 //! Compares derived operators with SQLite's native implementations of them.
 
-use crate::random::{Draw, tables};
-use crate::splits::{options, same};
-use crate::sqlite::{ask, assert_same, database, rows};
+use crate::federated_plans::{assert_same_result, options};
+use crate::random::{Rng, tables};
+use crate::sqlite::{assert_same, database, rows, run_sql};
 use patternscope::patterns::federated_query::plan::{Query, evaluate, federate};
 use patternscope::patterns::federated_query::relation::{
     Snapshot, Value, col, count_distinct, lit,
@@ -68,15 +68,15 @@ fn pairs(tables: &Snapshot) -> Vec<(Query, &'static str)> {
 }
 
 #[test]
-fn sqlite_means_the_same_by_its_own_words() {
+fn derived_operators_match_native_sqlite() {
     let mut found = 0;
     for seed in 0..60 {
-        let mut draw = Draw(7_000 + seed);
-        let most = draw.of(&[1, 6, 25]);
+        let mut draw = Rng(7_000 + seed);
+        let most = draw.choose(&[1, 6, 25]);
         let tables = tables(&mut draw, most);
         let database = database(&tables);
-        let federation = crate::layout::Federation::cut(&tables, &mut draw);
-        for (query, words) in pairs(&tables) {
+        let federation = crate::partitioning::Federation::partition(&tables, &mut draw);
+        for (query, native_sql) in pairs(&tables) {
             let plan = query.build().expect("a plan");
             let answer = evaluate(&plan, &tables).expect("rows");
             let sorted = |mut rows: Vec<Vec<Value>>| {
@@ -85,11 +85,11 @@ fn sqlite_means_the_same_by_its_own_words() {
             };
             let text = patternscope::patterns::federated_query::sql::sql(&plan);
             let ours = sorted(rows(&answer));
-            assert_same(&ours, &sorted(ask(&database, &text, answer.schema())), &text);
-            let theirs = crate::sqlite::ask_any(&database, words, answer.schema());
-            assert_same(&ours, &sorted(theirs), words);
+            assert_same(&ours, &sorted(run_sql(&database, &text, answer.schema())), &text);
+            let theirs = crate::sqlite::run_sql_any_names(&database, native_sql, answer.schema());
+            assert_same(&ours, &sorted(theirs), native_sql);
             let how = federate(&plan, &federation.catalog, &options(&mut draw)).expect("a plan");
-            same(&plan, &answer, &how.execute(&federation).expect("rows"), &how);
+            assert_same_result(&plan, &answer, &how.execute(&federation).expect("rows"), &how);
             found += answer.rows().len();
         }
     }

@@ -1,6 +1,6 @@
 //! Tests time-sliced evaluation, its limits, and the errors reported when a plan is built.
 
-use crate::random::{Draw, Plans, tables};
+use crate::random::{PlanGenerator, Rng, tables};
 use patternscope::patterns::federated_query::data::{Data, Setup};
 use patternscope::patterns::federated_query::plan::{Cursor, Plan, Progress, Query, evaluate};
 use patternscope::patterns::federated_query::queries::Question;
@@ -18,9 +18,9 @@ fn numbers(values: &[i64]) -> Snapshot {
 #[test]
 fn slices_of_any_size_give_the_same_rows() {
     for seed in 0..200 {
-        let mut draw = Draw(seed);
+        let mut draw = Rng(seed);
         let tables = tables(&mut draw, 30);
-        let query = Plans { draw: &mut draw, named: 0 }.query(7).build().expect("a plan");
+        let query = PlanGenerator { draw: &mut draw, named: 0 }.query(7).build().expect("a plan");
         let whole = evaluate(&query, &tables).expect("rows");
         for budget in [1, 7, 100] {
             let mut cursor = Cursor::new(&query, &tables).expect("a cursor");
@@ -55,7 +55,7 @@ fn a_slice_is_as_long_as_its_budget() {
 }
 
 #[test]
-fn what_makes_no_sense_is_said_at_once() {
+fn invalid_queries_fail_when_built() {
     let tables = numbers(&[1]);
     let t = || Query::scan(&tables, "t");
     let text = |query: Query| query.build().expect_err("an error").to_string();

@@ -1,6 +1,6 @@
 //! Tests row lineage: tracking it changes no row, and it names the expected tables.
 
-use crate::random::{Draw, Plans, tables};
+use crate::random::{PlanGenerator, Rng, tables};
 use crate::scott::scott;
 use patternscope::patterns::federated_query::plan::{Lineage, Query, evaluate};
 use patternscope::patterns::federated_query::relation::{
@@ -11,10 +11,10 @@ use patternscope::patterns::federated_query::relation::{
 fn marks_change_no_row() {
     let mut marked = 0;
     for seed in 0..400 {
-        let mut draw = Draw(40_000 + seed);
+        let mut draw = Rng(40_000 + seed);
         let tables = tables(&mut draw, 20);
         let size = 1 + draw.below(8);
-        let mut plans = Plans { draw: &mut draw, named: 0 };
+        let mut plans = PlanGenerator { draw: &mut draw, named: 0 };
         let plan = plans.query(size).build().expect("a plan");
         let lineage = Lineage::of(&plan).expect("a plan");
         assert_eq!(lineage.tables(), plan.tables());
@@ -29,7 +29,7 @@ fn marks_change_no_row() {
 /// In a plan of scans, filters and joins, a result row survives when the tables outside its lineage
 /// are emptied.
 #[test]
-fn who_is_not_marked_is_not_needed() {
+fn a_row_needs_only_the_tables_in_its_lineage() {
     let tables = scott();
     let emp = || Query::scan_as(&tables, "emp", "e");
     let dept = || Query::scan_as(&tables, "dept", "d");
@@ -43,10 +43,10 @@ fn who_is_not_marked_is_not_needed() {
         let schema = tables.table(name).expect("a table").schema().clone();
         tables.clone().with(name, Relation::empty(schema))
     };
-    for (table, places) in [("emp", vec![0, 2]), ("dept", vec![1])] {
+    for (table, indices) in [("emp", vec![0, 2]), ("dept", vec![1])] {
         let left = evaluate(&plan, &without(table)).expect("rows");
         for (row, marks) in rows.rows().iter().zip(&marks) {
-            let took_part = places.iter().any(|place| marks[*place]);
+            let took_part = indices.iter().any(|index| marks[*index]);
             // A department without employees appears with NULL either way.
             assert_eq!(left.rows().contains(row), !took_part, "{row:?} without {table}");
         }

@@ -2,22 +2,22 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod calcite;
-mod dearer;
+mod pushdown_cost;
 mod derived;
 mod engine;
-mod fresh;
-mod generated;
-mod layout;
+mod freshness;
+mod random_queries;
+mod partitioning;
 mod lineage;
 mod logic;
-mod logictest;
+mod sqllogictest;
 mod mistakes;
 mod random;
 mod scott;
-mod shipped;
-mod splits;
+mod builtin_queries;
+mod federated_plans;
 mod sqlite;
-mod storms;
+mod random_faults;
 #[path = "../support/mod.rs"]
 mod support;
 mod tpch;

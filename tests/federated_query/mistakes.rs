@@ -1,7 +1,7 @@
 //! Tests that disabling a planner rule gives a wrong answer, and that the plan names the rule.
 
-use crate::random::{Draw, Plans, tables};
-use crate::splits::told;
+use crate::federated_plans::describe_plan;
+use crate::random::{PlanGenerator, Rng, tables};
 use patternscope::patterns::federated_query::data::{Data, Setup};
 use patternscope::patterns::federated_query::plan::{
     Catalog, Federated, Mistake, Options, Plan, Query, Range, Rule, evaluate, federate,
@@ -14,7 +14,7 @@ fn data() -> Data {
 }
 
 /// Returns the correct answer, the answer with the mistake, and the plan that produced it.
-fn with(mistake: Mistake, query: &Plan, data: &Data) -> (Relation, Relation, Federated) {
+fn run_with(mistake: Mistake, query: &Plan, data: &Data) -> (Relation, Relation, Federated) {
     let options = Options { mistake, ..Options::default() };
     let right = evaluate(query, &data.centralised()).expect("rows");
     let how = federate(query, &data.catalog, &options).expect("a plan");
@@ -25,39 +25,39 @@ fn with(mistake: Mistake, query: &Plan, data: &Data) -> (Relation, Relation, Fed
 }
 
 #[track_caller]
-fn says(how: &Federated, rule: Rule) {
+fn assert_names_rule(how: &Federated, rule: Rule) {
     let is_off = |text: &str| text.contains("that rule is off");
     let found = how.decisions.iter().any(|d| d.rule == rule && is_off(&d.text));
-    assert!(found, "{}", told(how));
+    assert!(found, "{}", describe_plan(how));
 }
 
 #[test]
 fn a_limit_below_a_union_must_be_applied_again() {
     let query = Question::Movers { since_us: -20_000_000, limit: 5 }.plan().expect("a plan");
-    let (right, wrong, how) = with(Mistake::LimitOnce, &query, &data());
+    let (right, wrong, how) = run_with(Mistake::LimitOnce, &query, &data());
     assert_eq!((right.rows().len(), wrong.rows().len()), (5, 10));
-    says(&how, Rule::Limit);
+    assert_names_rule(&how, Rule::Limit);
 }
 
 #[test]
 fn averages_of_averages_weigh_wrongly() {
     let query = Question::Crowded { limit: 40 }.plan().expect("a plan");
-    let (right, wrong, how) = with(Mistake::AverageOfAverages, &query, &data());
+    let (right, wrong, how) = run_with(Mistake::AverageOfAverages, &query, &data());
     let pairs = || right.rows().iter().zip(wrong.rows());
     assert!(pairs().all(|(right, wrong)| right[..2] == wrong[..2]), "symbols and counts agree");
     assert!(pairs().filter(|(right, wrong)| right[2] != wrong[2]).count() > 20);
-    says(&how, Rule::Aggregate);
+    assert_names_rule(&how, Rule::Aggregate);
 }
 
 #[test]
 fn a_filter_below_a_left_join_keeps_what_it_should_leave_out() {
     let query = Question::Exposure { sector: Some("Energy".into()) }.plan().expect("a plan");
-    let (right, wrong, how) = with(Mistake::OuterFilter, &query, &data());
+    let (right, wrong, how) = run_with(Mistake::OuterFilter, &query, &data());
     let sectors = |answer: &Relation| answer.rows().iter().map(|row| row[0].clone()).collect();
     let found: [Vec<Value>; 2] = [sectors(&right), sectors(&wrong)];
     assert_eq!(found[0], ["Energy".into()]);
     assert!(found[1].contains(&Value::Null), "{found:?}");
-    says(&how, Rule::Filter);
+    assert_names_rule(&how, Rule::Filter);
 }
 
 /// Rows have moved since the catalog was built: a client that it lists at the second source is now
@@ -75,9 +75,9 @@ fn a_stale_catalog_proves_nothing() {
         }
     }
     let query = Question::Holdings { client: 7 }.plan().expect("a plan");
-    let (right, wrong, how) = with(Mistake::StaleCatalog, &query, &data);
+    let (right, wrong, how) = run_with(Mistake::StaleCatalog, &query, &data);
     assert_eq!((right.rows().len(), wrong.rows().len()), (1, 0));
-    says(&how, Rule::Sources);
+    assert_names_rule(&how, Rule::Sources);
     let careful = federate(&query, &data.catalog, &Options::default()).expect("a plan");
     let why = careful.decisions.iter().find(|decision| decision.rule == Rule::Sources);
     let why = why.expect("a reason").text.to_string();
@@ -94,9 +94,9 @@ fn several_rules_can_be_left_out() {
     let both = Mistake::LimitOnce.and(Mistake::AverageOfAverages);
     assert!(both.has(Mistake::LimitOnce) && !both.has(Mistake::OuterFilter));
     let movers = Question::Movers { since_us: -20_000_000, limit: 5 }.plan().expect("a plan");
-    says(&with(both, &movers, &data()).2, Rule::Limit);
+    assert_names_rule(&run_with(both, &movers, &data()).2, Rule::Limit);
     let crowded = Question::Crowded { limit: 40 }.plan().expect("a plan");
-    says(&with(both, &crowded, &data()).2, Rule::Aggregate);
+    assert_names_rule(&run_with(both, &crowded, &data()).2, Rule::Aggregate);
 }
 
 /// Checks that the random plans are varied enough to detect each mistake.
@@ -105,10 +105,10 @@ fn random_plans_find_every_mistake() {
     for mistake in [Mistake::LimitOnce, Mistake::AverageOfAverages, Mistake::OuterFilter] {
         let mut found = 0;
         for seed in 0..2_000 {
-            let mut draw = Draw(seed);
+            let mut draw = Rng(seed);
             let tables = tables(&mut draw, 60);
-            let federation = crate::layout::Federation::cut(&tables, &mut draw);
-            let mut plans = Plans { draw: &mut draw, named: 0 };
+            let federation = crate::partitioning::Federation::partition(&tables, &mut draw);
+            let mut plans = PlanGenerator { draw: &mut draw, named: 0 };
             let query = match mistake {
                 Mistake::OuterFilter => plans.query(4),
                 _ => plans.of_one_table(),
@@ -136,6 +136,6 @@ fn clients_without_a_profile_are_asked_for_above_the_join() {
         .select(["c.client_id"])
         .build()
         .expect("a plan");
-    let (right, wrong, _) = with(Mistake::OuterFilter, &query, &data);
+    let (right, wrong, _) = run_with(Mistake::OuterFilter, &query, &data);
     assert!(right.rows().len() < 10 && wrong.rows().len() == 75);
 }

@@ -7,9 +7,9 @@ use patternscope::patterns::federated_query::relation::{
 };
 
 /// SplitMix64 (Steele, Lea, Flood 2014).
-pub struct Draw(pub u64);
+pub struct Rng(pub u64);
 
-impl Draw {
+impl Rng {
     pub fn below(&mut self, limit: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
@@ -22,7 +22,7 @@ impl Draw {
         self.below(sides) == 0
     }
 
-    pub fn of<T: Clone>(&mut self, all: &[T]) -> T {
+    pub fn choose<T: Clone>(&mut self, all: &[T]) -> T {
         all[self.below(all.len() as u64) as usize].clone()
     }
 }
@@ -38,7 +38,7 @@ fn columns(table: &str) -> Schema {
     })
 }
 
-fn value(kind: Type, draw: &mut Draw) -> Value {
+fn value(kind: Type, draw: &mut Rng) -> Value {
     if draw.one_in(6) {
         return Value::Null;
     }
@@ -50,17 +50,17 @@ fn value(kind: Type, draw: &mut Draw) -> Value {
         // Multiples of 0.25 are also exact in floating point.
         Type::Decimal => Value::Decimal(Decimal(small * 250_000)),
         Type::Time => Value::Time(small * 1_000),
-        Type::Text => draw.of(&["", "a", "A", "ab", "b", "it's"]).into(),
+        Type::Text => draw.choose(&["", "a", "A", "ab", "b", "it's"]).into(),
     }
 }
 
 /// Generates the three tables, with up to `max_rows` rows each.
-pub fn tables(draw: &mut Draw, most: u64) -> Snapshot {
+pub fn tables(draw: &mut Rng, max_rows: u64) -> Snapshot {
     let mut all = Snapshot::new();
     for name in TABLES {
         let schema = columns(name);
         let mut rows = Vec::new();
-        for _ in 0..draw.below(most + 1) {
+        for _ in 0..draw.below(max_rows + 1) {
             rows.push(schema.columns().iter().map(|column| value(column.kind, draw)).collect());
         }
         all.set(name, Relation::new(schema, rows).expect("rows that fit"));
@@ -69,14 +69,14 @@ pub fn tables(draw: &mut Draw, most: u64) -> Snapshot {
 }
 
 /// Generator of random plans over the generated tables.
-pub struct Plans<'d> {
-    pub draw: &'d mut Draw,
+pub struct PlanGenerator<'d> {
+    pub draw: &'d mut Rng,
     /// Number of names generated so far.
     pub named: u32,
 }
 
-impl Plans<'_> {
-    fn fresh(&mut self, word: &str) -> String {
+impl PlanGenerator<'_> {
+    fn fresh_name(&mut self, word: &str) -> String {
         self.named += 1;
         format!("{word}{}", self.named)
     }
@@ -84,13 +84,13 @@ impl Plans<'_> {
     /// Returns a random query with about `size` operators.
     pub fn query(&mut self, size: u64) -> Query {
         if size <= 1 {
-            let alias = self.fresh("t");
-            return Query::scan_as(&Known, self.draw.of(&TABLES), &alias);
+            let alias = self.fresh_name("t");
+            return Query::scan_as(&FixedSchemas, self.draw.choose(&TABLES), &alias);
         }
         match self.draw.below(16) {
             0..=3 => {
                 let input = self.query(size - 1);
-                let predicate = self.truth(&schema(&input), 2);
+                let predicate = self.predicate(&schema(&input), 2);
                 input.filter(predicate)
             }
             4..=5 => {
@@ -117,7 +117,7 @@ impl Plans<'_> {
     pub fn of_one_table(&mut self) -> Query {
         let mut query = self.query(1);
         if self.draw.one_in(2) {
-            let predicate = self.truth(&schema(&query), 1);
+            let predicate = self.predicate(&schema(&query), 1);
             query = query.filter(predicate);
         }
         match self.draw.below(6) {
@@ -137,7 +137,7 @@ impl Plans<'_> {
     /// Sorts `input` by a total order.
     pub fn ordered(&mut self, input: Query) -> Query {
         let schema = schema(&input);
-        let key = |column: &Column, draw: &mut Draw| {
+        let key = |column: &Column, draw: &mut Rng| {
             let key = col(&column.label);
             let key: SortKey = if draw.one_in(2) { key.desc() } else { key.asc() };
             match draw.below(4) {
@@ -160,13 +160,13 @@ impl Plans<'_> {
         let both = Schema::of([a.columns(), b.columns()].concat()).expect("fresh names");
         let mut on = Vec::new();
         for _ in 0..=self.draw.below(2) {
-            let (x, y) = (self.draw.of(a.columns()), self.draw.of(b.columns()));
+            let (x, y) = (self.draw.choose(a.columns()), self.draw.choose(b.columns()));
             if x.kind == y.kind || x.kind.is_number() && y.kind.is_number() {
                 on.push(col(&x.label).eq(col(&y.label)));
             }
         }
         if self.draw.one_in(4) || on.is_empty() {
-            on.push(self.truth(&both, 1));
+            on.push(self.predicate(&both, 1));
         }
         let on = Expr::all(on);
         if self.draw.one_in(2) { left.join(right, on) } else { left.left_join(right, on) }
@@ -182,7 +182,7 @@ impl Plans<'_> {
             let mut columns = Vec::new();
             for column in schema(&all).columns() {
                 let expr = self.value(&from, column.kind, 1);
-                columns.push(expr.named(&self.fresh(stem(&column.label))));
+                columns.push(expr.named(&self.fresh_name(stem(&column.label))));
             }
             all = all.union_all(next.select(columns));
         }
@@ -192,9 +192,9 @@ impl Plans<'_> {
     fn projection(&mut self, input: &Schema) -> Vec<Named> {
         let mut columns = Vec::new();
         for _ in 0..=self.draw.below(3) {
-            let kind = self.draw.of(input.columns()).kind;
+            let kind = self.draw.choose(input.columns()).kind;
             let expr = self.value(input, kind, 2);
-            let name = self.fresh("c");
+            let name = self.fresh_name("c");
             columns.push(expr.named(&name));
         }
         columns
@@ -204,29 +204,29 @@ impl Plans<'_> {
         let from = schema(&input);
         let mut keys = Vec::new();
         for _ in 0..self.draw.below(3) {
-            let column = self.draw.of(from.columns());
-            let name = self.fresh(stem(&column.label));
+            let column = self.draw.choose(from.columns());
+            let name = self.fresh_name(stem(&column.label));
             let expr = match self.draw.one_in(3) && stem(&column.label) != "avg" {
                 true => self.value(&from, column.kind, 1),
                 false => col(&column.label),
             };
             keys.push(expr.named(&name));
         }
-        let mut made = Vec::new();
+        let mut aggregates = Vec::new();
         for _ in 0..=self.draw.below(3) {
             let (aggregate, word) = self.aggregate(&from);
-            made.push(aggregate.named(&self.fresh(word)));
+            aggregates.push(aggregate.named(&self.fresh_name(word)));
         }
-        let grouped = input.group_by(keys, made);
+        let grouped = input.group_by(keys, aggregates);
         if self.draw.one_in(4) {
-            let having = self.truth(&schema(&grouped), 1);
+            let having = self.predicate(&schema(&grouped), 1);
             return grouped.filter(having);
         }
         grouped
     }
 
     fn aggregate(&mut self, from: &Schema) -> (Aggregate, &'static str) {
-        let column = self.draw.of(from.columns());
+        let column = self.draw.choose(from.columns());
         let any = || col(&column.label);
         let word = if stem(&column.label) == "avg" { "avg" } else { "m" };
         match self.draw.below(6) {
@@ -248,7 +248,7 @@ impl Plans<'_> {
             let value = value(kind, self.draw);
             return if value.is_null() { null() } else { lit(value) };
         }
-        let column = col(&self.draw.of(&columns).label);
+        let column = col(&self.draw.choose(&columns).label);
         if depth == 0 || self.draw.one_in(2) {
             return column;
         }
@@ -263,15 +263,15 @@ impl Plans<'_> {
             (Type::Decimal, 0) if depth == 1 => column + other,
             (Type::Decimal, 1) if depth == 1 => column - other,
             (Type::Decimal, 2) if depth == 1 => column * other,
-            (Type::Boolean, 0..=2) => self.truth(from, depth - 1),
+            (Type::Boolean, 0..=2) => self.predicate(from, depth - 1),
             (_, 3) => column.or_else(other),
-            _ => when(self.truth(from, depth - 1), column).otherwise(other),
+            _ => when(self.predicate(from, depth - 1), column).otherwise(other),
         }
     }
 
     /// Returns a random predicate over the columns of `from`.
-    pub fn truth(&mut self, from: &Schema, depth: u32) -> Expr {
-        let column = self.draw.of(from.columns());
+    pub fn predicate(&mut self, from: &Schema, depth: u32) -> Expr {
+        let column = self.draw.choose(from.columns());
         let left = match depth {
             0 => col(&column.label),
             _ => match stem(&column.label) {
@@ -289,9 +289,9 @@ impl Plans<'_> {
             5 => left.is_null(),
             6 => left.is_in([right(), right(), right()]),
             7 => left.between(right(), right()),
-            8..=9 => self.truth(from, depth - 1).and(self.truth(from, depth - 1)),
-            10 => self.truth(from, depth - 1).or(self.truth(from, depth - 1)),
-            _ => self.truth(from, depth - 1).not(),
+            8..=9 => self.predicate(from, depth - 1).and(self.predicate(from, depth - 1)),
+            10 => self.predicate(from, depth - 1).or(self.predicate(from, depth - 1)),
+            _ => self.predicate(from, depth - 1).not(),
         }
     }
 }
@@ -308,9 +308,9 @@ pub fn schema(query: &Query) -> Schema {
 }
 
 /// The fixed schemas of the generated tables.
-struct Known;
+struct FixedSchemas;
 
-impl patternscope::patterns::federated_query::relation::Schemas for Known {
+impl patternscope::patterns::federated_query::relation::Schemas for FixedSchemas {
     fn columns_of(&self, table: &str) -> Option<Schema> {
         Some(columns(table))
     }

@@ -3,7 +3,7 @@
 //! The rows come from Oracle's demonstration schema. Most queries also appear in the `.iq` files of
 //! Apache Calcite (2012–2026). Every result is also compared with SQLite's.
 
-use crate::sqlite::{agrees, database, rows};
+use crate::sqlite::{assert_agrees, database, rows};
 use patternscope::patterns::federated_query::plan::{Plan, Query};
 use patternscope::patterns::federated_query::relation::{
     Decimal, Relation, Schema, Snapshot, Type, Value, avg, col, count, count_rows, max, min, null,
@@ -64,7 +64,7 @@ fn dept() -> Query {
     Query::scan_as(&scott(), "dept", "d")
 }
 
-fn together() -> patternscope::patterns::federated_query::relation::Expr {
+fn same_department() -> patternscope::patterns::federated_query::relation::Expr {
     col("e.deptno").eq(col("d.deptno"))
 }
 
@@ -78,7 +78,7 @@ fn text(row: &[Value]) -> String {
 fn check(query: Query, expected: &[&str]) {
     let plan: Plan = query.build().expect("a plan that makes sense");
     let tables = scott();
-    let answer = agrees(&database(&tables), &tables, &plan);
+    let answer = assert_agrees(&database(&tables), &tables, &plan);
     let mut found: Vec<String> = rows(&answer).iter().map(|row| text(row)).collect();
     let mut expected: Vec<String> = expected.iter().map(ToString::to_string).collect();
     if !matches!(plan, Plan::Sort(..) | Plan::Limit(..)) {
@@ -121,16 +121,16 @@ fn groups_and_sums() {
 
 #[test]
 fn joins() {
-    check(dept().join(emp(), together()).aggregate([count_rows()]), &["14"]);
+    check(dept().join(emp(), same_department()).aggregate([count_rows()]), &["14"]);
     check(
         dept()
-            .left_join(emp(), together())
+            .left_join(emp(), same_department())
             .group_by(["dname"], [count_rows(), count(col("empno"))]),
         &["ACCOUNTING|3|3", "OPERATIONS|1|0", "RESEARCH|5|5", "SALES|6|6"],
     );
     check(
         dept()
-            .left_join(emp(), together())
+            .left_join(emp(), same_department())
             .filter(col("empno").is_null())
             .select(["dname", "ename"]),
         &["OPERATIONS|NULL"],
@@ -138,17 +138,17 @@ fn joins() {
     // A condition on the right side means different things in ON and in WHERE.
     let clerks = || col("job").eq("CLERK");
     check(
-        dept().left_join(emp(), together().and(clerks())).select(["d.deptno", "ename"]),
+        dept().left_join(emp(), same_department().and(clerks())).select(["d.deptno", "ename"]),
         &["10|MILLER", "20|ADAMS", "20|SMITH", "30|JAMES", "40|NULL"],
     );
     check(
-        dept().left_join(emp(), together()).filter(clerks()).select(["d.deptno", "ename"]),
+        dept().left_join(emp(), same_department()).filter(clerks()).select(["d.deptno", "ename"]),
         &["10|MILLER", "20|ADAMS", "20|SMITH", "30|JAMES"],
     );
     // A condition on the left side in ON removes no left row.
     check(
         dept()
-            .left_join(emp(), together().and(col("loc").eq("NEW YORK")))
+            .left_join(emp(), same_department().and(col("loc").eq("NEW YORK")))
             .group_by(["d.deptno"], [count(col("ename"))]),
         &["10|3", "20|0", "30|0", "40|0"],
     );

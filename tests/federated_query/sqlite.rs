@@ -49,15 +49,15 @@ fn cell(value: &Value) -> Cell {
 }
 
 /// Runs `text` in SQLite and converts the rows to `schema`.
-pub fn ask(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
+pub fn run_sql(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
     let statement = database.prepare(text).unwrap_or_else(|why| panic!("{why}\n{text}"));
     let names: Vec<&str> = statement.column_names().collect();
     assert_eq!(names, column_names(schema), "{text}");
-    ask_any(database, text, schema)
+    run_sql_any_names(database, text, schema)
 }
 
-/// Like `ask`, but ignores the column names.
-pub fn ask_any(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
+/// Like `run_sql`, but ignores the column names.
+pub fn run_sql_any_names(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
     let mut statement = database.prepare(text).unwrap_or_else(|why| panic!("{why}\n{text}"));
     assert_eq!(statement.column_count(), schema.len(), "{text}");
     let mut rows = statement.query([]).expect("an answer");
@@ -108,10 +108,10 @@ pub fn rows(relation: &Relation) -> Vec<Vec<Value>> {
 /// Asserts that SQLite returns the same rows as our engine for `plan`, and returns the rows. Order
 /// matters only if the plan ends with a sort or a limit.
 #[track_caller]
-pub fn agrees(database: &Connection, tables: &Snapshot, plan: &Plan) -> Relation {
+pub fn assert_agrees(database: &Connection, tables: &Snapshot, plan: &Plan) -> Relation {
     let text = sql(plan);
     let answer = evaluate(plan, tables).unwrap_or_else(|why| panic!("{why}\n{text}"));
-    let (mut ours, mut theirs) = (rows(&answer), ask(database, &text, answer.schema()));
+    let (mut ours, mut theirs) = (rows(&answer), run_sql(database, &text, answer.schema()));
     if !matches!(plan, Plan::Sort(..) | Plan::Limit(..)) {
         ours.sort();
         theirs.sort();

@@ -1,7 +1,7 @@
 //! Runs queries 1, 3 and 6 of TPC-H (2021) on a few rows: centralized, federated and in SQLite.
 
-use crate::random::Draw;
-use crate::sqlite::{agrees, database};
+use crate::random::Rng;
+use crate::sqlite::{assert_agrees, database};
 use patternscope::patterns::federated_query::plan::{
     Abilities, Catalog, Fragment, Options, Plan, Query, Replica, Source, SourceId, Sources,
     Statistics, Table, federate,
@@ -43,15 +43,15 @@ fn tables() -> Snapshot {
 }
 
 /// Three fully capable sources, each with a third of every table.
-struct Three(Vec<Snapshot>);
+struct ThreeSources(Vec<Snapshot>);
 
-impl Sources for Three {
+impl Sources for ThreeSources {
     fn tables(&self, source: SourceId) -> &dyn Tables {
         &self.0[source.0 as usize]
     }
 }
 
-fn spread(tables: &Snapshot, draw: &mut Draw) -> (Catalog, Three) {
+fn spread(tables: &Snapshot, draw: &mut Rng) -> (Catalog, ThreeSources) {
     let source = |name: &str| Source {
         name: name.into(),
         replicas: vec![Replica { latency_us: 1_000, lag_us: 0 }],
@@ -76,17 +76,17 @@ fn spread(tables: &Snapshot, draw: &mut Draw) -> (Catalog, Three) {
         let (name, schema) = (name.clone(), relation.schema().clone());
         catalog.tables.push(Table { name, schema, fragments });
     }
-    (catalog, Three(held))
+    (catalog, ThreeSources(held))
 }
 
 /// Asserts the answer in our engine, in SQLite and over the three sources.
 #[track_caller]
 fn check(plan: &Plan, expected: &str) {
     let tables = tables();
-    let answer = agrees(&database(&tables), &tables, plan);
+    let answer = assert_agrees(&database(&tables), &tables, plan);
     assert_eq!(answer.to_string(), expected);
     for seed in 0..20 {
-        let (catalog, sources) = spread(&tables, &mut Draw(seed));
+        let (catalog, sources) = spread(&tables, &mut Rng(seed));
         let how = federate(plan, &catalog, &Options::default()).expect("a plan");
         assert_eq!(how.execute(&sources).expect("rows").to_string(), expected);
     }

@@ -1,7 +1,7 @@
 //! Tests copy detection: near copies are flagged, and independent solutions are not.
 
 use crate::{book, flagged};
-use patternscope::exercise::hand_in::Marker;
+use patternscope::exercise::hand_in::ExerciseGrader;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::sim::random::below;
@@ -79,7 +79,7 @@ const PLANS: [(&str, &[&str]); 4] = [
 
 struct Class {
     exercise: &'static str,
-    marker: Marker,
+    grader: ExerciseGrader,
     random: Pcg32,
 }
 
@@ -95,7 +95,7 @@ impl Class {
 
     fn solves(&mut self, acts: &[Act]) -> bool {
         let link = self.link(acts);
-        self.marker.mark(&catalog(), 1, &link).is_some_and(|row| row.solved)
+        self.grader.mark(&catalog(), 1, &link).is_some_and(|row| row.solved)
     }
 
     /// Simulates a student who tries random plans and times until the exercise is solved. Three
@@ -167,8 +167,8 @@ fn a_simulated_class_has_few_false_flags() {
     const COPIERS: usize = 24;
     let classes: u64 = std::env::var("CLASSES").map_or(1, |it| it.parse().expect("a number"));
     for (exercise, plans) in PLANS {
-        let marker = Marker::new(&catalog(), &Link::parse(exercise)).expect(exercise);
-        let mut class = Class { exercise, marker, random: Pcg32::new(7, 1) };
+        let grader = ExerciseGrader::new(&catalog(), &Link::parse(exercise)).expect(exercise);
+        let mut class = Class { exercise, grader, random: Pcg32::new(7, 1) };
         let (mut accused, mut caught) = (0, [0; 6]);
         for _ in 0..classes {
             let mut all: Vec<Vec<Act>> = (0..SOLVERS).map(|_| class.solve(plans)).collect();

@@ -3,7 +3,7 @@
 use crate::{LAB, book, flagged, graded, records, solution, totals};
 use patternscope::exercise::Altered;
 use patternscope::exercise::gradebook::{Ids, Repeats, Status};
-use patternscope::exercise::hand_in::Marker;
+use patternscope::exercise::hand_in::ExerciseGrader;
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::{Action, Session};
@@ -13,15 +13,15 @@ const ASSIGNED: &str = "quorum?exercise=lost-write.assigned";
 const CUSTOM: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &given=1ms.split.A.B,C~5ms.write.A.penicillin&goal=break.fresh&may=read.1";
 
-fn own(student: &str) -> String {
+fn solution_cell(student: &str) -> String {
     format!("\"{LAB}{}\"", solution("lost-write", student).address())
 }
 
 #[test]
 fn a_practice_variant_counts_for_its_exercise() {
     let catalog = catalog();
-    let mut marker = Marker::new(&catalog, &Link::parse(STALE)).expect("an exercise");
-    let mut solves = |link: &str| marker.mark(&catalog, 1, link).expect("a line").solved;
+    let mut grader = ExerciseGrader::new(&catalog, &Link::parse(STALE)).expect("an exercise");
+    let mut solves = |link: &str| grader.mark(&catalog, 1, link).expect("a line").solved;
     // Clinic D exists only in the variant, and Clinic B has the write there.
     assert!(solves(&format!("{STALE}.7&do=90ms.read.D")));
     assert!(!solves(&format!("{STALE}.7&do=90ms.read.B")));
@@ -72,10 +72,10 @@ fn a_variant_is_derived_from_the_id_in_the_list() {
     );
     let list = format!(
         "ID,Name,Student ID,Link\n1,Ada,S1,{}\n2,Bo,s2,{}\n3,Cy,s3,{plain}\n4,Di,47,{}\n5,Ed,s5,{}",
-        own("s1"),
-        own("s1"),
-        own("0047"),
-        own("nobody"),
+        solution_cell("s1"),
+        solution_cell("s1"),
+        solution_cell("0047"),
+        solution_cell("nobody"),
     );
     let book = book(ASSIGNED, &list);
     assert_eq!(totals(&book), [1.0, 0.0, 0.0, 1.0, 0.0]);
@@ -87,7 +87,7 @@ fn a_variant_is_derived_from_the_id_in_the_list() {
 
 #[test]
 fn ids_are_found_in_any_column_or_beside_the_link() {
-    let (ada, bo) = (own("ada@example.edu"), own("bo@example.edu"));
+    let (ada, bo) = (solution_cell("ada@example.edu"), solution_cell("bo@example.edu"));
     for list in [
         format!("Student ID,Email,Link\n1,ada@example.edu,{ada}\n2,bo@example.edu,{bo}"),
         format!("Opiskelija;Tunnus;Vastaus\nAda;ada@example.edu;{ada}\nBo;bo@example.edu;{bo}"),

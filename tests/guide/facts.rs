@@ -24,12 +24,12 @@
 //!
 //! Numbers are compared at the precision with which they are written.
 
-use patternscope::run::trace::{Relation, Standing, Trace};
+use patternscope::run::trace::{PropertyStatus, Relation, Trace};
 use patternscope::sim::NodeId;
 use patternscope::sim::world::Status;
 
 /// Returns the facts that are false at event `at`, each with the actual value.
-pub fn wrong(trace: &Trace, at: u32, facts: &str) -> Vec<String> {
+pub fn false_facts(trace: &Trace, at: u32, facts: &str) -> Vec<String> {
     let all = facts.split(';').map(str::trim).filter(|fact| !fact.is_empty());
     all.filter_map(|fact| Some(format!("{fact}: {}", judge(trace, at, fact).err()?))).collect()
 }
@@ -38,31 +38,37 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
     let record = trace.record(at);
     let (first, rest) = fact.split_once(' ').unwrap_or((fact, ""));
     match first {
-        "before" => so(left(trace, 0..=at, rest), || "no event so far left it".to_string()),
-        "never" => so(!left(trace, 0..=trace.last(), rest), || "an event left it".to_string()),
-        "at" => so(record.node == trace.node(rest), || {
+        "before" => {
+            ensure(is_announced(trace, 0..=at, rest), || "no event so far left it".to_string())
+        }
+        "never" => {
+            ensure(!is_announced(trace, 0..=trace.last(), rest), || "an event left it".to_string())
+        }
+        "at" => ensure(record.node == trace.node(rest), || {
             let node = record.node.map_or("no node", |node| &trace.cast[node.index()].code);
             format!("it is at {node}")
         }),
         "line" => {
             let lines = trace.algorithm.lines().filter(|line| record.lines.meets(line.line));
             let ids: Vec<&str> = lines.map(|line| line.id).collect();
-            so(ids.contains(&rest), || format!("it came to {ids:?}"))
+            ensure(ids.contains(&rest), || format!("it came to {ids:?}"))
         }
         "sends" => {
             let (label, to) = rest.split_once(" to ").unwrap_or((rest, ""));
-            let letters = record.sent.iter().map(|sent| &trace.letters[*sent as usize]);
-            let mut told =
-                letters.map(|it| (it.label.clone(), trace.cast[it.name.to.index()].code.clone()));
-            let all: Vec<_> = told.by_ref().collect();
-            let one = |(said, goal): &(String, String)| {
-                said.starts_with(label) && (to.is_empty() || goal == to)
+            let messages = record.sent.iter().map(|sent| &trace.letters[*sent as usize]);
+            let mut outgoing =
+                messages.map(|it| (it.label.clone(), trace.cast[it.name.to.index()].code.clone()));
+            let all: Vec<_> = outgoing.by_ref().collect();
+            let one = |(sent_label, receiver): &(String, String)| {
+                sent_label.starts_with(label) && (to.is_empty() || receiver == to)
             };
-            so(all.iter().any(one), || format!("it sends {all:?}"))
+            ensure(all.iter().any(one), || format!("it sends {all:?}"))
         }
         "gets" | "loses" => {
-            let letter = record.message.map(|it| trace.letters[it as usize].label.as_str());
-            so(letter.is_some_and(|label| label.starts_with(rest)), || format!("{letter:?}"))
+            let received = record.message.map(|it| trace.letters[it as usize].label.as_str());
+            ensure(received.is_some_and(|label| label.starts_with(rest)), || {
+                format!("{received:?}")
+            })
         }
         "holds" | "breaks" => guarantee(trace, at, first == "breaks", rest),
         "after" | "concurrent" => {
@@ -70,18 +76,18 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
             let other = number.parse::<u32>().map_err(|_| "no such event".to_string())?;
             let is = trace.relation(other, at);
             let wanted = if first == "after" { Relation::Before } else { Relation::Concurrent };
-            so(is == wanted, || format!("{other} is {is:?}"))
+            ensure(is == wanted, || format!("{other} is {is:?}"))
         }
         "says" => {
             let notes = record.notes.iter().map(|note| note.text.as_str());
             let all: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
-            so(all.iter().any(|text| text.contains(rest)), || format!("{all:?}"))
+            ensure(all.iter().any(|text| text.contains(rest)), || format!("{all:?}"))
         }
         _ => match trace.node(first).filter(|_| !rest.is_empty() && !rest.starts_with("at ")) {
             Some(node) => state(trace, at, node, rest),
             None => match number(trace, at, first) {
                 Some(value) => compare(value, rest),
-                None => so(left(trace, at..=at, fact), || {
+                None => ensure(is_announced(trace, at..=at, fact), || {
                     let notes = record.notes.iter().map(|note| note.fact);
                     format!("it left {:?}", notes.collect::<Vec<_>>())
                 }),
@@ -90,12 +96,12 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
     }
 }
 
-fn so(is: bool, why: impl FnOnce() -> String) -> Result<(), String> {
-    if is { Ok(()) } else { Err(why()) }
+fn ensure(condition: bool, why: impl FnOnce() -> String) -> Result<(), String> {
+    if condition { Ok(()) } else { Err(why()) }
 }
 
 /// Whether one of these events announced this fact: `answered` or `answered at D`.
-fn left(trace: &Trace, mut events: impl Iterator<Item = u32>, fact: &str) -> bool {
+fn is_announced(trace: &Trace, mut events: impl Iterator<Item = u32>, fact: &str) -> bool {
     let (fact, node) = fact.split_once(" at ").unwrap_or((fact, ""));
     let node = trace.node(node);
     events.any(|at| {
@@ -112,11 +118,11 @@ fn guarantee(trace: &Trace, at: u32, broken: bool, id: &str) -> Result<(), Strin
         format!("there are {:?}", ids.collect::<Vec<_>>())
     })?;
     let is = match verdict.standing {
-        Standing::Broken(event, _) => broken && (!here || event == at),
-        Standing::Held | Standing::Reached(_) => !broken,
-        Standing::NeverReached | Standing::Unjudged(_) => false,
+        PropertyStatus::Broken(event, _) => broken && (!here || event == at),
+        PropertyStatus::Held | PropertyStatus::Reached(_) => !broken,
+        PropertyStatus::NeverReached | PropertyStatus::Unjudged(_) => false,
     };
-    so(is, || format!("{:?}", verdict.standing))
+    ensure(is, || format!("{:?}", verdict.standing))
 }
 
 /// Checks a fact about a node's state, such as `is down`, `lasts in doubt`, `version = v1` or `log
@@ -129,11 +135,11 @@ fn state(trace: &Trace, at: u32, node: NodeId, fact: &str) -> Result<(), String>
             Status::Paused => "paused",
             Status::Down => "down",
         };
-        return so(is == word, || format!("it is {is}"));
+        return ensure(is == word, || format!("it is {is}"));
     }
     if let Some(words) = fact.strip_prefix("lasts ") {
         let all: Vec<String> = stage.lasting(at, node).into_iter().map(|it| it.words).collect();
-        return so(all.iter().any(|it| it.contains(words)), || format!("{all:?}"));
+        return ensure(all.iter().any(|it| it.contains(words)), || format!("{all:?}"));
     }
     let card = stage.card(at, node);
     let rows = || {
@@ -149,7 +155,7 @@ fn state(trace: &Trace, at: u32, node: NodeId, fact: &str) -> Result<(), String>
     let value = row.or((name == "badge").then_some(card.badge.as_str())).ok_or_else(rows)?;
     // A non-breaking space joins a number and its unit.
     let value = value.replace('\u{a0}', " ");
-    so(if has { value.contains(wanted) } else { value == wanted }, rows)
+    ensure(if has { value.contains(wanted) } else { value == wanted }, rows)
 }
 
 /// Returns a cost or metric of the run, or the time of the event.
@@ -169,15 +175,15 @@ fn number(trace: &Trace, at: u32, name: &str) -> Option<f64> {
 }
 
 /// Checks a number against a condition such as `= 5.7`, `< 6` or `> 10`.
-fn compare(is: f64, wanted: &str) -> Result<(), String> {
-    let (sign, text) = wanted.split_once(' ').ok_or_else(|| format!("it is {is}"))?;
-    let value: f64 = text.parse().map_err(|_| format!("it is {is}"))?;
+fn compare(actual: f64, wanted: &str) -> Result<(), String> {
+    let (operator, text) = wanted.split_once(' ').ok_or_else(|| format!("it is {actual}"))?;
+    let value: f64 = text.parse().map_err(|_| format!("it is {actual}"))?;
     let digits = text.split_once('.').map_or(0, |(_, digits)| digits.len());
-    let right = match sign {
-        "=" => format!("{is:.digits$}") == format!("{value:.digits$}"),
-        "<" => is < value,
-        ">" => is > value,
+    let right = match operator {
+        "=" => format!("{actual:.digits$}") == format!("{value:.digits$}"),
+        "<" => actual < value,
+        ">" => actual > value,
         _ => false,
     };
-    so(right, || format!("it is {is}"))
+    ensure(right, || format!("it is {actual}"))
 }

@@ -6,7 +6,7 @@ mod previews;
 mod worksheets;
 
 use patternscope::guide;
-use patternscope::guide::read::{self, Shown};
+use patternscope::guide::read::{self, ExampleRun};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::trace::Trace;
@@ -14,7 +14,7 @@ use patternscope::session::Session;
 use std::collections::BTreeMap;
 
 /// Returns the event at which `link` opens its run.
-fn opened(trace: &Trace, link: &Link) -> u32 {
+fn opening_event(trace: &Trace, link: &Link) -> u32 {
     link.at.as_deref().and_then(|at| at.parse().ok()).unwrap_or(trace.opening)
 }
 
@@ -33,21 +33,21 @@ fn texts() -> Vec<(&'static str, &'static str)> {
 fn every_run_shows_what_is_said_of_it() {
     let catalog = catalog();
     let mut runs: BTreeMap<String, Trace> = BTreeMap::new();
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for (name, text) in texts() {
         let sections = read::sections(text);
         for item in sections.iter().flat_map(|section| &section.items) {
-            for Shown { link: text, facts } in &item.shown {
+            for ExampleRun { link: text, facts } in &item.shown {
                 let link = Link::parse(text);
                 let run = || catalog.run(&link).expect("a pattern that is known");
                 let trace = runs.entry(link.experiment().to_string()).or_insert_with(run);
-                let at = opened(trace, &link);
-                let mut why = facts::wrong(trace, at, facts);
+                let at = opening_event(trace, &link);
+                let mut why = facts::false_facts(trace, at, facts);
                 why.extend(facts.is_empty().then(|| "nothing to be seen is named".to_string()));
                 why.extend((at > trace.last()).then(|| format!("it ends at {}", trace.last())));
                 why.extend(trace.complaints.iter().map(ToString::to_string));
                 if !why.is_empty() {
-                    wrong.push(format!(
+                    problems.push(format!(
                         "{name}: {}\n  {text}\n  {}",
                         item.parts[0],
                         why.join("\n  ")
@@ -56,14 +56,14 @@ fn every_run_shows_what_is_said_of_it() {
             }
         }
     }
-    assert!(wrong.is_empty(), "\n{}", wrong.join("\n\n"));
+    assert!(problems.is_empty(), "\n{}", problems.join("\n\n"));
 }
 
 /// The minutes on the home page match the time needed to read a whole story.
 #[test]
 fn minutes_are_measured() {
     let catalog = catalog();
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for entry in guide::home::entries() {
         let session = Session::open(&catalog, Link::of(entry.pattern)).expect("a pattern");
         let chapters = session.storyboard().map(|storyboard| storyboard.chapters.iter());
@@ -71,8 +71,8 @@ fn minutes_are_measured() {
         let each = runs.filter_map(|link| Some(Session::open(&catalog, link)?.minutes()));
         let minutes = each.reduce(|sum, more| sum + more).unwrap_or_else(|| session.minutes());
         if minutes != entry.minutes {
-            wrong.push(format!("{} takes {minutes} minutes", entry.pattern));
+            problems.push(format!("{} takes {minutes} minutes", entry.pattern));
         }
     }
-    assert!(wrong.is_empty(), "correct the pattern's guide/home.txt:\n{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "correct the pattern's guide/home.txt:\n{}", problems.join("\n"));
 }

@@ -1,9 +1,9 @@
 //! Tests the ready-made worksheets. Every item must open. Each answer key, model answer and note
 //! makes a claim, which a run in `worksheet_claims.txt` must show.
 
-use crate::{facts, opened};
+use crate::{facts, opening_event};
 use patternscope::exercise::assignment::is_practice_only;
-use patternscope::guide::read::{Shown, sections};
+use patternscope::guide::read::{ExampleRun, sections};
 use patternscope::lesson::{AnyLesson, Catalog};
 use patternscope::link::Link;
 use patternscope::patterns::{catalog, ready_worksheets};
@@ -63,9 +63,9 @@ fn claims(catalog: &Catalog, item: &Item) -> Vec<String> {
 }
 
 /// Checks one of the guide's facts, or `promises ID` or `does-not-promise ID` for a guarantee.
-fn wrong(trace: &Trace, at: u32, fact: &str) -> Vec<String> {
+fn false_facts(trace: &Trace, at: u32, fact: &str) -> Vec<String> {
     let Some((verb @ ("promises" | "does-not-promise"), id)) = fact.split_once(' ') else {
-        return facts::wrong(trace, at, fact);
+        return facts::false_facts(trace, at, fact);
     };
     let verdict = trace.verdicts.iter().find(|it| it.id == Some(id)).expect("a guarantee");
     let is_wrong = verdict.promised.is_ok() != (verb == "promises");
@@ -83,11 +83,11 @@ fn runs_show_what_the_keys_and_notes_of_ready_worksheets_claim() {
             ready(lesson).items.iter().flat_map(|item| claims(&catalog, item)).collect();
         assert_eq!(made, checked.iter().map(|item| item.part(0)).collect::<Vec<_>>(), "{name}");
         assert!(checked.iter().all(|item| !item.shown.is_empty()), "{name}: a claim has no run");
-        for Shown { link: text, facts } in checked.iter().flat_map(|item| &item.shown) {
+        for ExampleRun { link: text, facts } in checked.iter().flat_map(|item| &item.shown) {
             let link = Link::parse(text);
             let trace = lesson.run(&link);
-            let at = opened(&trace, &link);
-            let why = facts.split(';').flat_map(|fact| wrong(&trace, at, fact.trim()));
+            let at = opening_event(&trace, &link);
+            let why = facts.split(';').flat_map(|fact| false_facts(&trace, at, fact.trim()));
             let why = why.chain(trace.complaints.iter().map(ToString::to_string));
             errors.extend(why.map(|why| format!("{text}\n  {why}")));
         }

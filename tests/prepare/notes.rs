@@ -4,7 +4,7 @@ use super::{Author, STALE, open};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::session::draft::Drafts;
-use patternscope::session::notes::{LETTERS_MAX, NOTES_MAX};
+use patternscope::session::notes::{CHARS_MAX, NOTES_MAX};
 use patternscope::session::{Action, Session};
 
 fn events(session: &Session) -> Vec<u32> {
@@ -113,11 +113,11 @@ fn going_back_keeps_notes_that_were_written_since() {
 #[test]
 fn input_past_a_limit_is_reported_and_kept() {
     let mut author = Author::new("quorum");
-    let long = "é".repeat(LETTERS_MAX + 1);
+    let long = "é".repeat(CHARS_MAX + 1);
     author.note(1, &long);
     assert!(author.review().link.is_err());
     assert_eq!(author.texts(), [long.as_str()]);
-    author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "é".repeat(LETTERS_MAX));
+    author.edit(|draft, _| draft.note_mut(0).expect("a note").text = "é".repeat(CHARS_MAX));
     author.edit(|draft, _| draft.hides_story = true);
     for _ in 0..NOTES_MAX {
         author.note(2, "More");

@@ -2,11 +2,13 @@
 //!
 //! Tests ten thousand mutated links, and a table of bad links with their expected complaints.
 
-use crate::support::{Rules, chance, disturbed, drawn, pick, sound, stories};
+use crate::support::{
+    Rules, check_invariants, pick, random_link, seeded_rng, stories, with_random_acts,
+};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::limits::{ACTS_MAX, EVENTS_MAX};
-use patternscope::session::{Place, Session};
+use patternscope::session::{Route, Session};
 use patternscope::sim::random::below;
 use patternscope::view::{SpacetimeOptions, TopologyOptions, spacetime, topology};
 use rand_pcg::Pcg32;
@@ -19,7 +21,7 @@ const SHARDS: u64 = 4;
 /// speed.
 const EVENTS: usize = 5_000_000;
 /// Limit on the events of one link.
-const ONE: usize = EVENTS_MAX as usize + 1;
+const LINK_EVENTS_MAX: usize = EVENTS_MAX as usize + 1;
 
 /// Fragments that tend to break parsers: separators, overflowing numbers, invalid escapes and
 /// non-Latin text.
@@ -114,8 +116,8 @@ fn mutate(text: &str, rng: &mut Pcg32) -> String {
                 drop(chars.splice(from..from, chunk.repeat(times)));
             }
             4 => {
-                let place = below(rng, chars.len() as u64 + 1) as usize;
-                drop(chars.splice(place..place, chunk));
+                let index = below(rng, chars.len() as u64 + 1) as usize;
+                drop(chars.splice(index..index, chunk));
             }
             5 if from < chars.len() => {
                 chars[from] = char::from_u32(below(rng, 0x3000) as u32).unwrap_or('\u{fffd}');
@@ -128,24 +130,24 @@ fn mutate(text: &str, rng: &mut Pcg32) -> String {
 }
 
 /// Returns the seed corpus for mutations: every story, and some random experiments.
-fn parents() -> Vec<String> {
-    let mut parents = Vec::new();
+fn seed_corpus() -> Vec<String> {
+    let mut corpus = Vec::new();
     for lesson in catalog().iter() {
-        parents.extend(stories(lesson).iter().map(Link::to_string));
+        corpus.extend(stories(lesson).iter().map(Link::to_string));
         for number in 0..30 {
-            let mut rng = chance(0xbad, number);
-            let base = drawn(lesson, Rules::PerhapsBroken, &mut rng);
+            let mut rng = seeded_rng(0xbad, number);
+            let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             let trace = lesson.run_within(&base, 500);
-            parents.push(disturbed(lesson, &base, &trace, 8, &mut rng).to_string());
+            corpus.push(with_random_acts(lesson, &base, &trace, 8, &mut rng).to_string());
         }
     }
-    parents
+    corpus
 }
 
 /// Returns fuzzed link `number`: usually a mutation, and sometimes pure noise.
-fn hostile(parents: &[String], number: u64) -> String {
-    let mut rng = chance(0xbad1, number);
-    let parent = pick(&mut rng, parents).clone();
+fn fuzzed_link(corpus: &[String], number: u64) -> String {
+    let mut rng = seeded_rng(0xbad1, number);
+    let parent = pick(&mut rng, corpus).clone();
     if number.is_multiple_of(16) {
         let noise =
             (0..below(&mut rng, 80)).map(|_| below(&mut rng, 256) as u8).collect::<Vec<_>>();
@@ -164,22 +166,22 @@ fn hostile(parents: &[String], number: u64) -> String {
 /// One link in every `OPEN_EVERY` is opened fully, as in the page. The others run only their first
 /// events: invalid parts are detected before the first event, and the long runs would be
 /// repetitive.
-const WHOLE: u64 = 5;
-const BEGINNING: u32 = 300;
+const OPEN_EVERY: u64 = 5;
+const PREFIX_EVENTS: u32 = 300;
 
 /// Opens `text` and sometimes draws it. Returns the number of events that were run.
 fn open(text: &str, number: u64) -> usize {
     let catalog = catalog();
     let link = Link::parse(text);
     assert_eq!(Link::parse(&link.to_string()), link, "nothing typed is lost: {text:?}");
-    if !number.is_multiple_of(WHOLE) {
+    if !number.is_multiple_of(OPEN_EVERY) {
         let Some(lesson) = catalog.get(&link.pattern) else { return 0 };
-        let trace = lesson.run_within(&link, BEGINNING);
-        assert_eq!(sound(&trace), Ok(()), "{text:?}");
+        let trace = lesson.run_within(&link, PREFIX_EVENTS);
+        assert_eq!(check_invariants(&trace), Ok(()), "{text:?}");
         return trace.records.len();
     }
-    let Place::Lesson(session) = Place::open(&catalog, link) else { return 0 };
-    assert_eq!(sound(&session.trace), Ok(()), "{text:?}");
+    let Route::Lesson(session) = Route::open(&catalog, link) else { return 0 };
+    assert_eq!(check_invariants(&session.trace), Ok(()), "{text:?}");
     for complaint in session.complaints() {
         assert!(complaint.part.chars().count() <= 61 && !complaint.why.is_empty(), "{text:?}");
         assert!(complaint.why.chars().count() < 400, "{text:?}: {}", complaint.why);
@@ -196,14 +198,14 @@ fn open(text: &str, number: u64) -> usize {
 
 /// Tests one shard of the links.
 fn shard(which: u64) {
-    let parents = parents();
+    let corpus = seed_corpus();
     let mut events = 0;
     for number in (0..LINKS).filter(|number| number % SHARDS == which) {
-        let text = hostile(&parents, number);
+        let text = fuzzed_link(&corpus, number);
         // Shows the link in the test's output if the next call panics.
         println!("{number}: {text}");
         let one = open(&text, number);
-        assert!(one <= ONE, "{one} events for one link: {text}");
+        assert!(one <= LINK_EVENTS_MAX, "{one} events for one link: {text}");
         events += one;
     }
     assert!(events > 10_000, "only {events} events: hardly a link was played");
@@ -233,9 +235,9 @@ fn hostile_links_do_no_harm_3() {
 /// Opens `query` in every pattern, which must succeed for any input.
 fn sessions(query: &str) -> Vec<Rc<Session>> {
     let catalog = catalog();
-    let open = |name: &str| match Place::open(&catalog, Link::parse(&format!("{name}?{query}"))) {
-        Place::Lesson(session) => session,
-        Place::Home(..) => panic!("{name}?{query} led home"),
+    let open = |name: &str| match Route::open(&catalog, Link::parse(&format!("{name}?{query}"))) {
+        Route::Lesson(session) => session,
+        Route::Home(..) => panic!("{name}?{query} led home"),
     };
     catalog.iter().map(|lesson| open(lesson.about().name)).collect()
 }
@@ -246,12 +248,12 @@ fn sessions(query: &str) -> Vec<Rc<Session>> {
 fn check(query: &str, expected: &[&str], plays: &str) {
     let short: String = query.chars().take(60).collect();
     for (session, calm) in sessions(query).iter().zip(sessions(plays)) {
-        let said: Vec<String> = session.complaints().map(ToString::to_string).collect();
-        assert_eq!(said.len(), expected.len(), "{short}: {said:#?}");
+        let complaints: Vec<String> = session.complaints().map(ToString::to_string).collect();
+        assert_eq!(complaints.len(), expected.len(), "{short}: {complaints:#?}");
         for part in expected {
             assert!(
-                said.iter().any(|said| said.contains(part)),
-                "{short}: no “{part}” in {said:#?}"
+                complaints.iter().any(|complaints| complaints.contains(part)),
+                "{short}: no “{part}” in {complaints:#?}"
             );
         }
         assert_eq!(session.trace.digest(), calm.trace.digest(), "{short}: the rest plays");
@@ -260,7 +262,7 @@ fn check(query: &str, expected: &[&str], plays: &str) {
 
 /// Complaints that are common to all patterns.
 #[test]
-fn what_cannot_be_used_is_said_and_the_rest_plays() {
+fn invalid_parts_are_reported_and_the_rest_runs() {
     for (query, expected) in [
         ("", &[][..]),
         ("seed=abc", &["seed=abc: that is not a number; 1 is used"]),
@@ -297,7 +299,7 @@ fn what_cannot_be_used_is_said_and_the_rest_plays() {
 
 /// Invalid parameters and commands of the quorum pattern.
 #[test]
-fn quorums_that_cannot_be() {
+fn invalid_quorum_settings_and_commands_are_reported() {
     for (query, expected, plays) in [
         ("n=0", &["n=0: it must be between 1 and 9; 5 is used"][..], ""),
         ("n=10", &["n=10: it must be between 1 and 9; 5 is used"], ""),
@@ -318,10 +320,10 @@ fn quorums_that_cannot_be() {
         let catalog = catalog();
         let lesson = catalog.get("quorum").expect("it is there");
         let (trace, calm) = (lesson.run(&query), lesson.run(&Link::parse(&plays)));
-        let said: Vec<String> = trace.complaints.iter().map(ToString::to_string).collect();
-        assert_eq!(said.len(), expected.len(), "{query}: {said:#?}");
-        for (part, said) in expected.iter().zip(&said) {
-            assert!(said.contains(part), "{query}: “{said}” does not say “{part}”");
+        let complaints: Vec<String> = trace.complaints.iter().map(ToString::to_string).collect();
+        assert_eq!(complaints.len(), expected.len(), "{query}: {complaints:#?}");
+        for (part, complaints) in expected.iter().zip(&complaints) {
+            assert!(complaints.contains(part), "{query}: “{complaints}” does not say “{part}”");
         }
         assert_eq!(trace.digest(), calm.digest(), "{query}");
     }
@@ -329,36 +331,39 @@ fn quorums_that_cannot_be() {
 
 /// The part of a link that exceeds a limit is reported once and ignored.
 #[test]
-fn links_beyond_any_bound() {
+fn a_link_over_a_limit_gets_one_complaint() {
     let kilobytes = |piece: &str, count: usize| piece.repeat(count * 1_024 / piece.len() + 1);
     for session in sessions(&format!("seed={}", kilobytes("7", 100))) {
         assert_eq!(session.complaints().count(), 1);
     }
     for session in sessions(&format!("do={}", kilobytes("1ms.heal~", 100))) {
-        let said: Vec<_> = session.trace.complaints.iter().map(ToString::to_string).collect();
-        assert!(said.last().is_some_and(|said| said.contains(&ACTS_MAX.to_string())), "{said:?}");
+        let complaints: Vec<_> = session.trace.complaints.iter().map(ToString::to_string).collect();
+        assert!(
+            complaints.last().is_some_and(|complaints| complaints.contains(&ACTS_MAX.to_string())),
+            "{complaints:?}"
+        );
         assert!(
             session.trace.acts.iter().filter(|act| act.time.is_some()).count() <= ACTS_MAX + 100
         );
     }
     let million = "1ms.heal~".repeat(1_000_000);
     for session in sessions(&format!("do={million}")) {
-        let said: Vec<_> = session.complaints().map(ToString::to_string).collect();
-        assert_eq!(said.len(), 1, "one complaint, not a million");
-        assert!(said[0].contains("120 KB"), "{said:?}");
-        assert_eq!(sound(&session.trace), Ok(()));
+        let complaints: Vec<_> = session.complaints().map(ToString::to_string).collect();
+        assert_eq!(complaints.len(), 1, "one complaint, not a million");
+        assert!(complaints[0].contains("120 KB"), "{complaints:?}");
+        assert_eq!(check_invariants(&session.trace), Ok(()));
     }
 }
 
 #[test]
 fn home_is_shown_for_what_names_no_pattern() {
     for text in ["", "#", "#/", "/", "?", "#/?n=3", "   ", "#//"] {
-        let place = Place::open(&catalog(), Link::parse(text));
-        assert!(matches!(place, Place::Home(_, None)), "{text:?}");
+        let place = Route::open(&catalog(), Link::parse(text));
+        assert!(matches!(place, Route::Home(_, None)), "{text:?}");
     }
     for text in ["#/nowhere", "%00", "quorumz", "quorum/x?n=3", "🦀"] {
-        match Place::open(&catalog(), Link::parse(text)) {
-            Place::Home(_, Some(complaint)) => assert!(complaint.why.contains("no pattern")),
+        match Route::open(&catalog(), Link::parse(text)) {
+            Route::Home(_, Some(complaint)) => assert!(complaint.why.contains("no pattern")),
             _ => panic!("{text:?} names no pattern"),
         }
     }

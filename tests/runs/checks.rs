@@ -1,10 +1,10 @@
 //! Runs every declared model check. Each must give its expected result, and each counterexample
 //! must be a shortest one that opens as a link.
 
-use patternscope::lesson::{AnyLesson, Check, Expected, Found};
+use patternscope::lesson::{AnyLesson, Check, CheckResult, Expected};
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
-use patternscope::run::trace::{Ending, Message, RecordKind, Standing};
+use patternscope::run::trace::{Ending, Message, PropertyStatus, RecordKind};
 use patternscope::sim::{Loss, NodeId};
 
 /// Titles of the checks whose run cannot follow the counterexample exactly. In a run, a node's
@@ -14,35 +14,35 @@ const LOOSE: &[&str] = &["Broken rule: a suspicion is not refuted"];
 /// Checks that the run follows the counterexample exactly: the same deliveries, timers, fsyncs and
 /// faults, in the same order. More events may follow if the property needs time to pass or the run
 /// to become quiescent.
-fn as_told(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
+fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
     let name = |node: Option<NodeId>| node.map_or("?", |node| trace.name(node));
-    let told = moves.iter().filter_map(|words| {
-        if let Some((who, _)) = words.split_once(", timer: ") {
+    let expected = moves.iter().filter_map(|text| {
+        if let Some((who, _)) = text.split_once(", timer: ") {
             return Some(format!("{who}: a timer"));
         }
-        let (front, last) = words.rsplit_once(' ')?;
+        let (front, last) = text.rsplit_once(' ')?;
         match last {
-            "arrives" => Some(words.clone()),
+            "arrives" => Some(text.clone()),
             "durable" => Some(format!("{}: a write", front.split_once(": ")?.0)),
-            "crashes" | "restarts" => Some(words.clone()),
+            "crashes" | "restarts" => Some(text.clone()),
             _ => None,
         }
     });
-    let (told, mut seen): (Vec<String>, Vec<String>) = (told.collect(), Vec::new());
+    let (expected, mut seen): (Vec<String>, Vec<String>) = (expected.collect(), Vec::new());
     let settings = ["clock is set", "disk changes speed", "disk is as fast"];
-    let arrives = |letter: &Message, seen: &mut Vec<String>| {
-        let (from, to) = (trace.name(letter.name.from), trace.name(letter.name.to));
-        seen.push(format!("{from} → {to}: {} arrives", letter.label));
+    let arrives = |delivered: &Message, seen: &mut Vec<String>| {
+        let (from, to) = (trace.name(delivered.name.from), trace.name(delivered.name.to));
+        seen.push(format!("{from} → {to}: {} arrives", delivered.label));
     };
     for record in &trace.records[..=event as usize] {
-        let letter = record.message.map(|message| &trace.letters[message as usize]);
-        match (record.kind, letter) {
+        let delivered = record.message.map(|message| &trace.letters[message as usize]);
+        match (record.kind, delivered) {
             // For the checker, a message that reaches a crashed node has arrived.
-            (RecordKind::Deliver, Some(letter)) => arrives(letter, &mut seen),
-            (RecordKind::Lost, Some(letter))
-                if matches!(letter.ending, Ending::Lost(_, Loss::Down)) =>
+            (RecordKind::Deliver, Some(delivered)) => arrives(delivered, &mut seen),
+            (RecordKind::Lost, Some(delivered))
+                if matches!(delivered.ending, Ending::Lost(_, Loss::Down)) =>
             {
-                arrives(letter, &mut seen);
+                arrives(delivered, &mut seen);
             }
             (RecordKind::Timer, _) => seen.push(format!("{}: a timer", name(record.node))),
             (RecordKind::Forced, _) => seen.push(format!("{}: a write", name(record.node))),
@@ -51,41 +51,41 @@ fn as_told(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
             _ => {}
         }
     }
-    match seen.starts_with(&told) {
+    match seen.starts_with(&expected) {
         true => Ok(()),
-        false => Err(format!("told {told:#?}, seen {seen:#?}")),
+        false => Err(format!("told {expected:#?}, seen {seen:#?}")),
     }
 }
 
 /// Runs `check` and returns an error if its result is not the expected one.
-fn wrong(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
+fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
     let checked = lesson.check(check).go(u32::MAX);
     let found = checked.found.expect("it went to the end");
     match (&found, check.expected) {
-        (Found::Holds, Expected::Holds(states)) if checked.states == states => Ok(()),
-        (Found::Broken(shown), Expected::Breaks(moves)) if shown.moves.len() == moves => {
+        (CheckResult::Holds, Expected::Holds(states)) if checked.states == states => Ok(()),
+        (CheckResult::Broken(shown), Expected::Breaks(moves)) if shown.moves.len() == moves => {
             let (link, event) = shown
                 .run
                 .as_ref()
                 .ok_or_else(|| format!("no run goes this way:\n  {}", shown.moves.join("\n  ")))?;
             let trace = lesson.run(link);
-            let told = as_told(&shown.moves, &trace, *event);
+            let followed = follows_counterexample(&shown.moves, &trace, *event);
             // Within a tick of discrete time, timers fire in clock order.
-            let counts = shown.moves.iter().any(|words| words.starts_with("it is "));
-            match (told, LOOSE.contains(&check.title)) {
-                _ if counts => {}
+            let is_timed = shown.moves.iter().any(|text| text.starts_with("it is "));
+            match (followed, LOOSE.contains(&check.title)) {
+                _ if is_timed => {}
                 (Ok(()), false) | (Err(_), true) => {}
                 (Ok(()), true) => return Err(format!("{link} does take the path")),
                 (Err(why), false) => return Err(format!("{link}: {why}")),
             }
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == check.property);
             match &verdict.expect("begin looked for it").standing {
-                Standing::Broken(at, why) if (at, why) == (event, &shown.why) => Ok(()),
-                Standing::Broken(_, why) => Err(format!("“{why}” is not “{}”", shown.why)),
+                PropertyStatus::Broken(at, why) if (at, why) == (event, &shown.why) => Ok(()),
+                PropertyStatus::Broken(_, why) => Err(format!("“{why}” is not “{}”", shown.why)),
                 other => Err(format!("{link}: {other:?}")),
             }
         }
-        (Found::Broken(shown), _) => Err(format!(
+        (CheckResult::Broken(shown), _) => Err(format!(
             "{} moves: {}\n  {}",
             shown.moves.len(),
             shown.why,
@@ -96,11 +96,11 @@ fn wrong(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
 }
 
 #[test]
-fn what_is_declared_comes_of_every_check() {
+fn every_check_gives_its_declared_result() {
     let mut all = Vec::new();
     for lesson in catalog().iter() {
         for check in lesson.checks() {
-            if let Err(why) = wrong(lesson, check) {
+            if let Err(why) = verify(lesson, check) {
                 all.push(format!("{}: {}: {why}", lesson.about().name, check.title));
             }
         }

@@ -19,7 +19,7 @@ fn out(output: &Output) -> String {
 }
 
 #[test]
-fn the_command_prints_the_lecture() {
+fn the_command_prints_the_narrated_run() {
     for (first, second) in [("quorum?n=3", "#/quorum?n=3"), ("/quorum", "quorum")] {
         let text = out(&command(&[first]));
         assert_eq!(text, out(&command(&[second])), "with or without #/");
@@ -32,7 +32,7 @@ fn the_command_prints_the_lecture() {
 fn the_command_prints_one_json_document() {
     let text = out(&command(&["--json", "quorum?r=9&do=1ms.crash.E"]));
     let json: serde_json::Value = serde_json::from_str(&text).expect("one JSON document");
-    for (place, is) in [
+    for (pointer, is) in [
         ("/complaints/0/part", "r=9"),
         ("/events/0/kind", "start"),
         ("/cast/0/code", "A"),
@@ -40,9 +40,13 @@ fn the_command_prints_one_json_document() {
         ("/properties/0/verdict", "holds"),
         ("/properties/0/when", "always"),
     ] {
-        assert_eq!(json.pointer(place).and_then(serde_json::Value::as_str), Some(is), "{place}");
+        assert_eq!(
+            json.pointer(pointer).and_then(serde_json::Value::as_str),
+            Some(is),
+            "{pointer}"
+        );
     }
-    for (place, fields) in [
+    for (pointer, fields) in [
         ("/events/1", "index time_us node kind text notes facts cause before message sent clock"),
         (
             "/messages/0",
@@ -57,7 +61,10 @@ fn the_command_prints_one_json_document() {
         ("", "metrics end digest"),
     ] {
         for field in fields.split(' ') {
-            assert!(json.pointer(&format!("{place}/{field}")).is_some(), "{place} has no {field}");
+            assert!(
+                json.pointer(&format!("{pointer}/{field}")).is_some(),
+                "{pointer} has no {field}"
+            );
         }
     }
     assert!(json["metrics"].as_object().is_some_and(|metrics| !metrics.is_empty()));
@@ -112,13 +119,13 @@ fn the_command_prints_what_other_programs_read() {
 /// In an exported image, the playhead is at the link's `at` event, or else at the last event.
 #[test]
 fn the_picture_is_of_the_moment_in_the_link() {
-    for (link, says) in [
+    for (link, expected) in [
         ("quorum?at=4", "The playhead is at event 4,"),
         ("quorum?at=4000000000", "The playhead is at event 26,"),
         ("quorum", "The playhead is at event 26,"),
     ] {
         let text = out(&command(&["--svg", link]));
-        assert!(text.contains(says), "{link}: {}", text.lines().nth(1).unwrap_or_default());
+        assert!(text.contains(expected), "{link}: {}", text.lines().nth(1).unwrap_or_default());
     }
 }
 
@@ -158,7 +165,7 @@ fn the_command_compares_the_values_of_a_parameter() {
 }
 
 #[test]
-fn the_command_prints_what_a_pattern_declares_to_be_measured() {
+fn the_command_prints_a_declared_sweep() {
     let text = out(&command(&["--sweep", "duration", "lease"]));
     assert!(text.contains("one coordinator: /lease?workload=crash\n"), "{text}");
     let heading = format!("{}\n", label("lease?workload=crash", "unavailable_ms"));
@@ -171,7 +178,7 @@ fn the_command_prints_what_a_pattern_declares_to_be_measured() {
 }
 
 #[test]
-fn the_command_tries_every_order() {
+fn the_command_runs_model_checks() {
     let proved = out(&command(&["--check", "1", "quorum"]));
     assert!(proved.contains("\nHolds in all "), "{proved}");
     let broken = out(&command(&["--check", "wait-for-w", "quorum"]));
@@ -182,8 +189,8 @@ fn the_command_tries_every_order() {
     assert!(all.starts_with(&proved), "{all}");
     let catalog = catalog();
     let checks = catalog.get("quorum").expect("a pattern").checks();
-    let told: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
-    assert_eq!(told, checks.iter().map(|check| check.title).collect::<Vec<&str>>(), "in order");
+    let printed: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
+    assert_eq!(printed, checks.iter().map(|check| check.title).collect::<Vec<&str>>(), "in order");
 }
 
 #[test]
@@ -198,24 +205,24 @@ fn checks_print_the_same_on_any_number_of_threads() {
 #[test]
 fn without_a_pattern_every_check_of_every_pattern_is_tried() {
     let all = out(&command(&["--check", "all"]));
-    let told: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
+    let printed: Vec<&str> = all.split("\n\n").filter_map(|one| one.lines().next()).collect();
     let catalog = catalog();
     let declared = catalog.iter().flat_map(|lesson| {
         lesson.checks().iter().map(|check| format!("{}: {}", lesson.about().name, check.title))
     });
-    assert_eq!(told, declared.collect::<Vec<String>>());
+    assert_eq!(printed, declared.collect::<Vec<String>>());
 }
 
 /// Raft's default story has no standby node, so it lacks this guarantee.
 #[test]
 fn a_check_calls_its_guarantee_by_its_title_and_says_what_is_given() {
-    let told = out(&command(&["--check", "copy-first", "raft"]));
+    let printed = out(&command(&["--check", "copy-first", "raft"]));
     let link = Link::parse("state-machine-replication?standby=1");
     let title = catalog().run(&link).expect("a pattern").title_of("copied");
-    assert!(title != "copied" && told.contains(&format!("“{title}” breaks")), "{told}");
-    assert!(!told.contains("fixed"), "{told}");
-    let told = out(&command(&["--check", "ask-first", "raft"]));
-    assert!(told.contains(" 12 moves fixed"), "{told}");
+    assert!(title != "copied" && printed.contains(&format!("“{title}” breaks")), "{printed}");
+    assert!(!printed.contains("fixed"), "{printed}");
+    let printed = out(&command(&["--check", "ask-first", "raft"]));
+    assert!(printed.contains(" 12 moves fixed"), "{printed}");
 }
 
 #[test]
@@ -230,15 +237,15 @@ fn many_seeds_come_in_order_and_once_each() {
 fn the_command_refuses_what_is_too_long_for_a_link() {
     let link = format!("quorum?do={}", "1ms.heal~".repeat(14_000));
     let output = command(&[&link]);
-    let said = String::from_utf8_lossy(&output.stderr).into_owned();
+    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(!output.status.success() && output.stdout.is_empty());
-    assert!(said.contains("120 KB") && said.contains("124 KB"), "{said}");
+    assert!(stderr.contains("120 KB") && stderr.contains("124 KB"), "{stderr}");
 }
 
 /// Errors go to standard error with a failure status, and standard output stays empty.
 #[test]
-fn the_command_refuses_in_a_sentence() {
-    for (args, says) in [
+fn invalid_arguments_get_an_error_message() {
+    for (args, expected) in [
         (
             &["nowhere?n=3"][..],
             "there is no pattern “nowhere”; choose one of: vector-clock, two-phase-",
@@ -267,10 +274,13 @@ fn the_command_refuses_in_a_sentence() {
         (&["quorum", "--variants"], "--variants needs a parameter with more than one value"),
     ] {
         let output = command(args);
-        let said = String::from_utf8_lossy(&output.stderr).into_owned();
+        let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
         assert!(!output.status.success(), "{args:?} succeeds");
         assert_eq!(output.stdout, b"", "{args:?} prints something");
-        assert!(said.starts_with("patternscope: ") && said.contains(says), "{args:?}: {said}");
+        assert!(
+            stderr.starts_with("patternscope: ") && stderr.contains(expected),
+            "{args:?}: {stderr}"
+        );
     }
 }
 

@@ -1,7 +1,7 @@
 //! Tests cuts on random runs of every pattern: a cut is consistent exactly when it is closed under
 //! happened-before, and the causal order of events matches the records.
 
-use crate::support::{Rules, chance, disturbed, drawn, pick};
+use crate::support::{Rules, pick, random_link, seeded_rng, with_random_acts};
 use patternscope::patterns::catalog;
 use patternscope::run::trace::{Ending, RecordKind, Relation};
 use patternscope::run::{Cut, Trace};
@@ -9,7 +9,7 @@ use patternscope::sim::NodeId;
 use patternscope::sim::random::below;
 use rand_pcg::Pcg32;
 
-const WHAT: u64 = 0x0c07;
+const SEED: u64 = 0x0c07;
 
 /// Maximum run length. Longer runs are skipped, because every event is compared with every other.
 const EVENTS: u32 = 400;
@@ -19,10 +19,10 @@ fn runs(each: u64) -> Vec<(String, Trace)> {
     let mut runs = Vec::new();
     for (number, lesson) in (0..).zip(catalog().iter()) {
         for round in 0..each {
-            let rng = &mut chance(WHAT, number * 1_000 + round);
-            let base = drawn(lesson, Rules::PerhapsBroken, rng);
+            let rng = &mut seeded_rng(SEED, number * 1_000 + round);
+            let base = random_link(lesson, Rules::MaybeOff, rng);
             let trace = lesson.run_within(&base, EVENTS + 1);
-            let link = disturbed(lesson, &base, &trace, 8, rng);
+            let link = with_random_acts(lesson, &base, &trace, 8, rng);
             let trace = lesson.run_within(&link, EVENTS + 1);
             if trace.records.len() <= EVENTS as usize {
                 runs.push((link.to_string(), trace));
@@ -48,10 +48,10 @@ fn any_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
     }
     // Include the arrival of a message whose send may be outside the cut.
     if let (0, false) = (below(rng, 3), trace.letters.is_empty()) {
-        let letter = pick(rng, &trace.letters);
-        if let Ending::Arrived(event) = letter.ending {
-            let before = letter.sent_by.saturating_sub(1);
-            cut = cut.with(letter.name.from, before).with(letter.name.to, event);
+        let message = pick(rng, &trace.letters);
+        if let Ending::Arrived(event) = message.ending {
+            let before = message.sent_by.saturating_sub(1);
+            cut = cut.with(message.name.from, before).with(message.name.to, event);
         }
     }
     cut
@@ -59,7 +59,7 @@ fn any_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
 
 /// Whether the cut is consistent by the textbook definition: it contains every node event in the
 /// causal past of its events.
-fn closed(trace: &Trace, cut: &Cut) -> bool {
+fn is_causally_closed(trace: &Trace, cut: &Cut) -> bool {
     let at_a_node = |at: &u32| {
         let record = trace.record(*at);
         record.node.is_some() && record.kind != RecordKind::Lost
@@ -73,13 +73,18 @@ fn closed(trace: &Trace, cut: &Cut) -> bool {
 fn a_cut_is_consistent_when_it_is_closed_under_happened_before() {
     let (mut yes, mut no) = (0, 0);
     for (number, (link, trace)) in (0..).zip(&runs(60)) {
-        let rng = &mut chance(WHAT + 1, number);
+        let rng = &mut seeded_rng(SEED + 1, number);
         for _ in 0..12 {
             let cut = any_cut(trace, rng);
             let judged = cut.judge(trace);
-            assert_eq!(judged.consistent, closed(trace, &cut), "{link} cut at {}", cut.text());
-            let said = judged.sentence(trace);
-            assert_eq!(said.starts_with("Consistent: "), judged.consistent, "{said}");
+            assert_eq!(
+                judged.consistent,
+                is_causally_closed(trace, &cut),
+                "{link} cut at {}",
+                cut.text()
+            );
+            let sentence = judged.sentence(trace);
+            assert_eq!(sentence.starts_with("Consistent: "), judged.consistent, "{sentence}");
             assert_eq!(Cut::read(trace, &cut.text()), Some(cut));
             match judged.consistent {
                 true => yes += 1,
@@ -91,7 +96,7 @@ fn a_cut_is_consistent_when_it_is_closed_under_happened_before() {
 }
 
 #[test]
-fn an_upright_cut_is_consistent_and_its_channels_hold_what_is_in_flight() {
+fn a_vertical_cut_is_consistent_and_its_channels_hold_what_is_in_flight() {
     for (link, trace) in &runs(20) {
         for at in 0..=trace.last() {
             let judged = Cut::at(trace, at).judge(trace);
@@ -105,7 +110,7 @@ fn an_upright_cut_is_consistent_and_its_channels_hold_what_is_in_flight() {
 #[test]
 fn every_event_is_sorted_into_past_future_and_concurrent() {
     for (link, trace) in &runs(10) {
-        let rng = &mut chance(WHAT + 2, 0);
+        let rng = &mut seeded_rng(SEED + 2, 0);
         let chosen = below(rng, u64::from(trace.last()) + 1) as u32;
         let (past, future) = (trace.past(chosen), trace.future(chosen));
         for (at, relation) in (0..).zip(trace.relations(chosen)) {
@@ -133,12 +138,12 @@ fn messages_come_in_the_order_of_their_sending() {
         let sorted = trace.letters.windows(2).all(|pair| pair[0].sent_by <= pair[1].sent_by);
         assert!(sorted, "{link}");
         for at in 0..=trace.last() {
-            let flying = (0..).zip(&trace.letters).filter(|(_, letter)| {
-                let open = match letter.ending {
+            let flying = (0..).zip(&trace.letters).filter(|(_, message)| {
+                let open = match message.ending {
                     Ending::Arrived(event) | Ending::Lost(event, _) => event > at,
                     Ending::Open(_) => true,
                 };
-                letter.sent_by <= at && open
+                message.sent_by <= at && open
             });
             let flying: Vec<u32> = flying.map(|(id, _)| id).collect();
             let found: Vec<u32> = trace.in_flight(at).map(|(id, _)| id).collect();

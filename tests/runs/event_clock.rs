@@ -4,7 +4,7 @@
 //! at a node, and a send before its receipt. `Trace::relation` also has causal edges through users.
 //! Those edges are omitted here, because no message carries them.
 
-use crate::support::{Rules, chance, disturbed, drawn, stories};
+use crate::support::{Rules, random_link, seeded_rng, stories, with_random_acts};
 use patternscope::lesson::AnyLesson;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
@@ -26,19 +26,19 @@ fn steps(trace: &Trace) -> Vec<(u32, &Record, &VectorClock)> {
 
 /// Returns a triangular matrix: for each step, whether each earlier step happened before it.
 fn happened_before(trace: &Trace, steps: &[(u32, &Record, &VectorClock)]) -> Vec<Vec<bool>> {
-    let place = |event: u32| steps.binary_search_by_key(&event, |(at, ..)| *at).ok();
+    let index_of = |event: u32| steps.binary_search_by_key(&event, |(at, ..)| *at).ok();
     let mut known: Vec<Vec<bool>> = Vec::new();
     for (at, (_, record, _)) in steps.iter().enumerate() {
-        let mut mine = vec![false; at];
+        let mut past = vec![false; at];
         let at_node = |other: &(u32, &Record, &VectorClock)| other.1.node == record.node;
         let before = steps[..at].iter().rposition(at_node);
-        for reason in [before, sender(trace, record).and_then(place)].into_iter().flatten() {
-            mine[reason] = true;
+        for reason in [before, sender(trace, record).and_then(index_of)].into_iter().flatten() {
+            past[reason] = true;
             for (earlier, was_known) in known[reason].iter().enumerate() {
-                mine[earlier] |= was_known;
+                past[earlier] |= was_known;
             }
         }
-        known.push(mine);
+        known.push(past);
     }
     known
 }
@@ -46,14 +46,14 @@ fn happened_before(trace: &Trace, steps: &[(u32, &Record, &VectorClock)]) -> Vec
 /// Returns the send event of the delivered message. For a duplicate, that is the send of the
 /// original.
 fn sender(trace: &Trace, record: &Record) -> Option<u32> {
-    let letter = &trace.letters[record.message? as usize];
-    assert!(matches!(letter.ending, Ending::Arrived(_)), "a step is an arrival, not a loss");
-    let original = letter.copy_of.map_or(letter, |id| &trace.letters[id as usize]);
+    let message = &trace.letters[record.message? as usize];
+    assert!(matches!(message.ending, Ending::Arrived(_)), "a step is an arrival, not a loss");
+    let original = message.copy_of.map_or(message, |id| &trace.letters[id as usize]);
     Some(original.sent_by)
 }
 
 /// Compares every pair, and returns the numbers of ordered and concurrent pairs.
-fn compare(what: &str, trace: &Trace) -> (u64, u64) {
+fn compare(label: &str, trace: &Trace) -> (u64, u64) {
     let steps = steps(trace);
     let known = happened_before(trace, &steps);
     let (mut ordered, mut concurrent) = (0, 0);
@@ -64,7 +64,7 @@ fn compare(what: &str, trace: &Trace) -> (u64, u64) {
                 false => None,
             };
             let found = before.partial_cmp(clock);
-            assert_eq!(found, expected, "{what}\nevents {other} {before:?}, {event} {clock:?}");
+            assert_eq!(found, expected, "{label}\nevents {other} {before:?}, {event} {clock:?}");
             match expected {
                 Some(_) => ordered += 1,
                 None => concurrent += 1,
@@ -91,14 +91,14 @@ fn clocks_agree_with_happened_before_over_random_runs() {
     with_clocks(|lesson| {
         let (mut ordered, mut concurrent, mut faulty) = (0, 0, 0);
         for number in 0..RUNS {
-            let mut rng = chance(0xec10, number);
-            let calm = drawn(lesson, Rules::PerhapsBroken, &mut rng);
+            let mut rng = seeded_rng(0xec10, number);
+            let calm = random_link(lesson, Rules::MaybeOff, &mut rng);
             // Without these rules, a clock does not capture causality.
             let off = calm.param("off").unwrap_or_default();
             if ["merge-clock", "count-events"].iter().any(|rule| off.contains(rule)) {
                 continue;
             }
-            let link = disturbed(lesson, &calm, &lesson.run(&calm), 14, &mut rng);
+            let link = with_random_acts(lesson, &calm, &lesson.run(&calm), 14, &mut rng);
             let trace = lesson.run(&link);
             let (more_ordered, more_concurrent) = compare(&link.to_string(), &trace);
             ordered += more_ordered;
@@ -128,8 +128,8 @@ fn every_step_has_a_clock_and_nothing_else_has() {
             let trace = lesson.run(&link);
             for (at, record) in trace.records.iter().enumerate() {
                 let act = record.act.map(|act| &trace.acts[act as usize]);
-                let in_vain = act.is_some_and(|act| act.void.is_some());
-                let step = record.kind.is_a_step() && !in_vain;
+                let is_void = act.is_some_and(|act| act.void.is_some());
+                let step = record.kind.is_a_step() && !is_void;
                 assert_eq!(record.clock.is_some(), step, "{link}: event {at}, {}", record.text);
             }
         }

@@ -1,6 +1,6 @@
 //! Checks each export format against the rules of the tool that reads it.
 
-use crate::support::{Rules, chance, disturbed, drawn, stories};
+use crate::support::{Rules, random_link, seeded_rng, stories, with_random_acts};
 use patternscope::export::mermaid::mermaid;
 use patternscope::export::shiviz::shiviz;
 use patternscope::lesson::AnyLesson;
@@ -13,7 +13,7 @@ use patternscope::view::{Sheet, SpacetimeOptions, TopologyOptions, spacetime, sv
 use std::collections::BTreeMap;
 
 /// Calls `each` with the stories, experiments and random links of every pattern, and their runs.
-fn runs(each: impl Fn(&Link, &Trace)) {
+fn for_each_run(each: impl Fn(&Link, &Trace)) {
     for lesson in catalog().iter() {
         for link in stories(lesson) {
             each(&link, &lesson.run(&link));
@@ -29,17 +29,17 @@ const COMPARED: usize = 100;
 
 fn random(lesson: &dyn AnyLesson, each: &impl Fn(&Link, &Trace)) {
     for number in 0..60 {
-        let mut rng = chance(0x5e4d, number);
-        let base = drawn(lesson, Rules::PerhapsBroken, &mut rng);
+        let mut rng = seeded_rng(0x5e4d, number);
+        let base = random_link(lesson, Rules::MaybeOff, &mut rng);
         let trace = lesson.run_within(&base, EVENTS);
-        let link = disturbed(lesson, &base, &trace, 12, &mut rng);
+        let link = with_random_acts(lesson, &base, &trace, 12, &mut rng);
         each(&link, &lesson.run_within(&link, EVENTS));
     }
 }
 
 /// A log entry as ShiViz parses it.
 #[derive(Debug)]
-struct Logged<'t> {
+struct LogEntry<'t> {
     event: &'t str,
     host: &'t str,
     clock: BTreeMap<String, u32>,
@@ -47,7 +47,7 @@ struct Logged<'t> {
 
 /// Returns the matches of `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})` in `text`, with JavaScript's
 /// semantics: `.` excludes four line terminators, and unmatched text is skipped.
-fn found(text: &str) -> Vec<Logged<'_>> {
+fn parse_shiviz(text: &str) -> Vec<LogEntry<'_>> {
     let ends = |c: char| matches!(c, '\n' | '\r' | '\u{2028}' | '\u{2029}');
     let (mut found, mut rest) = (Vec::new(), text);
     while let Some(end) = rest.find(ends) {
@@ -63,7 +63,7 @@ fn found(text: &str) -> Vec<Logged<'_>> {
         match entry {
             Some((host, clock, after)) => {
                 let clock = serde_json::from_str(clock).expect("a clock is JSON");
-                found.push(Logged { event, host, clock });
+                found.push(LogEntry { event, host, clock });
                 rest = after;
             }
             None => rest = next.split_at(next.chars().next().map_or(0, char::len_utf8)).1,
@@ -73,9 +73,9 @@ fn found(text: &str) -> Vec<Logged<'_>> {
 }
 
 /// Asserts that the entries satisfy the rules of ShiViz's `VectorTimestamp` and `ModelGraph`.
-fn accepted(entries: &[Logged<'_>]) {
+fn assert_shiviz_accepts(entries: &[LogEntry<'_>]) {
     assert!(!entries.is_empty(), "the expression captures no events");
-    let mut hosts: BTreeMap<&str, BTreeMap<u32, &Logged<'_>>> = BTreeMap::new();
+    let mut hosts: BTreeMap<&str, BTreeMap<u32, &LogEntry<'_>>> = BTreeMap::new();
     for entry in entries {
         let own = *entry.clock.get(entry.host).expect("the local host is in the timestamp");
         let before = hosts.entry(entry.host).or_default().insert(own, entry);
@@ -91,42 +91,42 @@ fn accepted(entries: &[Logged<'_>]) {
             let known = hosts.get(host.as_str()).expect("an entry for a known host");
             let known = known.get(time).expect("a clock value within bounds");
             for (other, time) in &known.clock {
-                let mine = entry.clock.get(other).copied().unwrap_or(0);
-                assert!(mine >= *time, "the log is intransitive at {entry:?}");
+                let entry_time = entry.clock.get(other).copied().unwrap_or(0);
+                assert!(entry_time >= *time, "the log is intransitive at {entry:?}");
             }
         }
     }
 }
 
 /// Returns the event number of an entry such as `event 12 at 40ms: …`.
-fn number(entry: &Logged<'_>) -> u32 {
+fn event_number(entry: &LogEntry<'_>) -> u32 {
     let word = entry.event.split(' ').nth(1);
     word.and_then(|word| word.parse().ok()).expect("the number of an event")
 }
 
-fn happened_before(a: &Logged<'_>, b: &Logged<'_>) -> bool {
+fn happened_before(a: &LogEntry<'_>, b: &LogEntry<'_>) -> bool {
     let own = a.clock[a.host];
     b.clock.get(a.host).is_some_and(|known| *known >= own)
 }
 
 /// Returns the direct causes of each log entry, computed from the run's messages: the previous
 /// entry at its host, and the send of the message that it receives.
-fn reasons(trace: &Trace, entries: &[Logged<'_>]) -> Vec<Vec<usize>> {
+fn direct_causes(trace: &Trace, entries: &[LogEntry<'_>]) -> Vec<Vec<usize>> {
     // The start event is logged once per node, in node order.
     let hosts: Vec<&str> = entries[..trace.cast.len()].iter().map(|entry| entry.host).collect();
-    let place = |event: u32, host: &str| {
-        let at = |entry: &Logged<'_>| number(entry) == event && entry.host == host;
+    let index_of = |event: u32, host: &str| {
+        let at = |entry: &LogEntry<'_>| event_number(entry) == event && entry.host == host;
         entries.iter().position(at).expect("an entry for what sends a message")
     };
     let mut last: BTreeMap<&str, usize> = BTreeMap::new();
     let mut all = Vec::with_capacity(entries.len());
     for (at, entry) in entries.iter().enumerate() {
         let mut reasons: Vec<usize> = last.insert(entry.host, at).into_iter().collect();
-        let record = trace.record(number(entry));
+        let record = trace.record(event_number(entry));
         if record.kind == RecordKind::Deliver {
             let arrived = &trace.letters[record.message.expect("what arrives") as usize];
             let first = arrived.copy_of.map_or(arrived, |first| &trace.letters[first as usize]);
-            reasons.push(place(first.sent_by, hosts[first.name.from.index()]));
+            reasons.push(index_of(first.sent_by, hosts[first.name.from.index()]));
         }
         all.push(reasons);
     }
@@ -135,7 +135,7 @@ fn reasons(trace: &Trace, entries: &[Logged<'_>]) -> Vec<Vec<usize>> {
 
 #[test]
 fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
-    runs(|link, trace| {
+    for_each_run(|link, trace| {
         let text = shiviz(trace);
         let mut lines = text.lines();
         assert_eq!(lines.next(), Some(r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"));
@@ -143,19 +143,19 @@ fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
         // The log must parse both as an upload, which drops the first two lines, and when pasted
         // whole.
         let log = text.split_once("\n\n").expect("a log").1;
-        let entries = found(log);
-        assert_eq!(found(&text).len(), entries.len(), "{link}");
-        accepted(&entries);
+        let entries = parse_shiviz(log);
+        assert_eq!(parse_shiviz(&text).len(), entries.len(), "{link}");
+        assert_shiviz_accepts(&entries);
         let events: Vec<u32> = (0..=trace.last())
             .filter(|event| trace.record(*event).kind != RecordKind::Lost)
             .collect();
-        let mut told: Vec<u32> = entries.iter().map(number).collect();
-        assert!(told.is_sorted(), "{link}: in order");
-        told.dedup();
-        assert_eq!(told, events, "{link}: every event but losses");
+        let mut listed: Vec<u32> = entries.iter().map(event_number).collect();
+        assert!(listed.is_sorted(), "{link}: in order");
+        listed.dedup();
+        assert_eq!(listed, events, "{link}: every event but losses");
         assert_eq!(log.lines().count(), 2 * entries.len(), "{link}");
         // In a long run, only a sample of events is compared with all others.
-        let reasons = reasons(trace, &entries);
+        let reasons = direct_causes(trace, &entries);
         for b in (0..entries.len()).step_by(1 + entries.len() / COMPARED) {
             let mut past = vec![false; entries.len()];
             past[b] = true;
@@ -164,19 +164,20 @@ fn shiviz_accepts_every_log_and_its_clocks_are_the_messages() {
                     reasons[at].iter().for_each(|reason| past[*reason] = true);
                 }
             }
-            let told = trace.past(number(&entries[b]));
+            let listed = trace.past(event_number(&entries[b]));
             for (a, knows) in past.iter().enumerate() {
                 let before = happened_before(&entries[a], &entries[b]);
                 assert_eq!(before, *knows, "{link}: entries {a} and {b}");
                 // A network event is logged at every node, but is not in any node's causal past.
-                let [a, b] = [a, b].map(|at| number(&entries[at]));
+                let [a, b] = [a, b].map(|at| event_number(&entries[at]));
                 let at_nodes = [a, b].iter().all(|at| trace.record(*at).node.is_some());
-                let right = !(before && at_nodes) || told.contains(&a);
+                let right = !(before && at_nodes) || listed.contains(&a);
                 assert!(right, "{link}: {a} is no reason for {b} here");
             }
         }
-        let lost =
-            |letter: &&patternscope::run::trace::Message| matches!(letter.ending, Ending::Lost(..));
+        let lost = |message: &&patternscope::run::trace::Message| {
+            matches!(message.ending, Ending::Lost(..))
+        };
         assert_eq!(
             text.matches("is never received: ").count(),
             trace.letters.iter().filter(lost).count(),
@@ -196,12 +197,12 @@ fn hosts_of_a_log_are_the_nodes_of_the_run() {
     for link in links {
         let trace = catalog().run(&link).expect("a known pattern");
         let text = shiviz(&trace);
-        let entries = found(&text);
+        let entries = parse_shiviz(&text);
         let nodes: Vec<String> = trace.cast.iter().map(|actor| actor.name.clone()).collect();
         let words = |name: &str| name.replace(|c: char| !c.is_ascii_alphanumeric(), "_");
         for entry in &entries {
             assert!(nodes.iter().any(|name| words(name) == entry.host), "{link}: {entry:?}");
-            let record = trace.record(number(entry));
+            let record = trace.record(event_number(entry));
             if let Some(node) = record.node {
                 assert_eq!(entry.host, words(&nodes[node.index()]), "{link}: {entry:?}");
             }
@@ -213,16 +214,16 @@ fn hosts_of_a_log_are_the_nodes_of_the_run() {
 /// Mermaid rejects long diagrams by default, so the export warns the user and suggests remedies.
 #[test]
 fn a_text_that_mermaid_refuses_is_announced() {
-    use patternscope::export::mermaid::caution;
-    runs(|link, trace| {
+    use patternscope::export::mermaid::size_warning;
+    for_each_run(|link, trace| {
         let text = mermaid(link, trace);
         let long = text.encode_utf16().count() > 50_000;
-        assert_eq!(caution(&text).is_some(), long, "{link}");
+        assert_eq!(size_warning(&text).is_some(), long, "{link}");
     });
-    assert_eq!(caution(&"é".repeat(50_000)), None, "characters, not bytes");
-    let told = caution(&"x".repeat(1_050_001)).expect("it is refused");
+    assert_eq!(size_warning(&"é".repeat(50_000)), None, "characters, not bytes");
+    let listed = size_warning(&"x".repeat(1_050_001)).expect("it is refused");
     for part in ["1,050,001 characters", "50,000", "shorter", "fewer nodes", "maxTextSize"] {
-        assert!(told.contains(part), "{told}");
+        assert!(listed.contains(part), "{listed}");
     }
 }
 
@@ -263,7 +264,7 @@ fn mermaid_line(line: &str, ids: &[&str]) -> Result<(), String> {
 
 #[test]
 fn mermaid_tells_every_message_and_every_other_event_once() {
-    runs(|link, trace| {
+    for_each_run(|link, trace| {
         let text = mermaid(link, trace);
         let mut lines = text.lines();
         assert_eq!(lines.next(), Some("sequenceDiagram"));
@@ -272,35 +273,36 @@ fn mermaid_tells_every_message_and_every_other_event_once() {
         let id = |line: &&str| line.split(' ').nth(5).expect("an id").to_string();
         let ids: Vec<String> = actors.iter().map(id).collect();
         let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
-        let told: Vec<&str> = lines.collect();
-        for line in &told {
+        let listed: Vec<&str> = lines.collect();
+        for line in &listed {
             if let Err(why) = mermaid_line(line, &ids) {
                 panic!("{link}: {why}");
             }
         }
-        let ended =
-            |letter: &&patternscope::run::trace::Message| !matches!(letter.ending, Ending::Open(_));
-        let arrows = told.iter().filter(|line| !line.starts_with("    Note ")).count();
+        let ended = |message: &&patternscope::run::trace::Message| {
+            !matches!(message.ending, Ending::Open(_))
+        };
+        let arrows = listed.iter().filter(|line| !line.starts_with("    Note ")).count();
         assert_eq!(arrows, trace.letters.iter().filter(ended).count(), "{link}");
         let others = trace
             .records
             .iter()
             .filter(|record| !matches!(record.kind, RecordKind::Deliver | RecordKind::Lost));
         let notes: usize = trace.records.iter().map(|r| r.notes.len() + r.breaks.len()).sum();
-        assert_eq!(told.len() - arrows, others.count() + notes + 1, "{link}");
+        assert_eq!(listed.len() - arrows, others.count() + notes + 1, "{link}");
     });
 }
 
 /// User input in a link is exported as text and never as markup.
 #[test]
-fn hostile_words_stay_words() {
+fn user_text_is_never_exported_as_markup() {
     for lesson in catalog().iter() {
         let query = "skip=all&do=6ms.write.A.wrap: end; %23 x~7ms.write.B.%25%25{init}%25%25\
                      ~8ms.write.C.<script>~9ms.write.A.a {b}~10ms.write.B.a%0D%0Ab%E2%80%A8 {c}";
         let link = crate::support::link(lesson, query);
         let trace = lesson.run(&link);
         let text = shiviz(&trace);
-        accepted(&found(&text));
+        assert_shiviz_accepts(&parse_shiviz(&text));
         assert!(!mermaid(&link, &trace).contains("<script>"));
     }
 }
@@ -315,7 +317,7 @@ fn well_formed(text: &str) -> Result<usize, roxmltree::Error> {
 
 #[test]
 fn pictures_are_well_formed_and_stand_alone() {
-    runs(|link, trace| {
+    for_each_run(|link, trace| {
         for at in [0, trace.last() / 2, trace.last()] {
             let diagram = spacetime(trace, at, &SpacetimeOptions::default());
             let stage = topology(trace, at, &TopologyOptions::default());

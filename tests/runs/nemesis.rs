@@ -3,9 +3,9 @@
 //!
 //! A failure prints its link. Set `NEMESIS_RUNS` to search further than CI does.
 
-use crate::support::agreement::{disagreement, texts};
+use crate::support::grammar::{disagreement, texts};
 use crate::support::nemesis::schedule;
-use crate::support::{Rules, broken_promise, chance, drawn, sound};
+use crate::support::{Rules, check_invariants, random_link, seeded_rng, violated_guarantee};
 use patternscope::lesson::{AnyLesson, Kind};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -25,11 +25,11 @@ fn runs() -> u64 {
 fn guarantees_hold(lesson: &dyn AnyLesson) {
     let failures: Vec<String> = (0..runs())
         .filter_map(|number| {
-            let link = schedule(lesson, Rules::Kept, number, EVENTS);
+            let link = schedule(lesson, Rules::AllOn, number, EVENTS);
             let trace = lesson.run_within(&link, EVENTS);
             assert_eq!(trace.complaints, [], "{link}");
-            assert_eq!(sound(&trace), Ok(()), "{link}");
-            broken_promise(&trace).map(|broken| format!("run {number}: {broken}\n  {link}"))
+            assert_eq!(check_invariants(&trace), Ok(()), "{link}");
+            violated_guarantee(&trace).map(|broken| format!("run {number}: {broken}\n  {link}"))
         })
         .collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -37,9 +37,9 @@ fn guarantees_hold(lesson: &dyn AnyLesson) {
 
 /// Returns the default story or random parameters, with half of the counts at their limits.
 fn extreme_counts(lesson: &dyn AnyLesson, number: u64) -> Link {
-    let (mut rng, params) = (chance(0x5a11, number), lesson.params());
+    let (mut rng, params) = (seeded_rng(0x5a11, number), lesson.params());
     let mut link = match number % 3 {
-        0 => drawn(lesson, Rules::PerhapsBroken, &mut rng),
+        0 => random_link(lesson, Rules::MaybeOff, &mut rng),
         _ => Link::of(lesson.about().name),
     };
     for param in params.iter() {
@@ -56,7 +56,7 @@ fn extreme_counts(lesson: &dyn AnyLesson, number: u64) -> Link {
 fn counts_are_grammatical(lesson: &dyn AnyLesson) {
     let mut wrong = BTreeMap::new();
     let mut check = |link: &Link, trace: &Trace| {
-        assert_eq!(sound(trace), Ok(()), "{link}");
+        assert_eq!(check_invariants(trace), Ok(()), "{link}");
         for text in texts(trace) {
             if let Some(words) = disagreement(&text) {
                 let kind = words.replace(|c: char| c.is_ascii_digit(), "");
@@ -65,7 +65,7 @@ fn counts_are_grammatical(lesson: &dyn AnyLesson) {
         }
     };
     for number in 0..runs() {
-        let nasty = schedule(lesson, Rules::PerhapsBroken, number, EVENTS / 2);
+        let nasty = schedule(lesson, Rules::MaybeOff, number, EVENTS / 2);
         for link in [nasty, extreme_counts(lesson, number)] {
             check(&link, &lesson.run_within(&link, EVENTS / 2));
         }

@@ -6,9 +6,10 @@
 //! link, and `cargo run -- '<link>'` reproduces it.
 
 use crate::support::{
-    Rules, broken_promise, chance, disturbed, drawn, moment, sound, stories, within,
+    Rules, check_invariants, event_limit, random_link, random_time, seeded_rng, stories,
+    violated_guarantee, with_random_acts,
 };
-use patternscope::export::document::lecture;
+use patternscope::export::json::transcript;
 use patternscope::lesson::{AnyLesson, Kind, Preset, Shows, Value, Values};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
@@ -28,48 +29,48 @@ const SHORT: u32 = 600;
 
 /// A random experiment: one run without interventions, and one with them.
 struct Experiment {
-    calm: Link,
+    base: Link,
     before: Trace,
-    stormy: Link,
+    faulty: Link,
     after: Trace,
     /// Event limit of both runs.
-    within: u32,
+    events_max: u32,
 }
 
 /// Draws random parameters, runs them without interventions, then runs them again with random
 /// interventions.
 fn experiment(lesson: &dyn AnyLesson, rules: Rules, number: u64) -> Experiment {
-    let (mut rng, within) = (chance(0xd2a3, number), within(number));
-    let calm = drawn(lesson, rules, &mut rng);
-    let before = lesson.run_within(&calm, within);
-    let stormy = disturbed(lesson, &calm, &before, ACTS, &mut rng);
-    let after = lesson.run_within(&stormy, within);
-    Experiment { calm, before, stormy, after, within }
+    let (mut rng, within) = (seeded_rng(0xd2a3, number), event_limit(number));
+    let base = random_link(lesson, rules, &mut rng);
+    let before = lesson.run_within(&base, within);
+    let faulty = with_random_acts(lesson, &base, &before, ACTS, &mut rng);
+    let after = lesson.run_within(&faulty, within);
+    Experiment { base, before, faulty, after, events_max: within }
 }
 
 impl Experiment {
     fn check(&self) {
-        check(&self.calm, &self.before, self.within);
-        check(&self.stormy, &self.after, self.within);
+        check(&self.base, &self.before, self.events_max);
+        check(&self.faulty, &self.after, self.events_max);
     }
 }
 
 /// Asserts that a run is sound and within its limits, and that its link causes no complaint.
 fn check(link: &Link, trace: &Trace, within: u32) {
     assert_eq!(trace.complaints, [], "{link}");
-    assert_eq!(sound(trace), Ok(()), "{link}");
+    assert_eq!(check_invariants(trace), Ok(()), "{link}");
     let full = trace.records.len() as u32 == within;
     assert_eq!(trace.end == End::Events, full, "{link}: {:?}", trace.end);
 }
 
 /// With all rules on, the guarantees hold under any faults.
-fn promises(shard: u64) {
+fn check_guarantees(shard: u64) {
     for lesson in catalog().iter() {
         for number in (0..DRAWS).filter(|number| number % 2 == shard) {
-            let made = experiment(lesson, Rules::Kept, number);
+            let made = experiment(lesson, Rules::AllOn, number);
             made.check();
-            for (link, trace) in [(&made.calm, &made.before), (&made.stormy, &made.after)] {
-                if let Some(broken) = broken_promise(trace) {
+            for (link, trace) in [(&made.base, &made.before), (&made.faulty, &made.after)] {
+                if let Some(broken) = violated_guarantee(trace) {
                     panic!("{link}\n{broken}");
                 }
             }
@@ -80,12 +81,12 @@ fn promises(shard: u64) {
 // Split into two shards, so that two cores share the work.
 #[test]
 fn promises_are_kept_even() {
-    promises(0);
+    check_guarantees(0);
 }
 
 #[test]
 fn promises_are_kept_odd() {
-    promises(1);
+    check_guarantees(1);
 }
 
 /// With rules off, guarantees may be violated, but runs must still be sound.
@@ -93,7 +94,7 @@ fn promises_are_kept_odd() {
 fn runs_with_mistakes_are_sound() {
     for lesson in catalog().iter() {
         for number in 1_000..1_000 + DRAWS / 3 {
-            experiment(lesson, Rules::PerhapsBroken, number).check();
+            experiment(lesson, Rules::MaybeOff, number).check();
         }
     }
 }
@@ -103,18 +104,18 @@ fn runs_with_mistakes_are_sound() {
 fn an_intervention_changes_nothing_before_it() {
     for lesson in catalog().iter() {
         for number in 2_000..2_000 + DRAWS / 2 {
-            let made = experiment(lesson, Rules::PerhapsBroken, number);
-            let (link, before) = (made.stormy, made.after);
-            let mut rng = chance(0x9e1f, number);
+            let made = experiment(lesson, Rules::MaybeOff, number);
+            let (link, before) = (made.faulty, made.after);
+            let mut rng = seeded_rng(0x9e1f, number);
             let commands = lesson.commands(&values(lesson, &link));
-            let time = moment(&before, &mut rng);
-            let act = format!("{time}{}", crate::support::act(&commands, &before, &mut rng));
+            let time = random_time(&before, &mut rng);
+            let act = format!("{time}{}", crate::support::random_act(&commands, &before, &mut rng));
             let mut touched = link.clone();
             touched.acts.push(act.clone());
-            let after = lesson.run_within(&touched, made.within);
+            let after = lesson.run_within(&touched, made.events_max);
             let (at, _) =
                 patternscope::link::intervention::split_time(&act).expect("it has a time");
-            same_until(&touched, at, &before, &after);
+            assert_same_until(&touched, at, &before, &after);
         }
     }
 }
@@ -123,7 +124,7 @@ fn values(lesson: &dyn AnyLesson, link: &Link) -> Values {
     lesson.params().resolve(&link.params).0
 }
 
-fn same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
+fn assert_same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
     let early = |trace: &Trace| trace.records.partition_point(|record| record.time < at);
     let (ours, theirs) = (early(before), early(after));
     // An intervention after the end of a run extends the run without changing its past.
@@ -131,11 +132,11 @@ fn same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
     assert!(ours == theirs || (over && ours < theirs), "{link}: {ours} ≠ {theirs} before {at}");
     for index in 0..ours {
         let (one, other) = (&before.records[index], &after.records[index]);
-        let place = format!("{link}\nevent {index}, before {at}");
-        assert_eq!(one.chain, other.chain, "{place}");
-        assert_eq!(one.text, other.text, "{place}");
-        assert_eq!(one.cause, other.cause, "{place}");
-        assert_eq!(one.chip, other.chip, "{place}");
+        let label = format!("{link}\nevent {index}, before {at}");
+        assert_eq!(one.chain, other.chain, "{label}");
+        assert_eq!(one.text, other.text, "{label}");
+        assert_eq!(one.cause, other.cause, "{label}");
+        assert_eq!(one.chip, other.chip, "{label}");
     }
 }
 
@@ -144,11 +145,11 @@ fn same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
 fn the_same_link_is_the_same_run() {
     for lesson in catalog().iter() {
         for number in 3_000..3_000 + DRAWS / 3 {
-            let made = experiment(lesson, Rules::PerhapsBroken, number);
-            let (link, once) = (made.stormy, made.after);
-            let again = lesson.run_within(&Link::parse(&link.to_string()), made.within);
+            let made = experiment(lesson, Rules::MaybeOff, number);
+            let (link, once) = (made.faulty, made.after);
+            let again = lesson.run_within(&Link::parse(&link.to_string()), made.events_max);
             assert_eq!(once.digest(), again.digest(), "{link}");
-            assert_eq!(lecture(&link, &once), lecture(&link, &again), "{link}");
+            assert_eq!(transcript(&link, &once), transcript(&link, &again), "{link}");
         }
         let digests = (0..20).map(|seed| {
             lesson.run(&crate::support::link(lesson, &format!("seed={seed}"))).digest()
@@ -165,7 +166,7 @@ fn what_does_not_apply_changes_nothing() {
     for lesson in catalog().iter() {
         let params = lesson.params();
         for number in 5_000..5_000 + DRAWS / 6 {
-            let mut rng = chance(0x1d1e, number);
+            let mut rng = seeded_rng(0x1d1e, number);
             let values = params.draw(&mut rng);
             let plain = Link { params: params.differing(&values), ..Link::of(lesson.about().name) };
             let mut typed = plain.clone();
@@ -189,15 +190,15 @@ fn what_does_not_apply_changes_nothing() {
 
 /// Links round-trip through `Display` and `parse`.
 #[test]
-fn links_come_back_as_they_were() {
+fn links_round_trip_through_text() {
     for lesson in catalog().iter() {
         let mut links = stories(lesson);
         links.extend((4_000..4_100).map(|number| {
-            let mut rng = chance(0xd2a3, number);
-            let base = drawn(lesson, Rules::PerhapsBroken, &mut rng);
+            let mut rng = seeded_rng(0xd2a3, number);
+            let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             // Interventions need a run from which to draw their nodes and messages.
             let begun = lesson.run_within(&base, 200);
-            let mut link = disturbed(lesson, &base, &begun, ACTS, &mut rng);
+            let mut link = with_random_acts(lesson, &base, &begun, ACTS, &mut rng);
             link.at = (number % 2 == 0).then(|| number.to_string());
             link.select = (number % 3 == 0).then(|| format!("event.{number}"));
             link.run = (number % 5 == 0).then(|| "3-aZ_-09".to_string());
@@ -241,7 +242,7 @@ fn presets_play_and_cover_every_claim() {
 
 /// The comparisons and measurements that a pattern suggests exist and parse without a complaint.
 #[test]
-fn what_is_worth_trying_can_be_tried() {
+fn suggested_comparisons_and_measurements_are_valid() {
     for lesson in catalog().iter() {
         let (study, name) = (lesson.study(), lesson.about().name);
         let params = lesson.params();
@@ -265,31 +266,31 @@ fn parameters_are_read_back_from_their_text() {
     for lesson in catalog().iter() {
         let params = lesson.params();
         for number in 0..200 {
-            let values = params.draw(&mut chance(0xface, number));
+            let values = params.draw(&mut seeded_rng(0xface, number));
             let (read, complaints) = params.resolve(&params.differing(&values));
             assert_eq!((read, complaints), (values.clone(), Vec::new()));
             for param in params.iter() {
                 let back = |value| param.parse(&param.text(value), &values);
                 let default = param.default_for(&values);
-                let place = format!("{}.{} beside {values:?}", lesson.about().name, param.name);
-                assert_eq!(back(default), Ok(default), "{place}");
+                let label = format!("{}.{} beside {values:?}", lesson.about().name, param.name);
+                assert_eq!(back(default), Ok(default), "{label}");
                 match param.kind {
                     Kind::Choice(words) => {
                         for (word, about) in words {
-                            assert!(param.parse(word, &values).is_ok(), "{place}: {word}");
-                            assert!(!about.is_empty(), "{place}: {word} means something");
+                            assert!(param.parse(word, &values).is_ok(), "{label}: {word}");
+                            assert!(!about.is_empty(), "{label}: {word} means something");
                         }
                     }
                     Kind::Several(words) => {
                         let all = Value::Several((1 << words.len()) - 1);
-                        assert_eq!(back(all), Ok(all), "{place}");
-                        assert!(param.parse("nothing~such", &values).is_err(), "{place}");
+                        assert_eq!(back(all), Ok(all), "{label}");
+                        assert!(param.parse("nothing~such", &values).is_err(), "{label}");
                     }
                     Kind::Number { .. } | Kind::Span => {
                         let (least, most) = param.range_for(&values);
-                        assert!(least <= most, "{place}: {least} > {most}");
+                        assert!(least <= most, "{label}: {least} > {most}");
                         for bound in [param.of(least), param.of(most)] {
-                            assert_eq!(back(bound), Ok(bound), "{place}");
+                            assert_eq!(back(bound), Ok(bound), "{label}");
                         }
                         for beyond in [least.checked_sub(1), most.checked_add(1)] {
                             let Some(beyond) = beyond.filter(|amount| *amount >= 0) else {
@@ -300,7 +301,7 @@ fn parameters_are_read_back_from_their_text() {
                             let read = back(param.of(beyond));
                             let is_right =
                                 if is_off { read == Ok(Value::Off) } else { read.is_err() };
-                            assert!(is_right, "{place}: {beyond} is read as {read:?}");
+                            assert!(is_right, "{label}: {beyond} is read as {read:?}");
                         }
                     }
                 }

@@ -48,9 +48,9 @@ fn the_right_answers_of_a_usual_run_are_shown_in_different_places() {
             let order = session.option_order(question);
             order.iter().position(|option| Some(*option) == question.answer.map(|it| it.0))
         };
-        let places: Vec<usize> = questions.filter_map(place).collect();
-        let first = places.iter().filter(|place| **place == 0).count();
-        let varies = places.iter().any(|place| *place != places[0]);
-        assert!(places.len() == 3 && first <= 1 && varies, "{link}: {places:?}");
+        let positions: Vec<usize> = questions.filter_map(place).collect();
+        let first = positions.iter().filter(|place| **place == 0).count();
+        let varies = positions.iter().any(|place| *place != positions[0]);
+        assert!(positions.len() == 3 && first <= 1 && varies, "{link}: {positions:?}");
     }
 }

@@ -6,11 +6,11 @@
 //! --json` reported them at commit 158ba08. These files never change, and `UPDATE=1` does not
 //! rewrite them. If a bug fix changes a run, add its link to [`CORRECTED`] and to the CHANGELOG.
 
-use patternscope::export::document::{kind_word, standing_word};
+use patternscope::export::json::{kind_word, standing_word};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
-use patternscope::run::digest::{Reproduced, compare, digest};
+use patternscope::run::digest::{DigestMatch, compare, digest};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
@@ -157,7 +157,7 @@ enum Violation {
     /// The run is listed as corrected and equals its pin.
     NoLongerDiffers,
     /// The page would report the corrected run as a different run. See `Lesson::is_corrected`.
-    NotReportedAsEarlier(Reproduced),
+    NotReportedAsEarlier(DigestMatch),
 }
 
 fn check(pin: &Pin, trace: &Trace, corrected: &[(&str, &str)]) -> Result<(), Violation> {
@@ -168,9 +168,9 @@ fn check(pin: &Pin, trace: &Trace, corrected: &[(&str, &str)]) -> Result<(), Vio
         (false, false) => Err(Violation::Changed(differences)),
         (true, true) => Err(Violation::NoLongerDiffers),
         (true, false) => match compare(&pin.digest, trace) {
-            Reproduced::Earlier(events) if events == pin.events => Ok(()),
+            DigestMatch::Earlier(events) if events == pin.events => Ok(()),
             // All pinned events are unchanged: the fix only changed a verdict or extended the run.
-            Reproduced::Yes => Ok(()),
+            DigestMatch::Yes => Ok(()),
             other => Err(Violation::NotReportedAsEarlier(other)),
         },
     }
@@ -189,10 +189,10 @@ fn a_released_link_opens_the_run_that_was_shared() {
         for (first, _) in first_release().filter(|(_, released)| *released == link) {
             let events = first.split('-').next().and_then(|events| events.parse().ok());
             match compare(first, &trace) {
-                Reproduced::Yes => same += 1,
+                DigestMatch::Yes => same += 1,
                 // The first release's digests included captions, and many captions have since been
                 // reworded.
-                Reproduced::Earlier(then)
+                DigestMatch::Earlier(then)
                     if Some(then) == events && (then <= pin.events || may_be_shorter) => {}
                 other => wrong.push(format!("{link}: its digest of e1bfe16 gives {other:?}")),
             }
@@ -221,7 +221,7 @@ fn a_run_that_only_goes_on_longer_is_a_change() {
     let (catalog, trace) = (catalog(), run(SAMPLE));
     let lesson = catalog.get("quorum").expect("a pattern of the catalog");
     let pin = Pin::of(SAMPLE, &lesson.run_within(&Link::parse(SAMPLE), trace.last() / 2));
-    assert_eq!(compare(&pin.digest, &trace), Reproduced::Yes);
+    assert_eq!(compare(&pin.digest, &trace), DigestMatch::Yes);
     assert!(matches!(check(&pin, &trace, &[]), Err(Violation::Changed(_))));
     assert_eq!(check(&pin, &trace, SAMPLE_LISTED), Ok(()));
 }

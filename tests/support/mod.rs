@@ -6,32 +6,32 @@
 //! of a link, as a user's input would.
 #![allow(dead_code, reason = "every test uses a part of it")]
 
-pub mod agreement;
+pub mod grammar;
 pub mod nemesis;
 
 use patternscope::lesson::{AnyLesson, ArgKind, CommandSpec, Group};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::run::limits::{ACTS_MAX, EVENTS_MAX};
-use patternscope::run::trace::{Ending, Standing};
+use patternscope::run::trace::{Ending, PropertyStatus};
 use patternscope::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 
 /// Returns the random stream for `(seed, number)`, so that every failure is reproducible.
-pub fn chance(what: u64, number: u64) -> Pcg32 {
-    Random::stream(what, Tag::Test, [number, 0, 0])
+pub fn seeded_rng(seed: u64, number: u64) -> Pcg32 {
+    Random::stream(seed, Tag::Test, [number, 0, 0])
 }
 
 /// Event limit of most random runs.
 const EVENTS: u32 = 2_000;
 /// One random run in every `FULL_RUN_EVERY` runs to completion.
-const WHOLE: u64 = 9;
+const FULL_RUN_EVERY: u64 = 9;
 
 /// Returns the event limit of random experiment `number`. Most runs end before either limit. A
 /// failure detector's runs never end on their own, and 20,000 events of 200 members in every
 /// experiment would dominate the test time.
-pub fn within(number: u64) -> u32 {
-    if number.is_multiple_of(WHOLE) { EVENTS_MAX } else { EVENTS }
+pub fn event_limit(number: u64) -> u32 {
+    if number.is_multiple_of(FULL_RUN_EVERY) { EVENTS_MAX } else { EVENTS }
 }
 
 /// Returns a random element of `all`.
@@ -54,16 +54,16 @@ pub fn stories(lesson: &dyn AnyLesson) -> Vec<Link> {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Rules {
     /// All rules are on, so the guarantees must hold.
-    Kept,
+    AllOn,
     /// Some rules may be off.
-    PerhapsBroken,
+    MaybeOff,
 }
 
 /// Returns a link with random parameters and no interventions.
-pub fn drawn(lesson: &dyn AnyLesson, rules: Rules, rng: &mut Pcg32) -> Link {
+pub fn random_link(lesson: &dyn AnyLesson, rules: Rules, rng: &mut Pcg32) -> Link {
     let params = lesson.params();
     let mut typed = params.differing(&params.draw(rng));
-    if rules == Rules::Kept {
+    if rules == Rules::AllOn {
         let mistake = |name: &str| params.get(name).is_some_and(|p| p.group == Group::Mistake);
         typed.retain(|(name, _)| !mistake(name));
     }
@@ -71,7 +71,7 @@ pub fn drawn(lesson: &dyn AnyLesson, rules: Rules, rng: &mut Pcg32) -> Link {
 }
 
 /// Returns `base` with up to `most` random interventions that are based on the events of `trace`.
-pub fn disturbed(
+pub fn with_random_acts(
     lesson: &dyn AnyLesson,
     base: &Link,
     trace: &Trace,
@@ -82,8 +82,8 @@ pub fn disturbed(
     let count = below(rng, most + 1);
     let mut link = base.clone();
     for _ in 0..count {
-        let time = moment(trace, rng);
-        link.acts.push(format!("{time}{}", act(&commands, trace, rng)));
+        let time = random_time(trace, rng);
+        link.acts.push(format!("{time}{}", random_act(&commands, trace, rng)));
     }
     if below(rng, 4) == 0 {
         link.skips.push("all".to_string());
@@ -92,7 +92,7 @@ pub fn disturbed(
 }
 
 /// Returns a time at or near an event of `trace`, followed by a dot.
-pub fn moment(trace: &Trace, rng: &mut Pcg32) -> String {
+pub fn random_time(trace: &Trace, rng: &mut Pcg32) -> String {
     let record = pick(rng, &trace.records);
     let near = [0, 0, 1, 500, 20_000];
     match record.time.0 + pick(rng, &near) {
@@ -108,13 +108,13 @@ const VERBS: [&str; 14] = [
 ];
 
 /// Returns a random intervention without its time: a common verb or a command of the pattern.
-pub fn act(commands: &[CommandSpec], trace: &Trace, rng: &mut Pcg32) -> String {
+pub fn random_act(commands: &[CommandSpec], trace: &Trace, rng: &mut Pcg32) -> String {
     let code = |rng: &mut Pcg32| pick(rng, &trace.cast).code.clone();
     // Under some parameters the pattern has no commands.
-    let asked = if commands.is_empty() { 0 } else { 5 };
-    let which = below(rng, VERBS.len() as u64 + asked) as usize;
+    let command_weight = if commands.is_empty() { 0 } else { 5 };
+    let which = below(rng, VERBS.len() as u64 + command_weight) as usize;
     let Some(verb) = VERBS.get(which) else {
-        return command(pick(rng, commands), trace, rng);
+        return random_command(pick(rng, commands), trace, rng);
     };
     match *verb {
         "crash" if below(rng, 2) == 0 => format!("crash.{}.{}", code(rng), below(rng, 6)),
@@ -138,15 +138,15 @@ pub fn act(commands: &[CommandSpec], trace: &Trace, rng: &mut Pcg32) -> String {
             let takes = pick(rng, &["0", "700us", "25ms", "500ms", "5s", "normal"]);
             format!("disk.{}.{takes}", code(rng))
         }
-        "drop" | "dup" | "hold" | "deliver" => format!("{verb}.{}", message(trace, rng)),
-        "delay" => format!("delay.{}.{}ms", message(trace, rng), below(rng, 300)),
+        "drop" | "dup" | "hold" | "deliver" => format!("{verb}.{}", random_message(trace, rng)),
+        "delay" => format!("delay.{}.{}ms", random_message(trace, rng), below(rng, 300)),
         _ => format!("{verb}.{}", code(rng)),
     }
 }
 
 /// Returns a message name such as `A-B.3`: usually a message of `trace`, sometimes one that may
 /// never be sent.
-fn message(trace: &Trace, rng: &mut Pcg32) -> String {
+fn random_message(trace: &Trace, rng: &mut Pcg32) -> String {
     let code = |id: patternscope::sim::NodeId| trace.cast[id.index()].code.as_str();
     if trace.letters.is_empty() || below(rng, 5) == 0 {
         let (a, b) = (pick(rng, &trace.cast), pick(rng, &trace.cast));
@@ -158,7 +158,7 @@ fn message(trace: &Trace, rng: &mut Pcg32) -> String {
 
 /// Returns a command with random arguments that `spec` allows, addressed to a node of the right
 /// kind.
-pub fn command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> String {
+pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> String {
     let of_kind = |kind: &str, rng: &mut Pcg32| {
         let all: Vec<_> = trace.cast.iter().filter(|actor| actor.kind == kind).collect();
         pick(rng, &all).code.clone()
@@ -186,8 +186,8 @@ pub fn command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> String {
                 text.push_str(pick::<&str>(rng, &names));
             }
             ArgKind::Number(least, most, _) => {
-                let room = (most - least).unsigned_abs().saturating_add(1);
-                text.push_str(&least.saturating_add_unsigned(below(rng, room)).to_string());
+                let range = (most - least).unsigned_abs().saturating_add(1);
+                text.push_str(&least.saturating_add_unsigned(below(rng, range)).to_string());
             }
             ArgKind::Node(kind) => text.push_str(&of_kind(kind, rng)),
         }
@@ -196,9 +196,9 @@ pub fn command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> String {
 }
 
 /// Describes the first guarantee that the run violated.
-pub fn broken_promise(trace: &Trace) -> Option<String> {
+pub fn violated_guarantee(trace: &Trace) -> Option<String> {
     trace.verdicts.iter().find_map(|verdict| match (&verdict.promised, &verdict.standing) {
-        (Ok(()), Standing::Broken(event, why)) => {
+        (Ok(()), PropertyStatus::Broken(event, why)) => {
             Some(format!("“{}” is broken at event {event}: {why}", verdict.name))
         }
         _ => None,
@@ -207,16 +207,16 @@ pub fn broken_promise(trace: &Trace) -> Option<String> {
 
 /// Checks the invariants of every run: limits, time order, causes before effects, and valid
 /// indexes.
-pub fn sound(trace: &Trace) -> Result<(), String> {
+pub fn check_invariants(trace: &Trace) -> Result<(), String> {
     let events = trace.records.len() as u32;
-    let check = |holds: bool, what: &str, at: usize| match holds {
+    let check = |holds: bool, invariant: &str, at: usize| match holds {
         true => Ok(()),
-        false => Err(format!("{what} (at {at})")),
+        false => Err(format!("{invariant} (at {at})")),
     };
     check((1..=EVENTS_MAX).contains(&events), "a run has between 1 and EVENTS_MAX events", 0)?;
     // The step that crosses the limit may still broadcast, with each message duplicated.
-    let letters = 4 * EVENTS_MAX as usize + 1_000;
-    check(trace.letters.len() <= letters, "messages are bounded", trace.letters.len())?;
+    let messages_max = 4 * EVENTS_MAX as usize + 1_000;
+    check(trace.letters.len() <= messages_max, "messages are bounded", trace.letters.len())?;
     check(trace.acts.len() <= ACTS_MAX + 1_000, "acts are bounded", trace.acts.len())?;
     for (at, record) in trace.records.iter().enumerate() {
         let earlier = |index: &Option<u32>| index.is_none_or(|index| (index as usize) < at);
@@ -226,18 +226,18 @@ pub fn sound(trace: &Trace) -> Result<(), String> {
         check(earlier(&record.before), "what was before at a node is earlier", at)?;
         check(!record.text.is_empty(), "every event has a sentence", at)?;
         for id in &record.sent {
-            let letter = trace.letters.get(*id as usize);
-            let mine = letter.is_some_and(|letter| letter.sent_by as usize == at);
-            check(mine, "what an event sent says so itself", at)?;
+            let sent = trace.letters.get(*id as usize);
+            let is_linked = sent.is_some_and(|sent| sent.sent_by as usize == at);
+            check(is_linked, "what an event sent says so itself", at)?;
         }
     }
-    for (at, letter) in trace.letters.iter().enumerate() {
-        match letter.ending {
+    for (at, sent) in trace.letters.iter().enumerate() {
+        match sent.ending {
             Ending::Arrived(event) => {
                 let record = trace.records.get(event as usize);
-                let mine = record.is_some_and(|record| record.message == Some(at as u32));
-                check(mine, "a message that arrived is named by that event", at)?;
-                check(letter.sent_by < event, "a message arrives after it was sent", at)?;
+                let is_linked = record.is_some_and(|record| record.message == Some(at as u32));
+                check(is_linked, "a message that arrived is named by that event", at)?;
+                check(sent.sent_by < event, "a message arrives after it was sent", at)?;
             }
             Ending::Lost(event, _) => check(event < events, "a lost message has its event", at)?,
             Ending::Open(_) => {}

@@ -5,7 +5,7 @@
 //! the link after each episode. It can therefore target the node that is busy at that moment
 //! (usually the leader, coordinator or lease holder) and messages that are actually sent.
 
-use super::{Rules, chance, command, drawn, pick, stories};
+use super::{Rules, pick, random_command, random_link, seeded_rng, stories};
 use patternscope::lesson::{AnyLesson, CommandSpec, Kind};
 use patternscope::link::Link;
 use patternscope::run::Trace;
@@ -19,25 +19,25 @@ const RECENT: usize = 8;
 
 /// Returns the link of nemesis run `number`. Faults target only the first `events` events.
 pub fn schedule(lesson: &dyn AnyLesson, rules: Rules, number: u64, events: u32) -> Link {
-    let mut rng = chance(0x4e3e, number);
+    let mut rng = seeded_rng(0x4e3e, number);
     let base = settings(lesson, rules, &mut rng);
     with_faults(lesson, &base, events, &mut rng)
 }
 
 /// Returns random parameters, or the default story or an experiment under a random seed. With
-/// [`Rules::PerhapsBroken`], two links in three have several rules off.
+/// [`Rules::MaybeOff`], two links in three have several rules off.
 pub fn settings(lesson: &dyn AnyLesson, rules: Rules, rng: &mut Pcg32) -> Link {
     let seed = below(rng, 1_000_000).to_string();
     let link = match below(rng, 3) {
-        0 => drawn(lesson, rules, rng),
+        0 => random_link(lesson, rules, rng),
         1 => Link::of(lesson.about().name),
         _ => pick(rng, &stories(lesson)).clone(),
     };
     let link = link.with_param("seed", Some(&seed));
     match rules {
-        Rules::Kept => link.with_param("off", None).with_param("mistake", None),
-        Rules::PerhapsBroken if below(rng, 3) == 0 => link,
-        Rules::PerhapsBroken => with_rules_off(lesson, link, rng),
+        Rules::AllOn => link.with_param("off", None).with_param("mistake", None),
+        Rules::MaybeOff if below(rng, 3) == 0 => link,
+        Rules::MaybeOff => with_rules_off(lesson, link, rng),
     }
 }
 
@@ -47,10 +47,10 @@ pub fn with_rules_off(lesson: &dyn AnyLesson, link: Link, rng: &mut Pcg32) -> Li
     let values = params.resolve(&link.params).0;
     let off = params.get("off").filter(|param| param.applies(&values));
     let Some(Kind::Several(rules)) = off.map(|param| param.kind) else { return link };
-    let mut words: Vec<&str> = (0..2 + below(rng, 3)).map(|_| pick(rng, rules).0).collect();
-    words.sort_unstable();
-    words.dedup();
-    link.with_param("off", Some(&words.join("~")))
+    let mut names: Vec<&str> = (0..2 + below(rng, 3)).map(|_| pick(rng, rules).0).collect();
+    names.sort_unstable();
+    names.dedup();
+    link.with_param("off", Some(&names.join("~")))
 }
 
 /// Adds continuous commands and two to four episodes of faults to `base`.
@@ -115,7 +115,7 @@ impl Nemesis<'_> {
             let gap = self.horizon * 3 / 2 / count;
             for slot in 0..count {
                 let time = slot * gap + below(self.rng, gap);
-                let act = command(spec, trace, self.rng);
+                let act = random_command(spec, trace, self.rng);
                 self.add(time, &act);
             }
         }

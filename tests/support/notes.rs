@@ -9,7 +9,7 @@
 use patternscope::lesson::choice;
 use patternscope::lesson::{
     About, Arg, ArgKind, ArgSpec, Beat, Card, Cell, CommandSpec, Cue, Durability, Group, Lesson,
-    Look, Metric, Moment, Param, Params, Preset, Row, Run, Tone, Value, Values,
+    MessageRole, Metric, Moment, Param, Params, Preset, Row, Run, Tone, Value, Values,
 };
 use patternscope::sim::{
     Context, Delay, Input, Intervention, Network, NodeId, Property, Protocol, Role, Span, Time,
@@ -185,8 +185,8 @@ impl Lesson for Notes {
         }
     }
 
-    fn look(_: &Note) -> Look {
-        Look::Request
+    fn look(_: &Note) -> MessageRole {
+        MessageRole::Request
     }
 
     fn bytes(Note(counts): &Note) -> u64 {

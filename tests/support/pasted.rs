@@ -28,7 +28,7 @@ pub const WITHIN: &[Form] = &[
     ("a curly quotation mark", |link| format!("{link}”")),
     ("zero-width spaces", |link| link.replace('&', "\u{200b}&")),
     ("no-break spaces", |link| link.replace(".crash", "\u{a0}.crash")),
-    ("spaces round =", |link| parts(link, |query| query.replace('=', " = "))),
+    ("spaces round =", |link| map_query(link, |query| query.replace('=', " = "))),
     ("a space in a time", |link| link.replace("ms.crash", " ms.crash")),
     ("+ for a space", |link| link.replace("crash.D", "crash.Clinic+D")),
     ("names of nodes", |link| link.replace("crash.D", "crash.Clinic D")),
@@ -39,8 +39,8 @@ pub const WITHIN: &[Form] = &[
     ("# twice", |link| link.replace("#/", "#/#/")),
     ("? encoded", |link| link.replace('?', "%3F")),
     ("a wide ?", |link| link.replace('?', "？")),
-    ("all of it encoded", |link| parts(link, |query| encoded(query, "?&=~%"))),
-    ("quoted-printable, its breaks lost", |link| broken(&link.replace('=', "=3D"), 75, "=")),
+    ("all of it encoded", |link| map_query(link, |query| encoded(query, "?&=~%"))),
+    ("quoted-printable, its breaks lost", |link| wrapped(&link.replace('=', "=3D"), 75, "=")),
     ("escaped for Markdown", |link| link.replace('_', "\\_").replace('&', "\\&")),
     ("the end cut off", |link| link[..link.len() - 5].to_string()),
 ];
@@ -58,10 +58,10 @@ pub const AROUND: &[Form] = &[
     ("in HTML", |link| format!("<a href=\"{0}\">{0}</a>", link.replace('&', "&amp;"))),
     ("in a chat", |link| format!("<{link}|the run>")),
     ("in a sentence", |link| format!("Look at {link} and tell me.")),
-    ("broken at 76", |link| broken(link, 76, "\n")),
-    ("broken at 76, in an answer", |link| format!("> {}", broken(link, 76, "\r\n> "))),
-    ("soft breaks", |link| broken(link, 75, "=\r\n")),
-    ("quoted-printable", |link| broken(&link.replace('=', "=3D"), 75, "=\r\n")),
+    ("broken at 76", |link| wrapped(link, 76, "\n")),
+    ("broken at 76, in an answer", |link| format!("> {}", wrapped(link, 76, "\r\n> "))),
+    ("soft breaks", |link| wrapped(link, 75, "=\r\n")),
+    ("quoted-printable", |link| wrapped(&link.replace('=', "=3D"), 75, "=\r\n")),
     ("# lost", |link| link.replace("#/", "")),
     ("# encoded", |link| link.replace('#', "%23")),
     ("all of it encoded, in a filter's address", |link| {
@@ -71,13 +71,13 @@ pub const AROUND: &[Form] = &[
 ];
 
 /// Returns `link` with `change` applied to its query string.
-fn parts(link: &str, change: fn(&str) -> String) -> String {
+fn map_query(link: &str, change: fn(&str) -> String) -> String {
     let (head, query) = link.split_once('?').unwrap_or((link, ""));
     format!("{head}?{}", change(query))
 }
 
-fn encoded(text: &str, signs: &str) -> String {
-    let one = |c: char| match signs.contains(c) {
+fn encoded(text: &str, symbols: &str) -> String {
+    let one = |c: char| match symbols.contains(c) {
         true => format!("%{:02X}", u32::from(c)),
         false => c.to_string(),
     };
@@ -85,7 +85,7 @@ fn encoded(text: &str, signs: &str) -> String {
 }
 
 /// Wraps `text` at `columns` characters.
-fn broken(text: &str, columns: usize, by: &str) -> String {
+fn wrapped(text: &str, columns: usize, by: &str) -> String {
     let chars: Vec<char> = text.chars().collect();
     let lines: Vec<String> = chars.chunks(columns).map(|line| line.iter().collect()).collect();
     lines.join(by)

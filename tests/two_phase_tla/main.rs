@@ -36,7 +36,7 @@ use patternscope::patterns::two_phase_commit::{TwoPhaseCommit, Variant};
 use patternscope::sim::random::Tag;
 use patternscope::sim::time::LocalTime;
 use patternscope::sim::{Context, Effect, Input, NodeId, Protocol, Random};
-use spec::{Rm, Said, State, Tm, depth, reach};
+use spec::{Msg, Rm, State, Tm, depth, reachable};
 use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 
 const T1: Tx = Tx(1);
@@ -46,10 +46,10 @@ const T1: Tx = Tx(1);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Engine {
     nodes: Vec<Node>,
-    asked: BTreeMap<NodeId, Message>,
+    prepares: BTreeMap<NodeId, Message>,
     yes: BTreeMap<NodeId, Message>,
     decided: BTreeSet<Message>,
-    heard: BTreeSet<u16>,
+    votes_received: BTreeSet<u16>,
     commit_record: Option<u64>,
 }
 
@@ -86,7 +86,7 @@ impl Model {
     }
 
     /// Runs one handler, and completes its fsyncs immediately.
-    fn act(
+    fn step_and_fsync(
         &self,
         engine: &mut Engine,
         id: NodeId,
@@ -108,10 +108,10 @@ impl Model {
         let n = self.protocol.participants;
         let mut engine = Engine {
             nodes: (0..=n).map(|id| self.protocol.boot(NodeId(id), None)).collect(),
-            asked: BTreeMap::new(),
+            prepares: BTreeMap::new(),
             yes: BTreeMap::new(),
             decided: BTreeSet::new(),
-            heard: BTreeSet::new(),
+            votes_received: BTreeSet::new(),
             commit_record: None,
         };
         let (from, amount) = (NodeId(1), 100);
@@ -120,33 +120,39 @@ impl Model {
             1 => Command::Audit,
             _ => Command::Share { from, amount },
         };
-        engine.asked =
-            self.act(&mut engine, COORDINATOR, Input::Command(command)).into_iter().collect();
-        assert_eq!(engine.asked.len(), usize::from(n));
+        engine.prepares = self
+            .step_and_fsync(&mut engine, COORDINATOR, Input::Command(command))
+            .into_iter()
+            .collect();
+        assert_eq!(engine.prepares.len(), usize::from(n));
         engine
     }
 
     fn phase(engine: &Engine) -> Option<Phase> {
-        let desk = engine.nodes[0].desk().expect("the coordinator");
-        desk.deals.get(&T1).map(|deal| deal.phase)
+        let coordinator = engine.nodes[0].desk().expect("the coordinator");
+        coordinator.deals.get(&T1).map(|transaction| transaction.phase)
     }
 
     /// The refinement mapping from the engine's state to that of TwoPhase.
-    fn seen(engine: &Engine) -> State {
-        let desk = engine.nodes[0].desk().expect("the coordinator");
+    fn refinement_map(engine: &Engine) -> State {
+        let coordinator = engine.nodes[0].desk().expect("the coordinator");
         let of = |decision| match decision {
             Decision::Commit => Tm::Committed,
             Decision::Abort => Tm::Aborted,
         };
         let tm = match Self::phase(engine) {
             Some(Phase::Voting | Phase::Deciding(_)) => {
-                let yes: BTreeSet<u16> = desk.deals[&T1].yes.keys().map(|who| who.0).collect();
-                assert_eq!(yes, engine.heard, "while it is open, the coordinator remembers");
+                let yes: BTreeSet<u16> =
+                    coordinator.deals[&T1].yes.keys().map(|who| who.0).collect();
+                assert_eq!(
+                    yes, engine.votes_received,
+                    "while it is open, the coordinator remembers"
+                );
                 Tm::Init
             }
             Some(Phase::Telling(decision)) => of(decision),
             Some(other) => unreachable!("{other:?} is no phase of two-phase commit"),
-            None => of(desk.decision(T1).unwrap_or(Decision::Abort)),
+            None => of(coordinator.decision(T1).unwrap_or(Decision::Abort)),
         };
         let rm = engine.nodes[1..].iter().map(|node| {
             let bank = node.bank().expect("a participant");
@@ -157,17 +163,17 @@ impl Model {
                 None => Rm::Working,
             }
         });
-        let votes = engine.yes.keys().map(|who| Said::Prepared(who.0));
-        let told = engine.decided.iter().map(|message| match message {
-            Message::Commit { .. } => Said::Commit,
-            _ => Said::Abort,
+        let votes = engine.yes.keys().map(|who| Msg::Prepared(who.0));
+        let decisions = engine.decided.iter().map(|message| match message {
+            Message::Commit { .. } => Msg::Commit,
+            _ => Msg::Abort,
         });
-        let msgs = votes.chain(told).collect();
-        State { rm: rm.collect(), tm, prepared: engine.heard.clone(), msgs }
+        let msgs = votes.chain(decisions).collect();
+        State { rm: rm.collect(), tm, prepared: engine.votes_received.clone(), msgs }
     }
 
     /// Records the sent messages that TwoPhase models. The specification has no NO or ACK message.
-    fn post(engine: &mut Engine, from: NodeId, sent: Vec<(NodeId, Message)>) {
+    fn record_sent(engine: &mut Engine, from: NodeId, sent: Vec<(NodeId, Message)>) {
         for (_, message) in sent {
             match message {
                 Message::Yes { .. } => {
@@ -186,12 +192,12 @@ impl Model {
         let mut all = Vec::new();
         let mut step = |id: NodeId, input: Input<TwoPhaseCommit>| {
             let mut after = engine.clone();
-            let sent = self.act(&mut after, id, input);
-            Self::post(&mut after, id, sent);
+            let sent = self.step_and_fsync(&mut after, id, input);
+            Self::record_sent(&mut after, id, sent);
             all.push(after);
         };
         let heard = |from, message: &Message| Input::Message { from, message: message.clone() };
-        for (rm, prepare) in &engine.asked {
+        for (rm, prepare) in &engine.prepares {
             let bank = engine.nodes[rm.index()].bank().expect("a participant");
             if !bank.done.contains_key(&T1) && !bank.held.contains_key(&T1) {
                 step(*rm, heard(COORDINATOR, prepare));
@@ -227,7 +233,7 @@ impl Model {
         let (sent, forced) = self.step(&mut after.nodes[0], COORDINATOR, input);
         assert_eq!(sent, [], "nobody is told before COMMIT is durable");
         after.commit_record = forced.first().copied();
-        after.heard.insert(rm.0);
+        after.votes_received.insert(rm.0);
         after
     }
 
@@ -237,11 +243,15 @@ impl Model {
         let mut after = engine.clone();
         after.nodes[0] = self.protocol.boot(COORDINATOR, Some(&engine.nodes[0]));
         after.commit_record = None;
-        let mut sent = self.act(&mut after, COORDINATOR, Input::Boot);
+        let mut sent = self.step_and_fsync(&mut after, COORDINATOR, Input::Boot);
         let message = Message::Ask { tx: T1 };
-        sent.extend(self.act(&mut after, COORDINATOR, Input::Message { from: NodeId(1), message }));
+        sent.extend(self.step_and_fsync(
+            &mut after,
+            COORDINATOR,
+            Input::Message { from: NodeId(1), message },
+        ));
         assert!(sent.contains(&(NodeId(1), Message::Abort { tx: T1 })));
-        Self::post(&mut after, COORDINATOR, sent);
+        Self::record_sent(&mut after, COORDINATOR, sent);
         after
     }
 
@@ -249,18 +259,18 @@ impl Model {
     /// between mapped states.
     fn explore(&self) -> (BTreeMap<State, u32>, BTreeSet<(State, State)>) {
         let start = self.start();
-        let mut levels = BTreeMap::from([(Self::seen(&start), 1)]);
+        let mut levels = BTreeMap::from([(Self::refinement_map(&start), 1)]);
         let mut steps = BTreeSet::new();
-        let mut met = HashMap::from([(start.clone(), 1)]);
+        let mut visited = HashMap::from([(start.clone(), 1)]);
         let mut open = VecDeque::from([start]);
         while let Some(engine) = open.pop_front() {
-            let (level, before) = (met[&engine], Self::seen(&engine));
+            let (level, before) = (visited[&engine], Self::refinement_map(&engine));
             for after in self.next(&engine) {
-                let seen = Self::seen(&after);
-                steps.insert((before.clone(), seen.clone()));
-                if !met.contains_key(&after) {
-                    levels.entry(seen).or_insert(level + 1);
-                    met.insert(after.clone(), level + 1);
+                let mapped = Self::refinement_map(&after);
+                steps.insert((before.clone(), mapped.clone()));
+                if !visited.contains_key(&after) {
+                    levels.entry(mapped).or_insert(level + 1);
+                    visited.insert(after.clone(), level + 1);
                     open.push_back(after);
                 }
             }
@@ -278,11 +288,11 @@ const COMMIT: [(u16, usize, u32); 4] = [(1, 4, 3), (2, 12, 5), (3, 34, 7), (4, 9
 #[test]
 fn the_specification_has_as_many_states_as_tlc_finds() {
     for (n, states, levels) in TWO_PHASE {
-        let all = reach(spec::init(n), spec::next);
+        let all = reachable(spec::init(n), spec::next);
         assert_eq!((all.len(), depth(&all)), (states, levels), "{n} resource managers");
     }
     for (n, states, levels) in COMMIT {
-        let all = reach(spec::init(n).rm, |rm| spec::commit_next(rm));
+        let all = reachable(spec::init(n).rm, |rm| spec::commit_next(rm));
         assert_eq!((all.len(), depth(&all)), (states, levels), "{n} resource managers");
     }
 }
@@ -293,7 +303,7 @@ fn the_handlers_reach_exactly_the_states_of_two_phase() {
         for (n, states, levels) in TWO_PHASE {
             let (found, steps) = Model::new(variant, n).explore();
             assert_eq!((found.len(), depth(&found)), (states, levels), "{variant:?}, {n}");
-            assert_eq!(found, reach(spec::init(n), spec::next), "{variant:?}, {n}");
+            assert_eq!(found, reachable(spec::init(n), spec::next), "{variant:?}, {n}");
             for (before, after) in steps {
                 let allowed = before == after || spec::next(&before).contains(&after);
                 assert!(allowed, "{variant:?}: {before:?} to {after:?} is no action");
@@ -308,15 +318,15 @@ fn the_handlers_do_transaction_commit() {
     for variant in VARIANTS {
         for (n, states, levels) in COMMIT {
             let (_, steps) = Model::new(variant, n).explore();
-            let mut ways: BTreeMap<Vec<Rm>, BTreeSet<Vec<Rm>>> = BTreeMap::new();
+            let mut successors: BTreeMap<Vec<Rm>, BTreeSet<Vec<Rm>>> = BTreeMap::new();
             for (before, after) in steps {
                 let allowed =
                     before.rm == after.rm || spec::commit_next(&before.rm).contains(&after.rm);
                 assert!(allowed, "{variant:?}: {:?} to {:?}", before.rm, after.rm);
-                ways.entry(before.rm).or_default().insert(after.rm);
+                successors.entry(before.rm).or_default().insert(after.rm);
             }
-            let next = |rm: &Vec<Rm>| ways.get(rm).into_iter().flatten().cloned().collect();
-            let all = reach(spec::init(n).rm, next);
+            let next = |rm: &Vec<Rm>| successors.get(rm).into_iter().flatten().cloned().collect();
+            let all = reachable(spec::init(n).rm, next);
             assert_eq!((all.len(), depth(&all)), (states, levels), "{variant:?}, {n}");
         }
     }

@@ -24,7 +24,7 @@ pub enum Tm {
 
 /// An element of `msgs`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Said {
+pub enum Msg {
     Prepared(u16),
     Commit,
     Abort,
@@ -36,11 +36,11 @@ pub struct State {
     pub rm: Vec<Rm>,
     pub tm: Tm,
     pub prepared: BTreeSet<u16>,
-    pub msgs: BTreeSet<Said>,
+    pub msgs: BTreeSet<Msg>,
 }
 
 /// Returns every reachable state with its breadth-first depth, counted from 1 as in TLC.
-pub fn reach<S: Clone + Ord>(start: S, next: impl Fn(&S) -> Vec<S>) -> BTreeMap<S, u32> {
+pub fn reachable<S: Clone + Ord>(start: S, next: impl Fn(&S) -> Vec<S>) -> BTreeMap<S, u32> {
     let mut levels = BTreeMap::from([(start.clone(), 1)]);
     let mut open = VecDeque::from([start]);
     while let Some(state) = open.pop_front() {
@@ -83,17 +83,17 @@ pub fn next(state: &State) -> Vec<State> {
         if state.prepared.len() == n {
             step(&|s| {
                 s.tm = Tm::Committed;
-                s.msgs.insert(Said::Commit);
+                s.msgs.insert(Msg::Commit);
             });
         }
         step(&|s| {
             s.tm = Tm::Aborted;
-            s.msgs.insert(Said::Abort);
+            s.msgs.insert(Msg::Abort);
         });
     }
     for at in 0..n {
         let name = at as u16 + 1;
-        if state.tm == Tm::Init && state.msgs.contains(&Said::Prepared(name)) {
+        if state.tm == Tm::Init && state.msgs.contains(&Msg::Prepared(name)) {
             step(&|s| {
                 s.prepared.insert(name);
             });
@@ -101,14 +101,14 @@ pub fn next(state: &State) -> Vec<State> {
         if state.rm[at] == Rm::Working {
             step(&|s| {
                 s.rm[at] = Rm::Prepared;
-                s.msgs.insert(Said::Prepared(name));
+                s.msgs.insert(Msg::Prepared(name));
             });
             step(&|s| s.rm[at] = Rm::Aborted);
         }
-        if state.msgs.contains(&Said::Commit) {
+        if state.msgs.contains(&Msg::Commit) {
             step(&|s| s.rm[at] = Rm::Committed);
         }
-        if state.msgs.contains(&Said::Abort) {
+        if state.msgs.contains(&Msg::Abort) {
             step(&|s| s.rm[at] = Rm::Aborted);
         }
     }

@@ -34,8 +34,8 @@ pub fn bench(toolbox: &mut Toolbox) -> Result {
 
 /// Runs `cargo build` with `args`, and returns the paths of the executables in `names`. The paths
 /// are read from cargo's output, because a bench's file name is not predictable.
-fn build<const N: usize>(toolbox: &Toolbox, what: &str, names: [&str; N]) -> Result<[PathBuf; N]> {
-    let line = format!("build {what} --message-format json-render-diagnostics");
+fn build<const N: usize>(toolbox: &Toolbox, args: &str, names: [&str; N]) -> Result<[PathBuf; N]> {
+    let line = format!("build {args} --message-format json-render-diagnostics");
     let messages = shell::run_for_output(&mut toolbox.shell.cargo(&line))?;
     let programs = names.map(|name| messages.lines().find_map(|line| executable(name, line)));
     let found: Vec<PathBuf> = programs.into_iter().flatten().collect();
@@ -53,8 +53,8 @@ fn executable(name: &str, message: &str) -> Option<PathBuf> {
 fn engine_page(toolbox: &Toolbox, wasm: &Path) -> Result<PathBuf> {
     let folder = toolbox.shell.root().join("target/bench");
     let module = folder.join("engine_bg.wasm");
-    let words = ["--target", "web", "--no-typescript", "--out-name", "engine", "--out-dir"];
-    let mut command = toolbox.shell.command("wasm-bindgen", words);
+    let args = ["--target", "web", "--no-typescript", "--out-name", "engine", "--out-dir"];
+    let mut command = toolbox.shell.command("wasm-bindgen", args);
     shell::run(command.arg(&folder).arg(wasm))?;
     if toolbox.has_wasm_opt {
         let mut command = toolbox.shell.command("wasm-opt", WASM_OPT);

@@ -54,7 +54,7 @@ pub static FIREFOX: Browser = Browser {
 
 /// Finds or installs the browser, and sets the variables in `shell` that point to its executables.
 /// Returns whether it had to be installed.
-pub fn provide(shell: &mut Shell, browser: &Browser) -> Result<bool> {
+pub fn find_or_install(shell: &mut Shell, browser: &Browser) -> Result<bool> {
     let missing = find(shell, browser)?.is_none();
     if missing {
         install(shell, browser)?;

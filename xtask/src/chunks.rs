@@ -47,8 +47,8 @@ pub fn split_engine(folder: &Path) -> Result {
     let main = parts.join("main.wasm");
     // The split modules import the function table. The linker exports it, and `--keep-lld-exports`
     // stops wasm-bindgen from removing that export.
-    let words = "--keep-lld-exports --target web --no-typescript --out-name page --out-dir";
-    let mut bindgen = shell.command("wasm-bindgen", words.split(' '));
+    let args = "--keep-lld-exports --target web --no-typescript --out-name page --out-dir";
+    let mut bindgen = shell.command("wasm-bindgen", args.split(' '));
     shell::run(bindgen.arg(&parts).arg(&main))?;
     renumber_imports(&parts)?;
     let replace_file = |from: &Path, to: String| {
@@ -120,9 +120,9 @@ fn published_name(engine: &str, module: &Path) -> String {
 
 /// Returns cargo's target directory.
 pub fn target_folder(shell: &Shell) -> Result<PathBuf> {
-    let words = ["metadata", "--format-version=1", "--no-deps", "--offline"];
-    let answer = shell.try_output("cargo", &words).unwrap_or_default();
-    let metadata: Value = serde_json::from_str(&answer).unwrap_or_default();
+    let args = ["metadata", "--format-version=1", "--no-deps", "--offline"];
+    let output = shell.try_output("cargo", &args).unwrap_or_default();
+    let metadata: Value = serde_json::from_str(&output).unwrap_or_default();
     let folder = metadata["target_directory"].as_str().map(PathBuf::from);
     folder.ok_or_else(|| "`cargo metadata` did not report a target directory.".to_owned())
 }

@@ -34,7 +34,7 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     check_port_free(options.port)?;
     let program = "wasm32-unknown-unknown/serve/page.wasm";
     let is_first = !chunks::target_folder(&toolbox.shell)?.join(program).is_file();
-    let tools = toolbox.seconds_to_serve()?;
+    let tools = toolbox.serve_tools_build_seconds()?;
     let page = if is_first { FIRST_BUILD_SECONDS } else { 0 };
     if tools + page > 0 {
         let time = program::estimate(tools + page);
@@ -63,7 +63,7 @@ pub fn serve(toolbox: &mut Toolbox, options: &ServeOptions) -> Result {
     // build.
     let mut line = format!("serve --dist target/site --port {}", options.port);
     let version = program::version_of(&toolbox.shell, "trunk").unwrap_or_default();
-    for folder in ignored(&version) {
+    for folder in ignore_patterns(&version) {
         line.push_str(" --ignore ");
         line.push_str(&folder);
     }
@@ -121,8 +121,8 @@ fn check_port_free(port: u16) -> Result {
 
 /// Returns [`UNWATCHED`] in the form that this trunk version expects: paths up to 0.21, globs from
 /// 0.22 on.
-fn ignored(trunk: &str) -> [String; 3] {
-    let end = if program::numbers(trunk) < vec![0, 22] { "" } else { "/**" };
+fn ignore_patterns(trunk: &str) -> [String; 3] {
+    let end = if program::version_numbers(trunk) < vec![0, 22] { "" } else { "/**" };
     UNWATCHED.map(|folder| format!("{folder}{end}"))
 }
 
@@ -132,8 +132,8 @@ pub fn build(toolbox: &mut Toolbox) -> Result {
     shell::run(trunk(toolbox, &line).env(seal::SPLIT, "true"))
 }
 
-fn trunk(toolbox: &Toolbox, words: &str) -> Command {
-    let mut command = toolbox.shell.command("trunk", words.split(' '));
+fn trunk(toolbox: &Toolbox, args: &str) -> Command {
+    let mut command = toolbox.shell.command("trunk", args.split(' '));
     // By convention any value of NO_COLOR counts, but trunk accepts only `true` and `false`.
     if std::env::var_os("NO_COLOR").is_some() {
         command.env("NO_COLOR", "true");
@@ -159,7 +159,7 @@ pub fn e2e_program(toolbox: &Toolbox, name: &str, args: &[&Path]) -> Result {
 
 #[cfg(test)]
 mod tests {
-    use super::{check_port_free, ignored};
+    use super::{check_port_free, ignore_patterns};
     use std::net::{Ipv4Addr, TcpListener};
 
     #[test]
@@ -172,7 +172,7 @@ mod tests {
 
     #[test]
     fn ignored_folders_use_the_syntax_of_the_trunk_version() {
-        assert_eq!(ignored("0.21.14"), ["benches", "tests", "xtask"]);
-        assert_eq!(ignored("0.22.1"), ["benches/**", "tests/**", "xtask/**"]);
+        assert_eq!(ignore_patterns("0.21.14"), ["benches", "tests", "xtask"]);
+        assert_eq!(ignore_patterns("0.22.1"), ["benches/**", "tests/**", "xtask/**"]);
     }
 }

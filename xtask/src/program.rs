@@ -22,7 +22,7 @@ pub struct Program {
     /// The version to install if no acceptable version is found.
     pub version: String,
     /// The exclusive upper bound of the accepted versions. If `None`, only `version` is accepted.
-    pub below: Option<&'static str>,
+    pub version_below: Option<&'static str>,
     pub names: &'static [&'static str],
     /// Whether to pass `--no-default-features`. It is set for tools whose default features only add
     /// TLS. They need TLS only for downloads that this project never makes.
@@ -41,7 +41,7 @@ impl Program {
         if self.is_on_path(shell) {
             return true;
         }
-        shell.prefer_folder(self.folder(cache).join("bin"));
+        shell.prepend_to_path(self.folder(cache).join("bin"));
         self.is_on_path(shell)
     }
 
@@ -57,9 +57,10 @@ impl Program {
     }
 
     fn accepts(&self, version: &str) -> bool {
-        match self.below {
+        match self.version_below {
             None => version == self.version,
-            Some(below) => (numbers(&self.version)..numbers(below)).contains(&numbers(version)),
+            Some(below) => (version_numbers(&self.version)..version_numbers(below))
+                .contains(&version_numbers(version)),
         }
     }
 
@@ -103,7 +104,7 @@ pub fn version_of(shell: &Shell, program: &str) -> Option<String> {
 }
 
 /// Returns the leading numeric components of a version, for comparison: 0.22.1-beta.2 gives 0.22.
-pub fn numbers(version: &str) -> Vec<u32> {
+pub fn version_numbers(version: &str) -> Vec<u32> {
     version.split('.').map_while(|number| number.parse().ok()).collect()
 }
 
@@ -116,7 +117,7 @@ mod tests {
         Program {
             package: "",
             version,
-            below,
+            version_below: below,
             names: &[],
             no_default_features: false,
             optimized_crates: &[],

@@ -95,7 +95,7 @@ fn compress(folder: &Path) -> Result {
 /// such a page, because they would delay every rebuild.
 fn is_served(folder: &Path) -> Result<bool> {
     let html = read_text(&folder.join("index.html"))?;
-    Ok(inline_scripts(&html).any(|script| script.reloads()))
+    Ok(inline_scripts(&html).any(|script| script.is_auto_reload()))
 }
 
 /// Returns whether a file is a link preview image, which only other sites load.
@@ -148,7 +148,7 @@ fn trunk_env(variable: &str) -> Result<PathBuf> {
 fn seal_folder(folder: &Path, sources: &Path) -> Result {
     let page = folder.join("index.html");
     let html = read_text(&page)?;
-    if let Some(script) = inline_scripts(&html).find(InlineScript::reloads) {
+    if let Some(script) = inline_scripts(&html).find(InlineScript::is_auto_reload) {
         let files = list_files(folder)?;
         let version = version(&files, "");
         return write(&page, &served_page(&html, script.at, &version, &files)?);
@@ -222,11 +222,11 @@ fn sealed_page(html: &str, version: &str, files: &[File]) -> Result<String> {
 /// That script is inline, so the Content Security Policy would block it. To allow it, this function
 /// adds `nonce` to both the script and the policy. A hash of the script would not work, because
 /// trunk inserts an address into it on every request.
-fn served_page(html: &str, reloads: usize, name: &str, files: &[File]) -> Result<String> {
-    reject_inline_script(inline_scripts(html).find(|script| script.at != reloads))?;
-    let (before, script) = html.split_at(reloads + SCRIPT.len());
-    let html = format!("{before} nonce=\"{name}\"{script}");
-    let policy = replace_one(POLICY, "script-src ", &format!("script-src 'nonce-{name}' "))?;
+fn served_page(html: &str, reload_script_at: usize, nonce: &str, files: &[File]) -> Result<String> {
+    reject_inline_script(inline_scripts(html).find(|script| script.at != reload_script_at))?;
+    let (before, script) = html.split_at(reload_script_at + SCRIPT.len());
+    let html = format!("{before} nonce=\"{nonce}\"{script}");
+    let policy = replace_one(POLICY, "script-src ", &format!("script-src 'nonce-{nonce}' "))?;
     page_with(&html, &policy, "", files)
 }
 
@@ -248,7 +248,8 @@ fn page_with(html: &str, policy: &str, metas: &str, files: &[File]) -> Result<St
     );
     // Insert the long list of chunks further down, before the title. At the top, it could push the
     // charset declaration out of the first 1,024 bytes, where it must be.
-    let parts = format!("<meta name=\"chunks\" content='{}'>\n    <title>", parts(engine, files));
+    let parts =
+        format!("<meta name=\"chunks\" content='{}'>\n    <title>", chunk_list(engine, files));
     // Split at the first `<title>` only, because the SVG drawings on the home page have titles,
     // too.
     let (head, body) = html.split_once("<title>").ok_or("The built index.html has no title.")?;
@@ -273,7 +274,7 @@ fn defer_preloads(html: &str) -> String {
 }
 
 /// Returns the name, URL and size of each lazily loaded module, for static/boot.js.
-fn parts(engine: &File, files: &[File]) -> Value {
+fn chunk_list(engine: &File, files: &[File]) -> Value {
     let start = engine.name.trim_end_matches(chunks::ENGINE);
     let part = |file: &File| {
         let name = file.name.strip_prefix(start)?.strip_prefix('-')?.strip_suffix(".wasm")?;
@@ -292,7 +293,7 @@ struct InlineScript<'a> {
 }
 
 impl InlineScript<'_> {
-    fn reloads(&self) -> bool {
+    fn is_auto_reload(&self) -> bool {
         self.text.contains(RELOAD_PATH)
     }
 }

@@ -33,7 +33,7 @@ impl Shell {
         &self.root
     }
 
-    pub fn prefer_folder(&mut self, folder: PathBuf) {
+    pub fn prepend_to_path(&mut self, folder: PathBuf) {
         self.path.insert(0, folder);
     }
 
@@ -73,8 +73,8 @@ impl Shell {
 
     /// Returns a `cargo` command. `args` is split at whitespace, which none of our arguments
     /// contains.
-    pub fn cargo(&self, words: &str) -> Command {
-        self.command("cargo", words.split_whitespace())
+    pub fn cargo(&self, args: &str) -> Command {
+        self.command("cargo", args.split_whitespace())
     }
 
     /// Runs a program silently, and returns its standard output if it succeeds.

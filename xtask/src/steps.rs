@@ -18,7 +18,7 @@ pub struct Step {
 
 /// The steps during which the page may compile in the background. That compilation takes minutes
 /// but occupies only one core, and these steps often leave a core idle.
-const BESIDE_PAGE: [&str; 3] = ["clippy", "doc", "native"];
+const CONCURRENT_WITH_PAGE: [&str; 3] = ["clippy", "doc", "native"];
 const PAGE: &str = "page";
 
 /// The steps, cheapest first, so that most errors show up within seconds.
@@ -97,8 +97,8 @@ static STEPS: [Step; 10] = [
     },
 ];
 
-fn cargo(toolbox: &Toolbox, words: &str) -> Result {
-    shell::run(&mut toolbox.shell.cargo(words))
+fn cargo(toolbox: &Toolbox, args: &str) -> Result {
+    shell::run(&mut toolbox.shell.cargo(args))
 }
 
 fn doc(toolbox: &Toolbox, packages: &str) -> Result {
@@ -128,8 +128,8 @@ fn native_tests(toolbox: &mut Toolbox) -> Result {
 /// Runs the wasm tests. The test runner may pick any driver whose environment variable is set.
 /// `other_driver` names the variable for the unwanted browser, so that it can be removed.
 fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
-    let words = "test --target wasm32-unknown-unknown --package patternscope --test wasm";
-    let mut command = toolbox.shell.cargo(words);
+    let args = "test --target wasm32-unknown-unknown --package patternscope --test wasm";
+    let mut command = toolbox.shell.cargo(args);
     command.args(["--profile", "serve"]).env_remove(other_driver);
     // The default timeouts, 20 and 5 seconds, are too short for a browser's cold start on a busy
     // machine.
@@ -143,15 +143,15 @@ fn wasm_tests(toolbox: &Toolbox, other_driver: &str) -> Result {
 /// because drawing is the same in all browsers and the wasm tests already compare the runs'
 /// digests.
 const FIREFOX_TESTS: [&str; 11] = [
-    "access::",
+    "accessibility::",
     "film::a_video",
     "film::a_failed",
     "first_paint::",
     "harness::",
     "hosts::",
-    "network::",
+    "interventions::",
     "offline::",
-    "page::",
+    "basics::",
     "share::",
     "workers::",
 ];
@@ -168,7 +168,7 @@ fn e2e_tests(toolbox: &Toolbox, browser: &str) -> Result {
         // Skip the accessibility checks of the dark theme. axe-core is slow in Firefox, and that
         // theme differs only in colors, which the Chromium run checks. Comparing the layouts of all
         // chapters is also left to Chromium.
-        command.args(["--skip", "on_a_desk_at_night", "--skip", "on_a_phone_at_night"]);
+        command.args(["--skip", "on_a_desktop_in_dark_mode", "--skip", "on_a_phone_in_dark_mode"]);
         command.args(["--skip", "every_chapter_without_a_jump"]);
     }
     shell::run(&mut command)
@@ -200,7 +200,7 @@ pub fn run(toolbox: &mut Toolbox, steps: &[&Step]) -> Result {
     let mut background: Option<page::BackgroundBuild> = None;
     let result = steps.iter().enumerate().try_for_each(|(at, step)| {
         let later = || steps[at + 1..].iter().any(|step| step.name == PAGE);
-        if BESIDE_PAGE.contains(&step.name) && background.is_none() && later() {
+        if CONCURRENT_WITH_PAGE.contains(&step.name) && background.is_none() && later() {
             toolbox.need(&[Tool::WasmTarget])?;
             background = page::BackgroundBuild::start(toolbox);
         } else if let Some(background) = background.take_if(|_| step.name == PAGE) {
@@ -216,7 +216,7 @@ pub fn run(toolbox: &mut Toolbox, steps: &[&Step]) -> Result {
     println!("{:32}{:>10.1}", "total", start.elapsed().as_secs_f64());
     if result.is_ok() {
         println!("\nAll {} steps passed.", steps.len());
-        toolbox.warnings.iter().for_each(|sentence| report(sentence));
+        toolbox.warnings.iter().for_each(|message| report(message));
     }
     result
 }
@@ -238,7 +238,7 @@ fn run_step(toolbox: &mut Toolbox, step: &Step, rows: &mut Vec<(String, Duration
     let verdict = if result.is_ok() { "passed" } else { "FAILED" };
     report(&format!("{} {verdict} in {:.1} s", step.name, time.as_secs_f64()));
     rows.push((step.name.to_owned(), time));
-    result.map_err(|sentence| format!("step `{}` failed: {sentence}", step.name))
+    result.map_err(|message| format!("step `{}` failed: {message}", step.name))
 }
 
 #[cfg(test)]

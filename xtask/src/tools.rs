@@ -95,8 +95,8 @@ impl Toolbox {
             Tool::WasmBindgen => self.program(&self.wasm_bindgen()?),
             Tool::WasmOpt => self.wasm_opt(),
             Tool::Esbuild => Ok(self.esbuild()),
-            Tool::Chromium => browser::provide(&mut self.shell, &browser::CHROMIUM),
-            Tool::Firefox => browser::provide(&mut self.shell, &browser::FIREFOX),
+            Tool::Chromium => browser::find_or_install(&mut self.shell, &browser::CHROMIUM),
+            Tool::Firefox => browser::find_or_install(&mut self.shell, &browser::FIREFOX),
             Tool::Geckodriver => self.geckodriver(),
             Tool::AxeCore => self.axe_core(),
             Tool::Eslint => self.eslint(),
@@ -104,7 +104,7 @@ impl Toolbox {
     }
 
     /// Returns the estimated CPU seconds to compile the missing tools that `serve` needs.
-    pub fn seconds_to_serve(&mut self) -> Result<u32> {
+    pub fn serve_tools_build_seconds(&mut self) -> Result<u32> {
         let programs = [trunk(), self.wasm_bindgen()?];
         let missing = programs.iter().filter(|one| !one.is_available(&mut self.shell, &self.cache));
         Ok(missing.map(|program| program.seconds).sum())
@@ -115,7 +115,7 @@ impl Toolbox {
         Ok(Program {
             package: "wasm-bindgen-cli",
             version: self.locked_version("wasm-bindgen")?,
-            below: None,
+            version_below: None,
             names: &["wasm-bindgen", "wasm-bindgen-test-runner"],
             no_default_features: true,
             // These crates process the page's whole wasm binary after every edit.
@@ -130,7 +130,7 @@ impl Toolbox {
         let driver = Program {
             package: "geckodriver",
             version: GECKODRIVER[0].to_owned(),
-            below: Some(GECKODRIVER[1]),
+            version_below: Some(GECKODRIVER[1]),
             names: &["geckodriver"],
             no_default_features: false,
             optimized_crates: &[],
@@ -193,7 +193,7 @@ impl Toolbox {
             return Ok(false);
         }
         let folder = self.cache.join(format!("binaryen-{BINARYEN}"));
-        self.shell.prefer_folder(folder.join("node_modules/.bin"));
+        self.shell.prepend_to_path(folder.join("node_modules/.bin"));
         if self.wasm_opt_is_recent() {
             return Ok(false);
         }
@@ -210,7 +210,7 @@ impl Toolbox {
     /// Provides esbuild from npm. Returns whether it had to be installed.
     fn esbuild(&mut self) -> bool {
         let folder = self.cache.join(format!("esbuild-{ESBUILD}"));
-        self.shell.prefer_folder(folder.join("node_modules/.bin"));
+        self.shell.prepend_to_path(folder.join("node_modules/.bin"));
         let is_ready = |shell: &Shell| {
             shell.try_output("esbuild", &["--version"]).is_some_and(|it| it.trim() == ESBUILD)
         };
@@ -266,17 +266,17 @@ impl Toolbox {
         }
         let package = packages.join(" ");
         report(&format!("Installing {package} with npm."));
-        let words = ["install", "--no-audit", "--no-fund", "--save-exact", "--prefix"];
-        let mut command = self.shell.command("npm", words);
+        let args = ["install", "--no-audit", "--no-fund", "--save-exact", "--prefix"];
+        let mut command = self.shell.command("npm", args);
         shell::run(command.arg(folder).args(packages)).map_err(|_| {
             format!("{package} is missing: go online and run `npm install {package}`.")
         })?;
         Ok(true)
     }
 
-    fn warn_skipped(&mut self, sentence: &'static str) {
-        report(sentence);
-        self.warnings.push(sentence);
+    fn warn_skipped(&mut self, message: &'static str) {
+        report(message);
+        self.warnings.push(message);
     }
 
     fn wasm_opt_is_recent(&self) -> bool {
@@ -290,7 +290,7 @@ fn trunk() -> Program {
     Program {
         package: "trunk",
         version: TRUNK[0].to_owned(),
-        below: Some(TRUNK[1]),
+        version_below: Some(TRUNK[1]),
         names: &["trunk"],
         no_default_features: true,
         optimized_crates: &[],
@@ -298,8 +298,8 @@ fn trunk() -> Program {
     }
 }
 
-pub fn report(sentence: &str) {
-    println!("-- {sentence}");
+pub fn report(message: &str) {
+    println!("-- {message}");
 }
 
 fn cache_folder() -> Result<PathBuf> {

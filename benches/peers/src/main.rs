@@ -49,61 +49,63 @@ fn symmetry() {
 
 fn symmetry_of<const N: u16>(name: &str) {
     // Each function returns 1, because the rates are proofs per second.
-    let [ours, example, full] = in_turns([
+    let [ours, example, full] = interleaved_rates([
         || checker::explore_reduced(N).states.min(1),
         || stateright::explore_reduced(N, State::sorted_as_in_example).min(1),
         || stateright::explore_reduced(N, State::sorted_fully).min(1),
     ]);
-    line(&format!("{name}_ms"), &ours.map(|rate| 1e3 / rate));
-    line(&format!("{name}_time_per_stateright"), &ratios(&example, &ours));
-    line(&format!("{name}_time_per_stateright_tuned"), &ratios(&full, &ours));
+    print_samples(&format!("{name}_ms"), &ours.map(|rate| 1e3 / rate));
+    print_samples(&format!("{name}_time_per_stateright"), &ratios(&example, &ours));
+    print_samples(&format!("{name}_time_per_stateright_tuned"), &ratios(&full, &ours));
 }
 
 /// Measures distinct states of two-phase commit per second.
 fn check() {
     assert_eq!(checker::explore(MANAGERS), stateright::explore(MANAGERS), "they are the same");
-    let [ours, theirs] =
-        in_turns([|| checker::explore(MANAGERS).states, || stateright::explore(MANAGERS).states]);
-    line("two_phase_states_per_s", &ours);
-    line("two_phase_stateright_states_per_s", &theirs);
-    line("two_phase_per_stateright", &ratios(&ours, &theirs));
-    let [ours, theirs] = in_turns([
+    let [ours, theirs] = interleaved_rates([
+        || checker::explore(MANAGERS).states,
+        || stateright::explore(MANAGERS).states,
+    ]);
+    print_samples("two_phase_states_per_s", &ours);
+    print_samples("two_phase_stateright_states_per_s", &theirs);
+    print_samples("two_phase_per_stateright", &ratios(&ours, &theirs));
+    let [ours, theirs] = interleaved_rates([
         || (0..SMALL_TIMES).map(|_| checker::explore(SMALL).states).sum(),
         || (0..SMALL_TIMES).map(|_| stateright::explore(SMALL).states).sum(),
     ]);
-    line("two_phase_small_per_stateright", &ratios(&ours, &theirs));
+    print_samples("two_phase_small_per_stateright", &ratios(&ours, &theirs));
 }
 
 /// Measures read-after-write trials per second, and the share of fresh reads.
 fn read() {
     let all = [by_loop(TRIALS_OF_LOOP), by_model(TRIALS_OF_MODEL), by_engine(RUNS_OF_ENGINE)];
-    assert!(all.iter().all(|reads| reads.agree(&all[0])), "they disagree: {all:?}");
-    line("fresh_share", &all.map(|reads| reads.share()));
-    let [plain, model, engine] = in_turns([
-        || again(by_loop, TRIALS_OF_LOOP),
-        || again(by_model, TRIALS_OF_MODEL),
-        || again(by_engine, RUNS_OF_ENGINE),
+    assert!(all.iter().all(|reads| reads.agrees_with(&all[0])), "they disagree: {all:?}");
+    print_samples("fresh_share", &all.map(|reads| reads.share()));
+    let [plain, model, engine] = interleaved_rates([
+        || run_reads(by_loop, TRIALS_OF_LOOP),
+        || run_reads(by_model, TRIALS_OF_MODEL),
+        || run_reads(by_engine, RUNS_OF_ENGINE),
     ]);
-    line("fresh_loop_per_s", &plain);
-    line("fresh_model_per_s", &model);
-    line("fresh_engine_per_s", &engine);
-    line("fresh_model_per_loop", &ratios(&model, &plain));
-    line("fresh_engine_per_loop", &ratios(&engine, &plain));
+    print_samples("fresh_loop_per_s", &plain);
+    print_samples("fresh_model_per_s", &model);
+    print_samples("fresh_engine_per_s", &engine);
+    print_samples("fresh_model_per_loop", &ratios(&model, &plain));
+    print_samples("fresh_engine_per_loop", &ratios(&engine, &plain));
 }
 
 /// Runs `all` reads. `black_box` keeps the compiler from reusing an earlier result.
-fn again(way: fn(u32) -> Reads, all: u32) -> u32 {
-    black_box(way(black_box(all))).all
+fn run_reads(method: fn(u32) -> Reads, all: u32) -> u32 {
+    black_box(method(black_box(all))).total
 }
 
 /// Runs the functions in alternation and returns their rates per second in every round. Each
 /// function returns the number of items that it processed.
-fn in_turns<const WAYS: usize>(ways: [fn() -> u32; WAYS]) -> [[f64; ROUNDS]; WAYS] {
+fn interleaved_rates<const WAYS: usize>(methods: [fn() -> u32; WAYS]) -> [[f64; ROUNDS]; WAYS] {
     let mut rates = [[0.0; ROUNDS]; WAYS];
     for round in 0..ROUNDS {
-        for (way, rates) in ways.iter().zip(&mut rates) {
+        for (method, rates) in methods.iter().zip(&mut rates) {
             let begin = Instant::now();
-            let done = way();
+            let done = method();
             rates[round] = f64::from(done) / begin.elapsed().as_secs_f64();
         }
     }
@@ -114,7 +116,7 @@ fn ratios(one: &[f64; ROUNDS], other: &[f64; ROUNDS]) -> [f64; ROUNDS] {
     std::array::from_fn(|round| one[round] / other[round])
 }
 
-fn line(name: &str, samples: &[f64]) {
+fn print_samples(name: &str, samples: &[f64]) {
     let samples: Vec<String> = samples.iter().map(|sample| format!("{sample:.4}")).collect();
     println!("{name} {}", samples.join(" "));
 }

@@ -27,17 +27,17 @@ const W: usize = 1;
 #[derive(Copy, Clone, Debug)]
 pub struct Reads {
     pub fresh: f64,
-    pub all: u32,
+    pub total: u32,
 }
 
 impl Reads {
     pub fn share(&self) -> f64 {
-        self.fresh / f64::from(self.all)
+        self.fresh / f64::from(self.total)
     }
 
     /// Whether the two shares differ by at most four standard errors.
-    pub fn agree(&self, other: &Reads) -> bool {
-        let (one, two) = (f64::from(self.all), f64::from(other.all));
+    pub fn agrees_with(&self, other: &Reads) -> bool {
+        let (one, two) = (f64::from(self.total), f64::from(other.total));
         let both = (self.fresh + other.fresh) / (one + two);
         let error = (both * (1.0 - both) * (1.0 / one + 1.0 / two)).sqrt();
         (self.share() - other.share()).abs() <= 4.0 * error
@@ -46,7 +46,7 @@ impl Reads {
 
 /// The fastest method: samples only the delays, in units of their mean.
 pub fn by_loop(all: u32) -> Reads {
-    let mut chance = Chance(1);
+    let mut chance = SplitMix64(1);
     let mut fresh = 0;
     for _ in 0..all {
         let written: [f64; N] = array::from_fn(|_| chance.delay());
@@ -60,13 +60,13 @@ pub fn by_loop(all: u32) -> Reads {
         answers.sort_unstable_by(|one, other| one.0.total_cmp(&other.0));
         fresh += u32::from(answers[..R].iter().any(|(_, is_fresh)| *is_fresh));
     }
-    Reads { fresh: f64::from(fresh), all }
+    Reads { fresh: f64::from(fresh), total: all }
 }
 
 /// Uses the model that the page shows as theory, which also computes mean latencies.
 pub fn by_model(all: u32) -> Reads {
     let quorum = Quorum::new(&Quorum::params().resolve(&Link::parse(LINK).params).0);
-    Reads { fresh: wars_means(&quorum, quorum.after, all).fresh * f64::from(all), all }
+    Reads { fresh: wars_means(&quorum, quorum.after, all).fresh * f64::from(all), total: all }
 }
 
 /// Uses one simulated run per seed, as a survey does.
@@ -79,13 +79,13 @@ pub fn by_engine(all: u32) -> Reads {
         fresh += figure.and_then(|metric| metric.value).expect("one read");
         true
     });
-    Reads { fresh, all }
+    Reads { fresh, total: all }
 }
 
 /// SplitMix64 (Steele, Lea, Flood 2014), which needs only a few instructions per number.
-struct Chance(u64);
+struct SplitMix64(u64);
 
-impl Chance {
+impl SplitMix64 {
     /// Exponential with mean 1.
     fn delay(&mut self) -> f64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -105,14 +105,14 @@ mod tests {
     #[test]
     fn all_three_agree_on_how_many_reads_are_fresh() {
         let (plain, model, engine) = (by_loop(100_000), by_model(20_000), by_engine(2_000));
-        assert!(plain.agree(&model), "{plain:?} {model:?}");
-        assert!(plain.agree(&engine), "{plain:?} {engine:?}");
+        assert!(plain.agrees_with(&model), "{plain:?} {model:?}");
+        assert!(plain.agrees_with(&engine), "{plain:?} {engine:?}");
     }
 
     #[test]
     fn shares_agree_within_their_error() {
-        let reads = |fresh| Reads { fresh, all: 10_000 };
-        assert!(reads(5_000.0).agree(&reads(5_250.0)));
-        assert!(!reads(5_000.0).agree(&reads(5_300.0)));
+        let reads = |fresh| Reads { fresh, total: 10_000 };
+        assert!(reads(5_000.0).agrees_with(&reads(5_250.0)));
+        assert!(!reads(5_000.0).agrees_with(&reads(5_300.0)));
     }
 }

@@ -8,7 +8,7 @@ use crate::panel::Panel;
 use crate::widgets::field::Editor;
 use crate::widgets::icon::icon;
 use patternscope::lesson::Kind;
-use patternscope::lesson::algorithm::{Line, Lit, Row, Token};
+use patternscope::lesson::algorithm::{Highlights, Line, Row, Token};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -19,19 +19,19 @@ use yew::prelude::*;
 pub struct Progress<'s> {
     now: Option<&'s Line>,
     handler: Vec<&'s Line>,
-    ran: Lit,
+    ran: Highlights,
 }
 
 impl<'s> Progress<'s> {
     pub fn of(session: &'s Session) -> Progress<'s> {
         let (now, handler) = (session.line_now(), session.running_handler());
-        Progress { now, handler, ran: session.lit_so_far() }
+        Progress { now, handler, ran: session.executed_lines() }
     }
 
     /// Returns the aspects of a line's appearance that depend on the current event.
-    pub fn look(&self, session: &Session, line: &Line) -> Look {
+    pub fn appearance(&self, session: &Session, line: &Line) -> Appearance {
         let owner = session.trace.algorithm.owner(line).unwrap_or(line);
-        Look {
+        Appearance {
             state: self.state(session, line, owner),
             is_running: self.handler.iter().any(|it| std::ptr::eq(*it, line)),
             is_optional: is_hidden(session, owner),
@@ -67,7 +67,7 @@ impl<'s> Progress<'s> {
 
 /// The aspects of a line's appearance that depend on the current event.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub struct Look {
+pub struct Appearance {
     state: [&'static str; 3],
     /// Whether the line belongs to the running handler.
     is_running: bool,
@@ -81,9 +81,9 @@ pub struct Props {
     pub panel: Panel,
     /// The line's index in the algorithm's `rows`.
     pub row: usize,
-    pub look: Look,
+    pub appearance: Appearance,
     /// Whether the user has opened this line's explanation.
-    pub is_asked: bool,
+    pub is_explained: bool,
     /// Whether optional rules are shown.
     pub shows_optional: bool,
     /// Opens or closes the explanation of the line with this id.
@@ -91,10 +91,10 @@ pub struct Props {
 }
 
 /// Compares the session only by its trace. Everything else that a line needs from the session is in
-/// `look`.
+/// `appearance`.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        let plain = |it: &Props| (it.row, it.look, it.is_asked, it.shows_optional);
+        let plain = |it: &Props| (it.row, it.appearance, it.is_explained, it.shows_optional);
         Rc::ptr_eq(&self.panel.session.trace, &other.panel.session.trace)
             && plain(self) == plain(other)
     }
@@ -102,30 +102,30 @@ impl PartialEq for Props {
 
 /// A line of the listing, with its state, number, code and switch.
 #[component]
-pub fn Listed(props: &Props) -> Html {
+pub fn ListingLine(props: &Props) -> Html {
     let (panel, session) = (&props.panel, &props.panel.session);
     let algorithm = &session.trace.algorithm;
     let Row::Line(line) = &algorithm.rows[props.row] else { return html! {} };
     let (id, owner) = (line.id, algorithm.owner(line).unwrap_or(line));
     let explain = props.explain.reform(move |_: MouseEvent| id);
-    let hidden = props.look.is_optional && !props.shows_optional;
+    let hidden = props.appearance.is_optional && !props.shows_optional;
     let on = session.is_on(line);
     let words = line.words(&session.declared.params, &session.declared.values);
-    let [state, sign, word] = props.look.state;
+    let [state, icon_name, status] = props.appearance.state;
     let next = algorithm.rows.get(props.row + 1);
     let body_is_off = matches!(next, Some(Row::Line(it)) if it.depth > 0 && !session.is_on(it));
     let class = classes!(
         "line",
         state,
-        props.is_asked.then_some("asked"),
-        props.look.is_running.then_some("running"),
+        props.is_explained.then_some("asked"),
+        props.appearance.is_running.then_some("running"),
         (line.depth == 0).then_some("first"),
         (line.depth == 0 && body_is_off && algorithm.is_pseudocode()).then_some("opens"),
     );
     html! {
         <li {class} data-test={line.is_named().then(|| format!("line-{id}"))} {hidden}
             aria-current={(state == "now").then_some("step")}>
-            <span class="sign">{ icon(sign) }</span>
+            <span class="sign">{ icon(icon_name) }</span>
             if line.rule.is_some() {
                 <button class="number" data-test={format!("why-{id}")} onclick={explain}
                     aria-label={format!("What is line {} for?", line.number)}>{ &line.number }
@@ -136,8 +136,8 @@ pub fn Listed(props: &Props) -> Html {
             <span class="code" style={format!("--depth:{}", line.depth)}
                 title={owner.rule.map(|rule| rule.why)}>
                 { for line.tokens().into_iter().map(|it| token(panel, it)) }
-                if !word.is_empty() {
-                    <span class="hidden">{ format!(" (line {} {word})", line.number) }</span>
+                if !status.is_empty() {
+                    <span class="hidden">{ format!(" (line {} {status})", line.number) }</span>
                 }
             </span>
             if line.rule.is_some() {
@@ -155,7 +155,7 @@ fn token(panel: &Panel, token: Token<'_>) -> Html {
         Token::Keyword(word) => html! { <span class="keyword">{ word }</span> },
         Token::Comment(text) => html! { <span class="comment">{ text }</span> },
         Token::Code(text) => html! { text },
-        Token::Param(name) => value(panel, name),
+        Token::Param(name) => param_input(panel, name),
     }
 }
 
@@ -165,7 +165,7 @@ fn toggle(panel: &Panel, line: &'static str, on: bool) -> Callback<Event> {
 }
 
 /// An inline editor for a parameter.
-fn value(panel: &Panel, name: &str) -> Html {
+fn param_input(panel: &Panel, name: &str) -> Html {
     let declared = &panel.session.declared;
     let Some(param) = declared.params.get(name) else { return html! {} };
     let text = param.text(declared.values.get(param.name));

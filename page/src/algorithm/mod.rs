@@ -5,13 +5,13 @@
 
 mod line;
 pub mod tree;
-pub mod without;
+pub mod rule_off;
 
 use crate::deferred::{Region, use_deferred};
-use crate::lazy::{Part as View, lazy};
+use crate::lazy::{LazyView as View, lazy};
 use crate::panel::Panel;
 use gloo_timers::callback::Timeout;
-use line::{Listed, Progress};
+use line::{ListingLine, Progress};
 use patternscope::lesson::algorithm::{Line, Row};
 use patternscope::session::Session;
 use wasm_bindgen::JsCast;
@@ -42,24 +42,24 @@ enum Msg {
     /// Toggle the explanation of the line with this id.
     Explain(&'static str),
     /// Toggle the display of optional rules.
-    Optional,
+    ToggleOptional,
     /// Layout is done, so the running line can be scrolled into view.
     Reveal,
     /// Scroll to the role heading that has this row index.
-    Role(usize),
+    ScrollToRole(usize),
 }
 
 #[derive(Default)]
 struct Code {
     list: NodeRef,
     /// The displayed number of the line that was last scrolled into view.
-    in_sight: Option<String>,
+    revealed_line: Option<String>,
     /// The timer that sends `Msg::Reveal` after layout, while one is pending.
-    sight: Option<Timeout>,
+    reveal_timer: Option<Timeout>,
     /// The id of the line whose explanation the user has opened.
-    asked: Option<&'static str>,
+    explained: Option<&'static str>,
     /// Whether optional rules (those that are off by default) are shown even while they are off.
-    optional: bool,
+    shows_optional: bool,
 }
 
 impl Component for Code {
@@ -72,14 +72,16 @@ impl Component for Code {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Explain(line) => self.asked = Some(line).filter(|_| self.asked != Some(line)),
-            Msg::Optional => self.optional = !self.optional,
-            Msg::Role(row) => {
+            Msg::Explain(line) => {
+                self.explained = Some(line).filter(|_| self.explained != Some(line))
+            }
+            Msg::ToggleOptional => self.shows_optional = !self.shows_optional,
+            Msg::ScrollToRole(row) => {
                 self.scroll_to_row(row);
                 return false;
             }
             Msg::Reveal => {
-                self.sight = None;
+                self.reveal_timer = None;
                 self.reveal(ctx.props().panel.session.line_now());
                 return false;
             }
@@ -90,17 +92,17 @@ impl Component for Code {
     /// Scrolls only when another line starts running, so that the user can scroll away in between.
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let now = ctx.props().panel.session.line_now().map(|line| &line.number);
-        if now != self.in_sight.as_ref() && self.sight.is_none() {
+        if now != self.revealed_line.as_ref() && self.reveal_timer.is_none() {
             // Wait for layout: reading a position now would force a second reflow.
             let notify = ctx.link().callback(|()| Msg::Reveal);
-            self.sight = Some(Timeout::new(0, move || notify.emit(())));
+            self.reveal_timer = Some(Timeout::new(0, move || notify.emit(())));
         }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let panel = &ctx.props().panel;
         let algorithm = &panel.session.trace.algorithm;
-        let off = off(&panel.session);
+        let off = disabled_lines(&panel.session);
         let count = match off.len() {
             0 if panel.session.exercise.is_some() => {
                 html! { <span class="soft">{ "Locked in exercises" }</span> }
@@ -118,13 +120,13 @@ impl Component for Code {
                 <li class="role"><h3>{ role }</h3><span class="soft">{ who }</span></li>
             },
             Row::Line(line) => html! {
-                <Listed panel={panel.clone()} row={at} look={progress.look(&panel.session, line)}
-                    is_asked={self.asked == Some(line.id)} shows_optional={self.optional}
+                <ListingLine panel={panel.clone()} row={at} appearance={progress.appearance(&panel.session, line)}
+                    is_explained={self.explained == Some(line.id)} shows_optional={self.shows_optional}
                     explain={explain.clone()} />
             },
         };
         let more = algorithm.lines().filter(|line| is_hidden(&panel.session, line)).count();
-        let toggle = ctx.link().callback(|_: MouseEvent| Msg::Optional);
+        let toggle = ctx.link().callback(|_: MouseEvent| Msg::ToggleOptional);
         html! {
             <section {class} aria-labelledby="algorithm-title" data-test="algorithm">
                 <div class="title">
@@ -147,16 +149,16 @@ impl Component for Code {
                     { for algorithm.rows.iter().enumerate().map(row) }
                     if more > 0 {
                         <li class="optional"><button class="inline" data-test="optional-rules"
-                            onclick={toggle} aria-expanded={self.optional.to_string()}>
-                            { if self.optional { "Hide" } else { "Show" } }
+                            onclick={toggle} aria-expanded={self.shows_optional.to_string()}>
+                            { if self.shows_optional { "Hide" } else { "Show" } }
                             { format!(" {more} optional rules") }</button></li>
                     }
                 </ol>
                 <div class="remark" role="status" data-test="remark">
                     if off.is_empty() {
-                        { remark(panel, self.asked) }
+                        { remark(panel, self.explained) }
                     } else if !panel.session.embedded() {
-                        { lazy(View::Without, panel) }
+                        { lazy(View::RuleOff, panel) }
                     }
                 </div>
             </section>
@@ -191,7 +193,7 @@ fn roles(ctx: &Context<Code>, off: &[&Line]) -> Html {
             Row::Role(..) => None,
         });
         let has_off = own.any(|line| off.iter().any(|it| std::ptr::eq(*it, line)));
-        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Role(at));
+        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::ScrollToRole(at));
         Some(html! {
             <button data-test="role" {onclick}>
                 { role }
@@ -223,7 +225,7 @@ impl Code {
     fn reveal(&mut self, now: Option<&Line>) {
         let list = self.list.cast::<HtmlElement>().filter(|list| list.client_height() > 0);
         let Some(list) = list else { return };
-        self.in_sight = now.map(|line| line.number.clone());
+        self.revealed_line = now.map(|line| line.number.clone());
         let line = list.query_selector(".line.now").ok().flatten();
         if let Some(line) = line.and_then(|line| line.dyn_into::<HtmlElement>().ok()) {
             let (top, height) = (line.offset_top() - list.offset_top(), list.client_height());
@@ -237,18 +239,18 @@ impl Code {
 
 /// Returns the lines that are switched off. A rule that is off by default is included only if the
 /// link's `off` parameter names it.
-pub fn off(session: &Session) -> Vec<&Line> {
+pub fn disabled_lines(session: &Session) -> Vec<&Line> {
     let lines = session.trace.algorithm.lines();
     lines.filter(|line| !session.is_on(line) && !is_optional(session, line)).collect()
 }
 
 /// Whether a line is off by default and not explicitly switched off.
 fn is_optional(session: &Session, line: &Line) -> bool {
-    line.rule.is_some_and(|rule| rule.on.is_some()) && !is_named(session, line)
+    line.rule.is_some_and(|rule| rule.on.is_some()) && !is_explicitly_off(session, line)
 }
 
 /// Whether the link's `off` parameter names the line.
-fn is_named(session: &Session, line: &Line) -> bool {
+fn is_explicitly_off(session: &Session, line: &Line) -> bool {
     session.link.param("off").unwrap_or_default().split('~').any(|name| name == line.id)
 }
 
@@ -258,9 +260,9 @@ fn is_hidden(session: &Session, line: &Line) -> bool {
 }
 
 /// Explains the line that the user clicked, or else the running line.
-fn remark(panel: &Panel, asked: Option<&'static str>) -> Html {
+fn remark(panel: &Panel, explained: Option<&'static str>) -> Html {
     let algorithm = &panel.session.trace.algorithm;
-    let now = asked.and_then(|id| algorithm.line(id)).or(panel.session.line_now());
+    let now = explained.and_then(|id| algorithm.line(id)).or(panel.session.line_now());
     let Some((line, rule)) = now.and_then(|line| Some((line, line.rule?))) else {
         let or = match panel.session.exercise {
             Some(_) => ".",

@@ -8,13 +8,13 @@ use crate::browser::href;
 use crate::panel::{Highlight, Panel};
 use crate::widgets::cells::tone;
 use crate::widgets::icon::icon;
-use crate::widgets::scroll::show;
+use crate::widgets::scroll::scroll_into_view;
 use crate::widgets::svg::picture;
 use crate::workers::{self, Job};
 use patternscope::lesson::SortedMap;
 use patternscope::lesson::tree::{Alternative, Detail, Operator, Reading, Table, Tree};
 use patternscope::link::Link;
-use patternscope::session::jobs::{News, Order};
+use patternscope::session::jobs::{Report, Request};
 use patternscope::session::{Action, Session, alternatives};
 use patternscope::view::{Target, tree};
 use wasm_bindgen::JsCast;
@@ -22,11 +22,11 @@ use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 /// Height in pixels of the operator details, which overlay the bottom of the panel.
-const READ_PX: f64 = 170.0;
+const DETAILS_PX: f64 = 170.0;
 
 pub enum Msg {
     /// Toggle the details of the operator at this index.
-    Read(usize),
+    ToggleDetails(usize),
     /// Measure the alternatives.
     Measure,
     /// An alternative was measured: its parameters in link syntax, and its formatted costs.
@@ -44,12 +44,12 @@ pub struct TreePanel {
     /// Index of the operator whose details are shown.
     chosen: Option<usize>,
     /// Whether the chosen operator still has to be scrolled into view.
-    shows: bool,
+    needs_scroll: bool,
     /// Measured costs of the alternatives, keyed by their parameters.
     measured: SortedMap<String, Vec<String>>,
     /// Measurements in progress.
     running: Vec<Job>,
-    large: bool,
+    is_enlarged: bool,
     dialog: NodeRef,
 }
 
@@ -61,10 +61,10 @@ impl Component for TreePanel {
         TreePanel {
             link: ctx.props().session.link.experiment(),
             chosen: None,
-            shows: false,
+            needs_scroll: false,
             measured: SortedMap::new(),
             running: Vec::new(),
-            large: false,
+            is_enlarged: false,
             dialog: NodeRef::default(),
         }
     }
@@ -82,26 +82,26 @@ impl Component for TreePanel {
     /// Scrolls a newly chosen operator into view, above the details that overlay the panel's
     /// bottom.
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
-        if std::mem::take(&mut self.shows) {
-            show(".tree > ul > .operator.chosen", (0.0, READ_PX));
+        if std::mem::take(&mut self.needs_scroll) {
+            scroll_into_view(".tree > ul > .operator.chosen", (0.0, DETAILS_PX));
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Read(at) => self.read(ctx, at),
+            Msg::ToggleDetails(at) => self.toggle_details(ctx, at),
             Msg::Measure => self.measure(ctx),
             Msg::Costs(params, costs) => {
                 self.measured.insert(params, costs);
-                if self.open(&ctx.props().session).is_empty() {
+                if self.unmeasured(&ctx.props().session).is_empty() {
                     self.running.clear();
                 }
             }
             Msg::Enlarge => {
                 let dialog = self.dialog.cast::<HtmlDialogElement>();
-                self.large = dialog.is_some_and(|dialog| dialog.show_modal().is_ok());
+                self.is_enlarged = dialog.is_some_and(|dialog| dialog.show_modal().is_ok());
             }
-            Msg::Closed => self.large = false,
+            Msg::Closed => self.is_enlarged = false,
         }
         true
     }
@@ -129,15 +129,15 @@ impl Component for TreePanel {
                             { "Enlarge" }</button>
                     }
                 </div>
-                { self.inside(ctx, &tree) }
+                { self.body(ctx, &tree) }
                 <dialog ref={self.dialog.clone()} class="sheet wide" aria-label={name} {onclose}>
                     <div class="title">
                         <h2>{ name }</h2>
                         <button class="button square small bare" aria-label="Close"
                             onclick={close}>{ icon("cross") }</button>
                     </div>
-                    if self.large {
-                        { self.inside(ctx, &tree) }
+                    if self.is_enlarged {
+                        { self.body(ctx, &tree) }
                     }
                 </dialog>
             </section>
@@ -146,10 +146,10 @@ impl Component for TreePanel {
 }
 
 impl TreePanel {
-    fn read(&mut self, ctx: &Context<Self>, at: usize) {
+    fn toggle_details(&mut self, ctx: &Context<Self>, at: usize) {
         let session = &ctx.props().session;
         self.chosen = (self.chosen != Some(at)).then_some(at);
-        self.shows = self.chosen.is_some();
+        self.needs_scroll = self.chosen.is_some();
         let tree = session.trace.tree(session.cursor);
         let node = tree.operators.get(at).and_then(|it| it.node);
         if let Some(node) = node {
@@ -161,26 +161,26 @@ impl TreePanel {
     /// Starts a run for each unmeasured alternative.
     fn measure(&mut self, ctx: &Context<Self>) {
         let job = |one: Alternative| {
-            let order = Order::Cost(alternatives::experiment(&self.link, &one));
+            let order = Request::Cost(alternatives::experiment(&self.link, &one));
             let (page, params) = (ctx.link().clone(), one.params);
             let notify = move |(news, _)| {
-                if let News::Costs(costs) = news {
+                if let Report::Costs(costs) = news {
                     page.send_message(Msg::Costs(params.clone(), costs));
                 }
             };
             workers::begin(order, Callback::from(notify))
         };
-        self.running = self.open(&ctx.props().session).into_iter().map(job).collect();
+        self.running = self.unmeasured(&ctx.props().session).into_iter().map(job).collect();
     }
 
     /// The alternatives that are not measured yet.
-    fn open(&self, session: &Session) -> Vec<Alternative> {
+    fn unmeasured(&self, session: &Session) -> Vec<Alternative> {
         let alternatives = session.trace.tree(session.cursor).alternatives.into_iter();
         let open = |it: &Alternative| !it.chosen && !self.measured.contains_key(&it.params);
         alternatives.filter(open).collect()
     }
 
-    fn inside(&self, ctx: &Context<Self>, it: &Tree) -> Html {
+    fn body(&self, ctx: &Context<Self>, it: &Tree) -> Html {
         let panel = ctx.props();
         let session = &panel.session;
         let rows = tree::rows(it);
@@ -199,12 +199,12 @@ impl TreePanel {
             if !it.operators.is_empty() {
                 <div class="operator head" aria-hidden="true">
                     <span class="what" />{ for head }</div>
-                <ul role="tree" aria-label={it.title.clone()} onkeydown={Callback::from(moved)}>
+                <ul role="tree" aria-label={it.title.clone()} onkeydown={Callback::from(move_focus)}>
                     { for rows.map(|(at, (one, row))| self.row(ctx, it, at, one, row)) }
                 </ul>
             }
             if let (Some(detail), Some(at)) = (detail, chosen) {
-                { read(&it.operators[at], &detail) }
+                { operator_details(&it.operators[at], &detail) }
             } else {
                 <ul class="tree-remarks">
                     { for it.remarks.iter().map(|remark| html! { <li>{ remark }</li> }) }
@@ -222,7 +222,7 @@ impl TreePanel {
     /// The result line, with a button that shows the root operator's rows.
     fn result(&self, ctx: &Context<Self>, result: &str) -> Html {
         let shown = self.chosen == Some(0);
-        let onclick = ctx.link().callback(|_: MouseEvent| Msg::Read(0));
+        let onclick = ctx.link().callback(|_: MouseEvent| Msg::ToggleDetails(0));
         html! {
             <p class="result">
                 { format!("Result: {result}") }
@@ -243,9 +243,9 @@ impl TreePanel {
     ) -> Html {
         let Highlight { enter, leave, class } = ctx.props().highlight(it.node.map(Target::Node));
         let chosen = self.chosen == Some(at);
-        let reached =
+        let is_tab_stop =
             chosen || (at == 0 && self.chosen.is_none_or(|at| at >= whole.operators.len()));
-        let read = ctx.link().callback(move |()| Msg::Read(at));
+        let read = ctx.link().callback(move |()| Msg::ToggleDetails(at));
         let onkeydown = {
             let read = read.clone();
             Callback::from(move |event: KeyboardEvent| {
@@ -261,7 +261,7 @@ impl TreePanel {
             <li role="treeitem" class={classes!(class, waits.then_some("waits"))}
                 aria-level={(it.depth + 1).to_string()} aria-selected={chosen.to_string()}
                 aria-label={row.said.clone()} title={format!("{} · {}", it.label, it.place)}
-                tabindex={if reached { "0" } else { "-1" }} data-test="operator"
+                tabindex={if is_tab_stop { "0" } else { "-1" }} data-test="operator"
                 onclick={read.reform(|_: MouseEvent| ())} {onkeydown}
                 onpointerenter={enter} onpointerleave={leave}>
                 <span class="guide" style={format!("width:{}px", row.guide.width)}>
@@ -306,7 +306,7 @@ impl TreePanel {
         };
         let span = names.len().to_string();
         let all = it.alternatives.iter();
-        let open = !self.open(&ctx.props().session).is_empty();
+        let open = !self.unmeasured(&ctx.props().session).is_empty();
         let onclick = ctx.link().callback(|_: MouseEvent| Msg::Measure);
         html! {
             <div class="alternatives" data-test="alternatives">
@@ -342,7 +342,7 @@ fn reading(it: Option<&Reading>) -> Html {
 }
 
 /// The details of an operator.
-fn read(it: &Operator, detail: &Detail) -> Html {
+fn operator_details(it: &Operator, detail: &Detail) -> Html {
     let place = if it.place.is_empty() { String::new() } else { format!(" · {}", it.place) };
     html! {
         <div class="detail" data-test="detail">
@@ -379,7 +379,7 @@ fn table(it: &Table) -> Html {
 }
 
 /// Moves the focus with the up and down arrows. Left and right still step through the run.
-fn moved(event: KeyboardEvent) {
+fn move_focus(event: KeyboardEvent) {
     let Some(here) = event.target_dyn_into::<Element>() else { return };
     let Ok(Some(here)) = here.closest("[role=treeitem]") else { return };
     let to = match event.key().as_str() {

@@ -40,7 +40,7 @@ const SAME_GESTURE_MS: f64 = 1_000.0;
 #[derive(Copy, Clone, Default)]
 struct Entry {
     /// The entry's index: the number of earlier history entries that belong to this page.
-    place: u32,
+    index: u32,
     /// Index of the entry at which the current pattern was opened.
     opened: u32,
 }
@@ -50,11 +50,11 @@ impl Entry {
     fn read() -> Option<Entry> {
         let text = window().history().ok()?.state().ok()?.as_string()?;
         let (place, opened) = text.split_once('.')?;
-        Some(Entry { place: place.parse().ok()?, opened: opened.parse().ok()? })
+        Some(Entry { index: place.parse().ok()?, opened: opened.parse().ok()? })
     }
 
     fn state(self) -> JsValue {
-        JsValue::from_str(&format!("{}.{}", self.place, self.opened))
+        JsValue::from_str(&format!("{}.{}", self.index, self.opened))
     }
 }
 
@@ -71,9 +71,9 @@ struct State {
     pending: Option<(Timeout, String)>,
     gesture: Option<(&'static str, f64)>,
     /// Whether a pointer is down. A drag counts as one gesture, however slow it is.
-    held: bool,
+    is_pressed: bool,
     /// Timestamp in ms of the last pointer or key release that was not throttled.
-    lifted: f64,
+    released_at: f64,
 }
 
 /// Reads and writes the address.
@@ -98,7 +98,7 @@ impl Address {
         let text = hash();
         let mut state = self.state.borrow_mut();
         let entry = Entry::read().unwrap_or_default();
-        (state.entry, state.last) = (entry, entry.place);
+        (state.entry, state.last) = (entry, entry.index);
         write(&mut state, &text, false);
         state.known.clone_from(&text);
         text
@@ -107,16 +107,16 @@ impl Address {
     /// Returns `(back, forward)`: whether an entry of the current pattern exists in each direction.
     pub fn history(&self) -> (bool, bool) {
         let state = self.state.borrow();
-        let next = state.entry.place + 1;
-        let back = state.entry.place > state.entry.opened;
+        let next = state.entry.index + 1;
+        let back = state.entry.index > state.entry.opened;
         (back, next <= state.last && !state.opened.contains(&next))
     }
 
     /// Writes any pending update, then moves `by` entries through the history.
-    pub fn travel(&self, by: i32) {
+    pub fn go(&self, by: i32) {
         let mut state = self.state.borrow_mut();
-        if let Some((_, looked)) = state.pending.take() {
-            write(&mut state, &looked, false);
+        if let Some((_, pending_text)) = state.pending.take() {
+            write(&mut state, &pending_text, false);
         }
         if let Ok(history) = window().history() {
             let _ = history.go_with_delta(by);
@@ -131,7 +131,7 @@ impl Address {
         if state.known == text {
             return None;
         }
-        arrive(&mut state, &text);
+        record_navigation(&mut state, &text);
         state.known.clone_from(&text);
         state.pending = None;
         state.gesture = None;
@@ -147,16 +147,16 @@ impl Address {
             Action::SetParam(name, _) => Some(*name),
             _ => None,
         };
-        let goes_on = state.gesture.is_some_and(|(earlier, at)| {
-            Some(earlier) == name && (state.held || now - at < SAME_GESTURE_MS)
+        let continues = state.gesture.is_some_and(|(earlier, at)| {
+            Some(earlier) == name && (state.is_pressed || now - at < SAME_GESTURE_MS)
         });
         state.gesture = name.map(|name| (name, now));
-        if goes_on {
+        if continues {
             drop(state);
             return self.replace_soon(link);
         }
-        if let Some((_, looked)) = state.pending.take() {
-            write(&mut state, &looked, false);
+        if let Some((_, pending_text)) = state.pending.take() {
+            write(&mut state, &pending_text, false);
         }
         write(&mut state, &href(link), true);
     }
@@ -164,20 +164,20 @@ impl Address {
     /// Records a press (`true`) or a release of a pointer or key. A release writes the pending
     /// address update immediately. That happens at most once per `THROTTLE_MS`, because a key may
     /// be pressed in quick succession.
-    pub fn held(&self, held: bool) {
+    pub fn set_pressed(&self, held: bool) {
         let mut state = self.state.borrow_mut();
         let now = js_sys::Date::now();
-        state.held = held;
+        state.is_pressed = held;
         if held {
             // Forget the last gesture, unless its last change was recent. Otherwise this drag would
             // be merged with an old change of the same parameter, because a pressed pointer
             // continues the current gesture.
             state.gesture = state.gesture.filter(|(_, at)| now - at < SAME_GESTURE_MS);
         }
-        if held || now - state.lifted < f64::from(THROTTLE_MS) {
+        if held || now - state.released_at < f64::from(THROTTLE_MS) {
             return;
         }
-        state.lifted = now;
+        state.released_at = now;
         if let Some((_, text)) = state.pending.take() {
             write(&mut state, &text, false);
         }
@@ -203,37 +203,37 @@ impl Address {
 }
 
 /// Records the history entry that the user navigated to, which may be a new one.
-fn arrive(state: &mut State, text: &str) {
+fn record_navigation(state: &mut State, text: &str) {
     let catalog = catalog();
     let pattern = |text: &str| catalog.called_by_name(Link::parse(text)).pattern;
     match Entry::read() {
         Some(entry) => state.entry = entry,
         None => {
             let same = pattern(text) == pattern(&state.known);
-            next(state);
+            push_entry(state);
             if !same {
-                state.entry.opened = state.entry.place;
+                state.entry.opened = state.entry.index;
             }
             write(state, text, false);
         }
     }
-    let Entry { place, opened } = state.entry;
+    let Entry { index: place, opened } = state.entry;
     state.last = state.last.max(place);
     state.opened.insert(opened);
 }
 
 /// Advances to a new entry, which discards the forward history.
-fn next(state: &mut State) {
-    state.entry.place += 1;
-    state.last = state.entry.place;
-    let place = state.entry.place;
+fn push_entry(state: &mut State) {
+    state.entry.index += 1;
+    state.last = state.entry.index;
+    let place = state.entry.index;
     state.opened.retain(|opened| *opened < place);
 }
 
 fn write(state: &mut State, text: &str, new_entry: bool) {
     let before = (state.entry, state.last);
     if new_entry {
-        next(state);
+        push_entry(state);
     }
     let entry = state.entry.state();
     // Pass no URL for an empty fragment, because an empty URL would refer to the document itself.

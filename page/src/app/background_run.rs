@@ -7,8 +7,8 @@
 use crate::app::{App, Msg};
 use gloo_timers::callback::Timeout;
 use patternscope::link::Link;
-use patternscope::run::{Deriving, Trace};
-use patternscope::session::{Action, Place};
+use patternscope::run::{IncrementalRun, Trace};
+use patternscope::session::{Action, Route};
 use yew::prelude::*;
 
 /// Main-thread time slice, in ms: half a frame.
@@ -19,7 +19,7 @@ const BAR_MS: f64 = 100.0;
 /// A run being computed, and the action to apply when it is done.
 pub struct PendingRun {
     link: Link,
-    run: Deriving,
+    run: IncrementalRun,
     action: Action,
     /// Actions that arrived during the computation and also need a new run. They are sent again
     /// when this run is done.
@@ -33,12 +33,12 @@ impl App {
     /// Returns whether `action` can be applied now: it needs no new run, or its run took only one
     /// slice. Otherwise the action is stored, and applied once its run is computed.
     pub(super) fn is_ready(&mut self, ctx: &Context<App>, action: &Action) -> bool {
-        let Place::Lesson(session) = &self.place else { return true };
+        let Route::Lesson(session) = &self.place else { return true };
         let Some(link) = session.leads_to(action) else { return true };
         let mut queue = Vec::new();
         if let Some(pending) = self.pending.as_mut() {
-            if !same_slider(&pending.action, action) || !pending.queue.is_empty() {
-                pending.queue.retain(|waiting| !same_slider(waiting, action));
+            if !is_same_param(&pending.action, action) || !pending.queue.is_empty() {
+                pending.queue.retain(|waiting| !is_same_param(waiting, action));
                 pending.queue.push(action.clone());
                 return false;
             }
@@ -74,8 +74,8 @@ impl App {
     pub(super) fn next_slice(&mut self, ctx: &Context<Self>) -> bool {
         let Some(mut pending) = self.pending.take() else { return false };
         let now = js_sys::Date::now();
-        let moves = now > pending.drawn + BAR_MS;
-        if moves {
+        let should_redraw = now > pending.drawn + BAR_MS;
+        if should_redraw {
             pending.drawn = now;
         }
         match self.advance_run(ctx, pending) {
@@ -83,7 +83,7 @@ impl App {
                 self.apply(action);
                 true
             }
-            None => moves,
+            None => should_redraw,
         }
     }
 
@@ -101,7 +101,7 @@ impl App {
 }
 
 /// Computes a run in time slices and calls `notify` with the result.
-pub(super) fn derive(mut run: Deriving, notify: impl FnOnce(Trace) + 'static) {
+pub(super) fn derive(mut run: IncrementalRun, notify: impl FnOnce(Trace) + 'static) {
     let until = js_sys::Date::now() + SLICE_MS;
     match run.advance(|| js_sys::Date::now() < until) {
         Some(trace) => notify(trace),
@@ -112,7 +112,7 @@ pub(super) fn derive(mut run: Deriving, notify: impl FnOnce(Trace) + 'static) {
 }
 
 /// Whether both actions set the same parameter.
-fn same_slider(one: &Action, other: &Action) -> bool {
+fn is_same_param(one: &Action, other: &Action) -> bool {
     match (one, other) {
         (Action::SetParam(one, _), Action::SetParam(other, _)) => one == other,
         _ => false,

@@ -3,21 +3,21 @@
 //! A release build moves these components into a separate wasm file (a chunk), which the page loads
 //! on demand. That works because they are reachable only through the `split_point!` in this file.
 
+use crate::algorithm::rule_off::RuleOff;
 use crate::algorithm::tree::TreePanel;
-use crate::algorithm::without::Without;
-use crate::diagram::findings::findings;
+use crate::diagram::selection::selection;
 use crate::exercise::editor::Editor;
 use crate::exercise::goals::goals;
 use crate::exercise::list::of_pattern;
 use crate::exercise::solve::Solve;
 use crate::exercise::student;
 use crate::help;
-use crate::home::Read;
-use crate::lazy::Part;
+use crate::home::GuidePage;
+use crate::lazy::LazyView;
 use crate::logs;
 use crate::logs::save::SaveLog;
 use crate::panel::{Memo, Panel};
-use crate::panels::contents::{Measured, set, state};
+use crate::panels::contents::{MeasurePanel, inspect, settings};
 use crate::panels::guarantees::guarantees;
 use crate::panels::print::Print;
 use crate::progress::SaveProgress;
@@ -32,51 +32,51 @@ use patternscope::split_point;
 use yew::prelude::*;
 
 /// Renders a view whose chunk is loaded.
-pub fn render(part: &Part) -> Html {
+pub fn render(part: &LazyView) -> Html {
     match part {
-        Part::Log(context) => logs::draw(context),
-        Part::Worksheet(context, view) => worksheet::draw(context, view),
-        Part::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
+        LazyView::Log(context) => logs::draw(context),
+        LazyView::Worksheet(context, view) => worksheet::draw(context, view),
+        LazyView::Ring(notify) => html! { <ring::Loaded notify={notify.clone()} /> },
         part => draw(part),
     }
 }
 
 /// Renders a view of the lazy chunk. Code in the main chunk must not call these components
 /// directly, or the splitter would move them into the main chunk.
-fn inside(part: &Part) -> Html {
+fn render_view(part: &LazyView) -> Html {
     match part {
-        Part::Read(context, link) => {
-            html! { <Read context={context.clone()} link={link.clone()} /> }
+        LazyView::Guide(context, link) => {
+            html! { <GuidePage context={context.clone()} link={link.clone()} /> }
         }
-        Part::Closing(panel) => html! { <Closing ..panel.clone() /> },
-        Part::Exercises(panel) => of_pattern(panel),
-        Part::Assignment(panel) => html! { <student::Embedded ..panel.clone() /> },
-        Part::Solve(panel) => html! { <Solve ..panel.clone() /> },
-        Part::Settings(panel) => set(panel),
-        Part::Guarantees(panel) => guarantees(panel),
-        Part::State(panel) => state(panel),
-        Part::Tree(panel) => html! { <TreePanel ..panel.clone() /> },
-        Part::Measure(panel) => html! { <Measured ..panel.clone() /> },
-        Part::Toolbar(panel, side, place, inspect) => toolbar(panel, *side, *place, inspect),
-        Part::Findings(panel) => findings(panel),
-        Part::End(panel) => end(panel),
-        Part::Experiments(panel) => html! {
+        LazyView::Closing(panel) => html! { <Closing ..panel.clone() /> },
+        LazyView::Exercises(panel) => of_pattern(panel),
+        LazyView::Assignment(panel) => html! { <student::Embedded ..panel.clone() /> },
+        LazyView::Solve(panel) => html! { <Solve ..panel.clone() /> },
+        LazyView::Settings(panel) => settings(panel),
+        LazyView::Guarantees(panel) => guarantees(panel),
+        LazyView::State(panel) => inspect(panel),
+        LazyView::Tree(panel) => html! { <TreePanel ..panel.clone() /> },
+        LazyView::Measure(panel) => html! { <MeasurePanel ..panel.clone() /> },
+        LazyView::Toolbar(panel, side, place, inspect) => toolbar(panel, *side, *place, inspect),
+        LazyView::Selection(panel) => selection(panel),
+        LazyView::End(panel) => end(panel),
+        LazyView::Experiments(panel) => html! {
             <Memo panel={panel.clone()} part={experiments as fn(&Panel) -> Html} />
         },
-        Part::Without(panel) => html! { <Without ..panel.clone() /> },
-        Part::Keys => help::map(),
-        Part::Progress(session) => html! {
+        LazyView::RuleOff(panel) => html! { <RuleOff ..panel.clone() /> },
+        LazyView::Shortcuts => help::shortcut_table(),
+        LazyView::Progress(session) => html! {
             <><SaveProgress session={session.clone()} /><BarIfActive session={session.clone()} /></>
         },
-        Part::Print(panel) => html! { <Print ..panel.clone() /> },
-        Part::Share(panel, prepare) => html! { <Share panel={panel.clone()} {prepare} /> },
-        Part::Editor(panel, close) => html! {
+        LazyView::Print(panel) => html! { <Print ..panel.clone() /> },
+        LazyView::Share(panel, prepare) => html! { <Share panel={panel.clone()} {prepare} /> },
+        LazyView::Editor(panel, close) => html! {
             <Editor key={panel.session.trace.pattern} panel={panel.clone()} {close} />
         },
-        Part::Goals(panel) => goals(panel),
-        Part::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
-        Part::Log(_) | Part::Worksheet(..) | Part::Ring(_) => Html::default(),
+        LazyView::Goals(panel) => goals(panel),
+        LazyView::SaveLog(log) => html! { <SaveLog ..log.clone() /> },
+        LazyView::Log(_) | LazyView::Worksheet(..) | LazyView::Ring(_) => Html::default(),
     }
 }
 
-split_point!("later", fn draw(part: &Part) -> Html = inside);
+split_point!("later", fn draw(part: &LazyView) -> Html = render_view);

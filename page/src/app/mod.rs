@@ -10,23 +10,23 @@ mod pointer;
 
 use crate::browser::{hash, set_title};
 use crate::context::AppContext;
-use crate::lazy::{self, Lazy, Part};
+use crate::lazy::{self, Lazy, LazyView};
 use crate::widgets::player::Player;
 use crate::widgets::undo::History;
-use crate::{home, keys, page};
+use crate::{home, page, shortcuts};
 use address::Address;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::run::Trace;
-use patternscope::session::{Action, Place};
+use patternscope::session::{Action, Route};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Mounts the page in the document.
 pub fn mount() {
-    panic::watch();
+    panic::install_hook();
     lazy::set_renderer(lazy_views::render);
-    keys::watch_focus();
+    shortcuts::watch_focus();
     home::keep_static_parts();
     navigation::when_ready(|catalog| {
         let catalog = Rc::new(catalog);
@@ -43,7 +43,7 @@ pub enum Msg {
     /// A pointer was pressed (`true`) or released.
     Pointer(bool),
     /// Move through the history by this many entries.
-    Travel(i32),
+    GoHistory(i32),
     /// Compute the next slice of the pending run.
     NextSlice,
     /// The run of this link has been computed.
@@ -57,7 +57,7 @@ pub enum Msg {
 /// The root component.
 pub struct App {
     catalog: Rc<Catalog>,
-    place: Place,
+    place: Route,
     address: Address,
     player: Player,
     /// Created once, so that components with unchanged properties are not re-rendered.
@@ -66,8 +66,8 @@ pub struct App {
     /// The next run, while it is being computed.
     pending: Option<background_run::PendingRun>,
     /// The next link, while its pattern is loading.
-    awaited: Option<navigation::Loading>,
-    _keys: keys::Listener,
+    loading: Option<navigation::Loading>,
+    _keys: shortcuts::Listener,
     _pointer: pointer::PointerListener,
 }
 
@@ -79,11 +79,11 @@ impl Component for App {
         let catalog = ctx.props().catalog.clone();
         let link = ctx.link();
         let address = Address::new(link.callback(|()| Msg::Address));
-        let place = Place::open(&catalog, Link::parse(&address.read()));
+        let place = Route::open(&catalog, Link::parse(&address.read()));
         let player = Player::new(link.callback(|()| Msg::Do(Action::Tick)));
-        let travel = link.callback(Msg::Travel);
+        let travel = link.callback(Msg::GoHistory);
         let send = link.callback(Msg::Do);
-        let keys = keys::listen(send.clone(), travel.clone());
+        let keys = shortcuts::listen(send.clone(), travel.clone());
         let pointer = pointer::listen(link.callback(Msg::Pointer));
         App {
             catalog,
@@ -93,7 +93,7 @@ impl Component for App {
             send,
             travel,
             pending: None,
-            awaited: None,
+            loading: None,
             _keys: keys,
             _pointer: pointer,
         }
@@ -103,7 +103,7 @@ impl Component for App {
         match msg {
             // Ignore actions from the old view while the next link loads, because the address
             // already holds that link.
-            Msg::Do(_) if self.awaited.is_some() => false,
+            Msg::Do(_) if self.loading.is_some() => false,
             Msg::Do(action) => !self.is_ready(ctx, &action) || self.apply(action),
             Msg::NextSlice => self.next_slice(ctx),
             Msg::Computed(link, trace) => self.computed(link, *trace),
@@ -111,13 +111,13 @@ impl Component for App {
             Msg::Retry => self.retry(ctx),
             Msg::Address => self.follow_address(ctx),
             Msg::Pointer(down) => {
-                self.address.held(down);
+                self.address.set_pressed(down);
                 false
             }
-            Msg::Travel(by) => {
+            Msg::GoHistory(by) => {
                 let History { back, forward, .. } = self.history();
                 if by < 0 && back || by > 0 && forward {
-                    self.address.travel(by);
+                    self.address.go(by);
                 }
                 false
             }
@@ -126,13 +126,13 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let page = match &self.place {
-            Place::Home(link, complaint) => home::reading(ctx.props(), link, complaint.as_ref()),
-            Place::Lesson(session) => html! {
+            Route::Home(link, complaint) => home::view(ctx.props(), link, complaint.as_ref()),
+            Route::Lesson(session) => html! {
                 <ContextProvider<AppContext> context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
                     { self.progress_bar() }
                     if !session.embedded() {
-                        <Lazy part={Part::Progress(session.clone())} />
+                        <Lazy part={LazyView::Progress(session.clone())} />
                     }
                     <page::Page session={session.clone()} send={self.send.clone()}
                         player={self.player.clone()} />
@@ -140,13 +140,13 @@ impl Component for App {
                 </ContextProvider<AppContext>>
             },
         };
-        html! { <>{ self.awaited(ctx) }{ page }</> }
+        html! { <>{ self.loading_status(ctx) }{ page }</> }
     }
 
     fn rendered(&mut self, _: &Context<Self>, _first: bool) {
         match &self.place {
-            Place::Home(..) => self.player.rest(),
-            Place::Lesson(session) => {
+            Route::Home(..) => self.player.stop(),
+            Route::Lesson(session) => {
                 self.player.show(session);
                 let title = session.declared.about.title;
                 set_title(&format!("{title} · patternscope"));
@@ -159,18 +159,18 @@ impl App {
     /// Returns whether undo and redo are available. A page without a run has neither. An embedded
     /// run has neither, because an iframe shares its host page's history.
     fn history(&self) -> History {
-        let framed = match &self.place {
-            Place::Home(..) => true,
-            Place::Lesson(session) => session.embedded(),
+        let is_disabled = match &self.place {
+            Route::Home(..) => true,
+            Route::Lesson(session) => session.embedded(),
         };
         let (back, forward) = self.address.history();
         let travel = self.travel.clone();
-        History { back: back && !framed, forward: forward && !framed, travel }
+        History { back: back && !is_disabled, forward: forward && !is_disabled, travel }
     }
 
     /// Applies an action to the session and updates the address. Returns whether to re-render.
     fn apply(&mut self, action: Action) -> bool {
-        let Place::Lesson(session) = &self.place else {
+        let Route::Lesson(session) = &self.place else {
             return false;
         };
         let next = session.update(&self.catalog, action.clone());
@@ -195,9 +195,9 @@ impl App {
         } else if next.link != session.link {
             self.address.replace_soon(&next.address());
         }
-        let seen = next != **session;
-        self.place = Place::Lesson(Rc::new(next));
-        seen
+        let has_changed = next != **session;
+        self.place = Route::Lesson(Rc::new(next));
+        has_changed
     }
 
     /// Navigates after the user edited the address, followed a link or pressed Back.
@@ -206,9 +206,9 @@ impl App {
             return false;
         };
         let link = self.catalog.called_by_name(Link::parse(&text));
-        self.awaited = None;
+        self.loading = None;
         match &self.place {
-            Place::Lesson(session) if session.link.pattern == link.pattern => {
+            Route::Lesson(session) if session.link.pattern == link.pattern => {
                 let open = Action::Open(Box::new(self.catalog.meant(link)));
                 if self.is_ready(ctx, &open) {
                     self.apply(open);

@@ -5,7 +5,7 @@
 //! 1. Load the link's pattern behind a progress bar, unless it is already loaded. If loading fails,
 //!    show an error with "Try again".
 //! 2. Compute the run in time slices.
-//! 3. Show the new view with `Place::open`.
+//! 3. Show the new view with `Route::open`.
 
 use crate::app::background_run::derive;
 use crate::app::{App, Msg};
@@ -15,7 +15,7 @@ use crate::lazy;
 use patternscope::lesson::Catalog;
 use patternscope::link::Link;
 use patternscope::run::Trace;
-use patternscope::session::Place;
+use patternscope::session::Route;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
@@ -23,24 +23,25 @@ use yew::prelude::*;
 pub struct Loading {
     link: Link,
     /// Whether loading failed.
-    lost: bool,
+    has_failed: bool,
 }
 
 /// Loads the pattern of the initial address, computes its run, and then calls `on_ready` with the
 /// catalog. Until then, the static HTML page shows the progress or a loading error.
-pub fn when_ready(there: fn(Catalog)) {
+pub fn when_ready(on_ready: fn(Catalog)) {
     let catalog = patternscope::patterns::catalog();
     let address = hash();
     let link = catalog.called_by_name(Link::parse(&address));
     // The user can follow links on the static page, so the address may have changed by the time
     // loading is done. In that case, start over.
-    let finish = move |catalog| if hash() == address { there(catalog) } else { when_ready(there) };
+    let finish =
+        move |catalog| if hash() == address { on_ready(catalog) } else { when_ready(on_ready) };
     if is_loaded(&link.pattern) {
         let link = catalog.meant(link);
         let Some(run) = catalog.get(&link.pattern).map(|lesson| lesson.derive(&link)) else {
             // The address names no pattern, so its page is in the lazy chunk. Load that chunk
             // before mounting, so that the static page is not replaced by "Loading…".
-            return when_loaded(lazy::NAME, move |_| finish(catalog));
+            return when_loaded(lazy::CHUNK, move |_| finish(catalog));
         };
         return derive(run, move |trace| {
             catalog.keep(&link, trace);
@@ -51,7 +52,7 @@ pub fn when_ready(there: fn(Catalog)) {
     // Start over once the pattern has loaded, because the address may have changed meanwhile.
     let notify = move |loaded: bool| {
         if loaded {
-            when_ready(there)
+            when_ready(on_ready)
         }
     };
     bring(&pattern, &Closure::once_into_js(notify));
@@ -60,17 +61,17 @@ pub fn when_ready(there: fn(Catalog)) {
 impl App {
     /// Shows `link`, after loading its pattern if necessary.
     pub(super) fn open(&mut self, ctx: &Context<App>, link: Link) {
-        (self.pending, self.awaited) = (None, None);
+        (self.pending, self.loading) = (None, None);
         let link = self.catalog.called_by_name(link);
         let page = ctx.link().clone();
         if is_loaded(&link.pattern) {
             let link = self.catalog.meant(link);
             let Some(lesson) = self.catalog.get(&link.pattern) else {
-                self.place = Place::open(&self.catalog, link);
+                self.place = Route::open(&self.catalog, link);
                 return;
             };
             let (run, computed) = (lesson.derive(&link), link.clone());
-            self.awaited = Some(Loading { link, lost: false });
+            self.loading = Some(Loading { link, has_failed: false });
             return derive(run, move |trace| {
                 page.send_message(Msg::Computed(computed, trace.into()))
             });
@@ -78,14 +79,14 @@ impl App {
         let pattern = link.pattern.clone();
         let notify = move |loaded: bool| page.send_message(Msg::Loaded(pattern, loaded));
         bring(&link.pattern, &Closure::once_into_js(notify));
-        self.awaited = Some(Loading { link, lost: false });
+        self.loading = Some(Loading { link, has_failed: false });
     }
 
     /// Continues after a pattern has loaded or failed, unless the user has navigated elsewhere.
     pub(super) fn loaded(&mut self, ctx: &Context<App>, pattern: &str, loaded: bool) -> bool {
-        match self.awaited.take_if(|awaited| awaited.link.pattern == pattern) {
+        match self.loading.take_if(|awaited| awaited.link.pattern == pattern) {
             Some(Loading { link, .. }) if loaded => self.open(ctx, link),
-            Some(Loading { link, .. }) => self.awaited = Some(Loading { link, lost: true }),
+            Some(Loading { link, .. }) => self.loading = Some(Loading { link, has_failed: true }),
             None => return false,
         }
         true
@@ -93,32 +94,32 @@ impl App {
 
     /// Shows the computed run, unless the user has navigated elsewhere.
     pub(super) fn computed(&mut self, link: Link, trace: Trace) -> bool {
-        if self.awaited.take_if(|awaited| awaited.link == link).is_none() {
+        if self.loading.take_if(|awaited| awaited.link == link).is_none() {
             return false;
         }
         self.catalog.keep(&link, trace);
-        self.place = Place::open(&self.catalog, link);
+        self.place = Route::open(&self.catalog, link);
         true
     }
 
     /// Retries loading the pattern.
     pub(super) fn retry(&mut self, ctx: &Context<App>) -> bool {
-        let Some(awaited) = self.awaited.take() else { return false };
+        let Some(awaited) = self.loading.take() else { return false };
         self.open(ctx, awaited.link);
         true
     }
 
     /// The loading indicator, or the error with a retry button.
-    pub(super) fn awaited(&self, ctx: &Context<App>) -> Html {
-        match &self.awaited {
+    pub(super) fn loading_status(&self, ctx: &Context<App>) -> Html {
+        match &self.loading {
             None => Html::default(),
-            Some(Loading { lost: false, .. }) => html! {
+            Some(Loading { has_failed: false, .. }) => html! {
                 <div class="coming" role="status" data-test="arriving">
                     <span>{ "Loading the pattern…" }</span>
                     <progress aria-label="Loading the pattern"></progress>
                 </div>
             },
-            Some(Loading { lost: true, .. }) => html! {
+            Some(Loading { has_failed: true, .. }) => html! {
                 <div class="coming" role="alert" data-test="lost">
                     <span>{ "The pattern did not arrive. Nothing is wrong with your link." }</span>
                     <button class="button primary" data-test="try-again"

@@ -5,7 +5,7 @@ use crate::browser::{hash, window};
 use wasm_bindgen::JsCast;
 
 /// Installs the panic hook.
-pub fn watch() {
+pub fn install_hook() {
     yew::set_custom_panic_hook(Box::new(|panic| {
         // A failure to report must not hide the original panic.
         let _ = show(&panic.to_string());
@@ -14,7 +14,7 @@ pub fn watch() {
 
 /// Shows the panic message. The app's state may be corrupt, so this uses only plain DOM calls, and
 /// a dialog that the browser closes without calling back into Rust.
-fn show(what: &str) -> Option<()> {
+fn show(message: &str) -> Option<()> {
     let document = window().document()?;
     if document.query_selector("dialog.breakdown").ok()?.is_some() {
         return None;
@@ -34,7 +34,7 @@ fn show(what: &str) -> Option<()> {
                   report it, please send these lines: the link shows us what you saw.";
     let advice = element("p", advice)?;
     dialog.append_child(&advice).ok()?;
-    let lines = element("textarea", &format!("{}\n\n{what}", hash()))?;
+    let lines = element("textarea", &format!("{}\n\n{message}", hash()))?;
     lines.set_attribute("readonly", "").ok()?;
     lines.set_attribute("rows", "6").ok()?;
     lines.set_attribute("aria-label", "What to report").ok()?;

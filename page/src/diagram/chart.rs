@@ -6,7 +6,7 @@
 use crate::panel::Panel;
 use crate::stage;
 use crate::widgets::field::Editor;
-use crate::widgets::gesture::{Gestures, within};
+use crate::widgets::gesture::{Gestures, position_in};
 use crate::widgets::player::Layer;
 use crate::widgets::svg::{Drawing, number, picture};
 use patternscope::draw::{Room, Subject};
@@ -16,7 +16,7 @@ use patternscope::run::Trace;
 use patternscope::session::{Action, Session};
 use patternscope::view::chart::histogram;
 use patternscope::view::{
-    Axis, ChartOptions, Rise, SpacetimeOptions, Target, chart, sides, time_at,
+    Axis, ChartOptions, SpacetimeOptions, Target, YAxis, chart, sides, time_at,
 };
 use std::rc::Rc;
 use web_sys::{Element, HtmlSelectElement};
@@ -26,7 +26,7 @@ use yew::prelude::*;
 const TOOLTIP_LINES: usize = 6;
 /// Padding at both ends of the time axis. Must match `PAD` in src/view/diagram/x_axis.rs.
 const PAD: f64 = 12.0;
-const GAPS: (f64, f64) = (184.0, 104.0);
+const HISTOGRAM_SIZE: (f64, f64) = (184.0, 104.0);
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -38,14 +38,14 @@ pub struct Props {
     /// The diagram's click, drag and pinch callbacks.
     pub gestures: Gestures,
     /// The chart's container and its height.
-    pub room: NodeRef,
+    pub container: NodeRef,
     pub height: f64,
 }
 
 /// Memoization key of the sampled curves: the trace, the chart's index, the axis, and the diagram's
 /// `[from, to, width, lane_height]`.
 #[derive(PartialEq)]
-struct Sampled(*const Trace, usize, Axis, [f64; 4]);
+struct CurvesKey(*const Trace, usize, Axis, [f64; 4]);
 
 /// A chart of a run.
 #[component]
@@ -56,18 +56,18 @@ pub fn RunChart(props: &Props) -> Html {
     let (trace, number) = (&session.trace, props.chart);
     let curves = {
         let SpacetimeOptions { from, to, width, lane_height, .. } = *options;
-        let places = [from, to, width, lane_height];
-        use_memo(Sampled(Rc::as_ptr(trace), number, options.axis, places), |_| {
+        let geometry = [from, to, width, lane_height];
+        use_memo(CurvesKey(Rc::as_ptr(trace), number, options.axis, geometry), |_| {
             trace.curves(number, &chart::grid(trace, options))
         })
     };
-    let chosen = chosen(session, &trace.charts[number]);
+    let chosen = focused_series(session, &trace.charts[number]);
     let view = ChartOptions { chart: number, height: props.height, chosen, top: *held };
-    let render = Render { props, view: &view, held: held.setter() };
+    let render = Render { props, view: &view, pin_top: held.setter() };
     let left = pointed.setter();
     let scene = Rc::new(chart::chart(trace, session.cursor, options, &view, &curves));
     html! {
-            <div class="plotted" data-test="chart" onpointermove={render.moved(&pointed)}
+            <div class="plotted" data-test="chart" onpointermove={render.on_move(&pointed)}
                 onpointerleave={move |_: PointerEvent| left.set(None)}>
                 <Drawing {scene} layer={Layer::Chart} player={props.drawing.player.clone()}
                     gestures={props.gestures.clone()} />
@@ -82,7 +82,7 @@ struct Render<'p> {
     props: &'p Props,
     view: &'p ChartOptions,
     /// Pins the top of the y-axis while a threshold is dragged.
-    held: UseStateSetter<Option<f64>>,
+    pin_top: UseStateSetter<Option<f64>>,
 }
 
 impl Render<'_> {
@@ -94,8 +94,8 @@ impl Render<'_> {
         &self.trace().charts[self.view.chart]
     }
 
-    fn rise(&self) -> Rise {
-        Rise::new(self.trace(), self.view)
+    fn y_axis(&self) -> YAxis {
+        YAxis::new(self.trace(), self.view)
     }
 
     /// A slider handle for a threshold. Empty unless dragging the threshold edits a parameter.
@@ -105,7 +105,7 @@ impl Render<'_> {
             return html! {};
         };
         let editor = Editor { panel: self.props.drawing.panel(), param: param.clone() };
-        let (chart, rise, value) = (self.chart().clone(), self.rise(), level.value);
+        let (chart, rise, value) = (self.chart().clone(), self.y_axis(), level.value);
         let set = {
             let (editor, chart) = (editor.clone(), chart.clone());
             move |to: f64| {
@@ -134,7 +134,7 @@ impl Render<'_> {
             })
         };
         let down = {
-            let held = self.held.clone();
+            let held = self.pin_top.clone();
             Callback::from(move |event: PointerEvent| {
                 let handle = event.target_dyn_into::<Element>();
                 let caught = handle.map(|it| it.set_pointer_capture(event.pointer_id()));
@@ -144,15 +144,15 @@ impl Render<'_> {
             })
         };
         let moved = {
-            let (room, holds) = (self.props.room.clone(), self.view.top.is_some());
+            let (room, holds) = (self.props.container.clone(), self.view.top.is_some());
             Callback::from(move |event: PointerEvent| {
                 event.stop_propagation();
                 if let Some(room) = room.cast::<Element>().filter(|_| holds) {
-                    set(rise.value(within(&room, &event).y));
+                    set(rise.value(position_in(&room, &event).y));
                 }
             })
         };
-        let held = self.held.clone();
+        let held = self.pin_top.clone();
         let up = Callback::from(move |_: PointerEvent| held.set(None));
         let left = sides(self.trace(), &self.props.options).0 - PAD;
         html! {
@@ -168,11 +168,11 @@ impl Render<'_> {
         }
     }
 
-    fn moved(&self, pointed: &UseStateHandle<Option<f64>>) -> Callback<PointerEvent> {
-        let (room, set) = (self.props.room.clone(), pointed.setter());
+    fn on_move(&self, pointed: &UseStateHandle<Option<f64>>) -> Callback<PointerEvent> {
+        let (room, set) = (self.props.container.clone(), pointed.setter());
         Callback::from(move |event: PointerEvent| {
             if let Some(room) = room.cast::<Element>().filter(|_| event.pointer_type() == "mouse") {
-                set.set(Some(within(&room, &event).x));
+                set.set(Some(position_in(&room, &event).x));
             }
         })
     }
@@ -184,8 +184,8 @@ impl Render<'_> {
         let (left, right) = sides(self.trace(), options);
         let time = time_at(self.trace(), options, x);
         let known = if options.discreet { Some(session.cursor) } else { options.until };
-        let to_come = known.is_some_and(|known| time > session.trace.record(known).time);
-        if to_come || !(left - PAD..=right + PAD).contains(&x) {
+        let is_future = known.is_some_and(|known| time > session.trace.record(known).time);
+        if is_future || !(left - PAD..=right + PAD).contains(&x) {
             return html! {};
         }
         let values = self.trace().values(self.view.chart, time);
@@ -202,8 +202,8 @@ impl Render<'_> {
             <div class={side} style={left} aria-hidden="true">
                 <b class="mono">{ crate::text::time(time) }</b>
                 { for all.into_iter().map(|(at, value)| html! {
-                    <span>{ sample(at) }{ &self.chart().lines[at].name }
-                        <b class="mono">{ self.rise().reading(Some(value)) }</b></span>
+                    <span>{ swatch(at) }{ &self.chart().lines[at].name }
+                        <b class="mono">{ self.y_axis().reading(Some(value)) }</b></span>
                 }) }
             </div>
             </>
@@ -212,7 +212,7 @@ impl Render<'_> {
 }
 
 #[derive(Properties, Clone, PartialEq)]
-pub struct BesideProps {
+pub struct LegendProps {
     pub panel: Panel,
     /// Index into the run's charts.
     pub chart: usize,
@@ -222,14 +222,15 @@ pub struct BesideProps {
 
 /// The chart's legend with the values at the playhead, and a histogram of the chosen series.
 #[component]
-pub fn Beside(props: &BesideProps) -> Html {
-    let BesideProps { panel, chart: number, show } = props;
+pub fn ChartLegend(props: &LegendProps) -> Html {
+    let LegendProps { panel, chart: number, show } = props;
     let (trace, cursor) = (&panel.session.trace, panel.session.cursor);
     let chart = &trace.charts[*number];
-    let rise = Rise::new(trace, &ChartOptions { chart: *number, ..ChartOptions::default() });
+    let rise = YAxis::new(trace, &ChartOptions { chart: *number, ..ChartOptions::default() });
     let values = trace.values_at(*number, cursor);
-    let chosen = chosen(&panel.session, chart).or_else(|| in_inset(&panel.session, chart));
-    let chosen = chosen.or(highest(chart, &values)).unwrap_or(0);
+    let chosen =
+        focused_series(&panel.session, chart).or_else(|| inset_series(&panel.session, chart));
+    let chosen = chosen.or(highest_series(chart, &values)).unwrap_or(0);
     let values = values.into_iter().map(|value| rise.reading(value));
     let lines = chart.lines.iter().zip(values).enumerate();
     let gaps = trace.distribution(*number, chosen, cursor);
@@ -252,7 +253,7 @@ pub fn Beside(props: &BesideProps) -> Html {
             if let Some(it) = gaps {
                 <div class="gaps">
                     <p class="name">{ &it.title }</p>
-                    { picture(&histogram::histogram(&it, GAPS.0, GAPS.1)) }
+                    { picture(&histogram::histogram(&it, HISTOGRAM_SIZE.0, HISTOGRAM_SIZE.1)) }
                     <p class="hint">{ &it.words }</p>
                 </div>
             }
@@ -263,28 +264,28 @@ pub fn Beside(props: &BesideProps) -> Html {
 fn entry(panel: &Panel, at: usize, line: &Line, value: String) -> Html {
     let pressed = line.node.is_some() && panel.session.selected == line.node.map(Target::Node);
     let select = line.node.filter(|_| !pressed).map(Target::Node);
-    let words = html! {
-        <>{ sample(at) }<span>{ &line.name }</span><b class="mono">{ value }</b></>
+    let label = html! {
+        <>{ swatch(at) }<span>{ &line.name }</span><b class="mono">{ value }</b></>
     };
     html! {
         <li>
             if line.node.is_some() {
                 <button class="plain" aria-pressed={pressed.to_string()}
-                    onclick={panel.on(Action::Select(select))}>{ words }</button>
+                    onclick={panel.on(Action::Select(select))}>{ label }</button>
             } else {
-                <p>{ words }</p>
+                <p>{ label }</p>
             }
         </li>
     }
 }
 
 /// Returns the series of the hovered node, or else of the selected one.
-fn chosen(session: &Session, of: &Chart) -> Option<usize> {
+fn focused_series(session: &Session, of: &Chart) -> Option<usize> {
     chart::chosen(of, session.hovered).or(chart::chosen(of, session.selected))
 }
 
 /// Returns the series of the node that the scene's inset (its close-up box) currently shows.
-fn in_inset(session: &Session, chart: &Chart) -> Option<usize> {
+fn inset_series(session: &Session, chart: &Chart) -> Option<usize> {
     match session.scene(Room::Wide)?.item("inset")?.subject? {
         Subject::PartOf(node) => chart::chosen(chart, Some(Target::Node(node))),
         Subject::Node(_) | Subject::Message(_) => None,
@@ -293,7 +294,7 @@ fn in_inset(session: &Session, chart: &Chart) -> Option<usize> {
 
 /// Returns the series with the highest value, if that value has reached one of the chart's
 /// thresholds. Used when no node is hovered or selected.
-fn highest(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
+fn highest_series(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
     let least = chart.levels.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);
     let values = values.iter().enumerate().filter_map(|(at, value)| Some((at, (*value)?)));
     let over = values.filter(|(_, value)| *value >= least);
@@ -301,7 +302,7 @@ fn highest(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
 }
 
 /// The legend swatch of series `at`.
-fn sample(at: usize) -> Html {
+fn swatch(at: usize) -> Html {
     html! {
         <svg class={format!("drawing {}", chart::line_class(at))} width="18" height="8"
             aria-hidden="true"><path class="curve-line" d="M0 4H18" /></svg>

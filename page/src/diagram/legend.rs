@@ -7,7 +7,7 @@ use yew::prelude::*;
 const LOG_STRIP: &str = "1 1 2";
 
 /// The legend of this run's symbols, if it has any.
-pub fn signs(panel: &Panel) -> Html {
+pub fn legend(panel: &Panel) -> Html {
     let mut all = panel.session.trace.legend();
     // `LOG_STRIP` is the symbol for a node's log in compact form. A pattern that draws its own
     // scene shows the logs in full, so its legend does not need that entry.

@@ -3,23 +3,23 @@
 //! The user can zoom, pan, and drag handles such as a message's arrowhead.
 
 mod chart;
-pub mod findings;
+pub mod selection;
 mod legend;
 mod viewport;
 
 use crate::deferred::{Region, use_deferred};
-use crate::keys::use_keys;
-use crate::lazy::{Part, lazy};
+use crate::lazy::{LazyView, lazy};
 use crate::panel::{Memo, Panel};
+use crate::shortcuts::use_keys;
 use crate::stage::Props;
 use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};
 use crate::widgets::icon::icon;
 use crate::widgets::player::Layer;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
-use crate::widgets::wheel::{Turn, use_wheel};
-use chart::{Beside, RunChart};
-use legend::signs;
+use crate::widgets::wheel::{WheelGesture, use_wheel};
+use chart::{ChartLegend, RunChart};
+use legend::legend;
 use patternscope::run::Trace;
 use patternscope::run::trace::RecordKind;
 use patternscope::session::{Action, NodeId, Session, Time};
@@ -34,21 +34,21 @@ use viewport::Viewport;
 use yew::prelude::*;
 
 /// Height of the time axis at the top of the diagram. A drag that starts on it moves the playhead.
-const AXIS: f64 = 26.0;
+const AXIS_HEIGHT: f64 = 26.0;
 
 /// Minimum lane height when a cluster is too large to give every node a lane. This height
 /// determines how many lanes are shown.
-const LANE: f64 = 24.0;
+const LANE_HEIGHT_MIN: f64 = 24.0;
 
 /// The state shared by the event handlers of one render.
 #[derive(Clone)]
 struct Render {
     props: Props,
     options: SpacetimeOptions,
-    pane: Viewport,
+    viewport: Viewport,
     show: Callback<Viewport>,
     /// The message whose arrowhead is being dragged, and its new arrival time.
-    held: UseStateHandle<Option<(u32, Time)>>,
+    dragged: UseStateHandle<Option<(u32, Time)>>,
 }
 
 /// The run as a diagram.
@@ -69,17 +69,17 @@ fn Lanes(props: &Props) -> Html {
     let width = if width > 0.0 { width } else { chart.0 };
     let session = &props.session;
     let trace = &session.trace;
-    let memory = use_mut_ref(|| Viewport::first(session));
+    let memory = use_mut_ref(|| Viewport::initial(session));
     let update = use_force_update();
     let held = use_state(|| None::<(u32, Time)>);
-    let pane = memory.borrow().following(session);
-    *memory.borrow_mut() = pane;
+    let viewport = memory.borrow().following(session);
+    *memory.borrow_mut() = viewport;
     let ghost = session.previous.as_ref().filter(|_| session.ghost);
     let show_all = use_state(|| false);
-    let (lanes, room_for) = match trace.cast.len() {
+    let (lanes, lane_count) = match trace.cast.len() {
         few if few <= fold::LANES_MAX || *show_all => (None, few),
         _ => {
-            let most = ((height - fold::BAND - 60.0) / LANE).clamp(4.0, 12.0) as usize;
+            let most = ((height - fold::BAND - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
             (Some(most), most)
         }
     };
@@ -87,30 +87,31 @@ fn Lanes(props: &Props) -> Html {
         Some(Target::Node(node)) => Some(node),
         _ => None,
     };
-    let telling = use_memo(
-        (Rc::as_ptr(trace), [pane.from, pane.to, width], pane.axis, chosen, lanes),
+    let top_lanes = use_memo(
+        (Rc::as_ptr(trace), [viewport.from, viewport.to, width], viewport.axis, chosen, lanes),
         |_| {
-            let (axis, from, to) = (pane.axis, pane.from, pane.to);
+            let (axis, from, to) = (viewport.axis, viewport.from, viewport.to);
             let window = SpacetimeOptions { width, axis, from, to, ..Default::default() };
-            lanes.map(|most| Rc::from(fold::telling(trace, &window, chosen, most)))
+            lanes.map(|most| Rc::from(fold::most_relevant_nodes(trace, &window, chosen, most)))
         },
     );
-    let in_play = use_memo((Rc::as_ptr(trace), pane.part(), chosen, height), |(_, part, ..)| {
-        fold::in_play_within(trace, (*part)?, chosen, height).map(Rc::<[NodeId]>::from)
-    });
-    let in_play = (*in_play).clone().filter(|_| lanes.is_none());
-    let can_fold = in_play.is_some() || trace.cast.len() > fold::LANES_MAX;
-    let asked = props.lanes.clone().or(in_play.filter(|_| !*show_all));
-    let room_for = asked.as_ref().map_or(room_for, |lanes| lanes.len());
-    let lanes = asked.or_else(|| Some(with_playhead((*telling).clone()?, session)));
+    let active_lanes =
+        use_memo((Rc::as_ptr(trace), viewport.part(), chosen, height), |(_, part, ..)| {
+            fold::active_nodes_within(trace, (*part)?, chosen, height).map(Rc::<[NodeId]>::from)
+        });
+    let active_lanes = (*active_lanes).clone().filter(|_| lanes.is_none());
+    let can_fold = active_lanes.is_some() || trace.cast.len() > fold::LANES_MAX;
+    let requested = props.lanes.clone().or(active_lanes.filter(|_| !*show_all));
+    let lane_count = requested.as_ref().map_or(lane_count, |lanes| lanes.len());
+    let lanes = requested.or_else(|| Some(with_playhead((*top_lanes).clone()?, session)));
     let band = if lanes.is_some() { fold::BAND } else { 0.0 };
     let options = SpacetimeOptions {
         width,
-        lane_height: lane_height(room_for, height - band),
+        lane_height: lane_height(lane_count, height - band),
         lanes,
-        axis: pane.axis,
-        from: pane.from,
-        to: pane.to,
+        axis: viewport.axis,
+        from: viewport.from,
+        to: viewport.to,
         selected: session.selected,
         hovered: session.hovered,
         until: session.until(),
@@ -124,10 +125,10 @@ fn Lanes(props: &Props) -> Html {
         differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
     };
     let show = Callback::from(move |next: Viewport| {
-        *memory.borrow_mut() = next.held();
+        *memory.borrow_mut() = next.pinned();
         update.force_update();
     });
-    let render = Render { props: props.clone(), options, pane, show, held };
+    let render = Render { props: props.clone(), options, viewport, show, dragged: held };
     use_wheel(&container, render.wheel());
     use_wheel(&below, render.wheel());
     use_keys(render.keys());
@@ -149,14 +150,14 @@ fn Lanes(props: &Props) -> Html {
             <div class="chart" ref={below.clone()}>
                 if charted && chart.1 > 0.0 {
                     <RunChart drawing={props.clone()} options={render.options.clone()}
-                        chart={number} room={below} height={chart.1} gestures={render.gestures()} />
+                        chart={number} container={below} height={chart.1} gestures={render.gestures()} />
                 }
             </div>
             if charted {
-                <Beside panel={props.panel()} chart={number}
+                <ChartLegend panel={props.panel()} chart={number}
                     show={move |chart| shown.set(chart)} />
             }
-            { render.tools(can_fold.then_some(&show_all)) }
+            { render.toolbar(can_fold.then_some(&show_all)) }
         </section>
     }
 }
@@ -182,16 +183,16 @@ impl Render {
         let (pick, drag, pinch) = (self.clone(), self.clone(), self.clone());
         Gestures {
             pick: Callback::from(move |it| pick.pick(it)),
-            point: self.props.pointing(),
+            hover: self.props.on_hover(),
             drag: Callback::from(move |it| drag.drag(it)),
             pinch: Callback::from(move |it| pinch.pinch(it)),
         }
     }
 
-    fn pick(&self, Pick { target, at, more }: Pick) {
+    fn pick(&self, Pick { target, at, extends: more }: Pick) {
         let send = &self.props.send;
         // Pin the viewport so that it does not move under the pointer.
-        self.show.emit(self.pane);
+        self.show.emit(self.viewport);
         match target {
             Some(Target::Event(event)) if more => send.emit(Action::Compare(Some(event))),
             Some(target) => {
@@ -207,7 +208,7 @@ impl Render {
 
     fn drag(&self, Drag { phase, grip, target, from, last, to }: Drag) {
         let (trace, options, send) = (self.trace(), &self.options, &self.props.send);
-        self.show.emit(self.pane);
+        self.show.emit(self.viewport);
         // Dragging a delivery event is the same as dragging its arrowhead.
         let arrival = match target {
             Some(Target::Event(event)) if trace.record(event).kind == RecordKind::Deliver => {
@@ -218,11 +219,11 @@ impl Render {
         match grip.or(arrival) {
             // Messages in an imported log cannot be delayed.
             Some(Grip::Head(_)) if trace.is_recorded() => self.pan(last.x - to.x),
-            Some(Grip::Head(letter)) => {
+            Some(Grip::Head(message)) => {
                 let time = time_at(trace, options, to.x);
-                self.held.set((phase == Phase::Moving).then_some((letter, time)));
+                self.dragged.set((phase == Phase::Moving).then_some((message, time)));
                 if phase == Phase::Dropped {
-                    send.emit(Action::Arrive(letter, time));
+                    send.emit(Action::Arrive(message, time));
                 }
             }
             Some(Grip::Cut(node)) => {
@@ -235,40 +236,40 @@ impl Render {
                 send.emit(Action::Cut(Some(patternscope::run::cut::Cut::at(trace, event))));
             }
             Some(Grip::Playhead) => send.emit(Action::Go(event_near(trace, options, to))),
-            None if from.y < AXIS => send.emit(Action::Go(event_near(trace, options, to))),
+            None if from.y < AXIS_HEIGHT => send.emit(Action::Go(event_near(trace, options, to))),
             None => self.pan(last.x - to.x),
         }
     }
 
     fn pan(&self, by: f64) {
-        self.show.emit(self.pane.panned(self.share_of(by)));
+        self.show.emit(self.viewport.panned(self.fraction_of(by)));
     }
 
     /// Converts a horizontal distance in the drawing to a fraction of the whole axis.
-    fn share_of(&self, units: f64) -> f64 {
+    fn fraction_of(&self, units: f64) -> f64 {
         let (left, right) = sides(self.trace(), &self.options);
-        units * (self.pane.to - self.pane.from) / (right - left).max(1.0)
+        units * (self.viewport.to - self.viewport.from) / (right - left).max(1.0)
     }
 
     fn pinch(&self, Pinch { factor, at }: Pinch) {
         let around = share_at(self.trace(), &self.options, at.x);
-        self.show.emit(self.pane.zoomed(self.trace(), 1.0 / factor, around));
+        self.show.emit(self.viewport.zoomed(self.trace(), 1.0 / factor, around));
     }
 
-    fn wheel(&self) -> Callback<Turn, bool> {
+    fn wheel(&self) -> Callback<WheelGesture, bool> {
         let me = self.clone();
-        Callback::from(move |turn: Turn| match turn {
-            Turn::Zoom(factor, x) => {
+        Callback::from(move |turn: WheelGesture| match turn {
+            WheelGesture::Zoom(factor, x) => {
                 let around = share_at(me.trace(), &me.options, x);
-                me.show.emit(me.pane.zoomed(me.trace(), factor, around));
+                me.show.emit(me.viewport.zoomed(me.trace(), factor, around));
                 true
             }
-            Turn::Pan(by) => {
-                let next = me.pane.panned(me.share_of(by));
+            WheelGesture::Pan(by) => {
+                let next = me.viewport.panned(me.fraction_of(by));
                 me.show.emit(next);
                 // Report the event as unhandled at either end of the axis, so that the page can
                 // scroll.
-                next != me.pane
+                next != me.viewport
             }
         })
     }
@@ -277,10 +278,12 @@ impl Render {
         let me = self.clone();
         Callback::from(move |key: String| {
             let next = match key.as_str() {
-                "+" | "=" => me.closer(0.5),
-                "-" | "_" => me.closer(2.0),
-                "0" => me.pane.whole(),
-                "t" | "T" if me.trace().is_timed() => me.pane.turned(&me.props.session),
+                "+" | "=" => me.zoomed(0.5),
+                "-" | "_" => me.zoomed(2.0),
+                "0" => me.viewport.whole(),
+                "t" | "T" if me.trace().is_timed() => {
+                    me.viewport.with_other_axis(&me.props.session)
+                }
                 _ => return false,
             };
             me.show.emit(next);
@@ -289,17 +292,17 @@ impl Render {
     }
 
     /// Returns the viewport zoomed around the playhead.
-    fn closer(&self, factor: f64) -> Viewport {
-        let here = self.pane.share(&self.props.session);
-        self.pane.zoomed(self.trace(), factor, here)
+    fn zoomed(&self, factor: f64) -> Viewport {
+        let here = self.viewport.playhead(&self.props.session);
+        self.viewport.zoomed(self.trace(), factor, here)
     }
 
     /// The toolbar. `show_all` is the state of the "All lanes" button, or `None` if no lane can be
     /// hidden.
-    fn tools(&self, show_all: Option<&UseStateHandle<bool>>) -> Html {
+    fn toolbar(&self, show_all: Option<&UseStateHandle<bool>>) -> Html {
         let session = &self.props.session;
         let set = |label: &'static str, name: &'static str, next: Viewport, test: &'static str| {
-            let (show, off) = (self.show.clone(), next == self.pane);
+            let (show, off) = (self.show.clone(), next == self.viewport);
             html! {
                 <button class="button square small" aria-label={label} title={label} disabled={off}
                     data-test={test} onclick={move |_: MouseEvent| show.emit(next)}>
@@ -307,8 +310,8 @@ impl Render {
                 </button>
             }
         };
-        let (show, turned) = (self.show.clone(), self.pane.turned(session));
-        let axis = match self.pane.axis {
+        let (show, turned) = (self.show.clone(), self.viewport.with_other_axis(session));
+        let axis = match self.viewport.axis {
             Axis::Time => "by time",
             Axis::Steps => "by step",
         };
@@ -325,11 +328,11 @@ impl Render {
         });
         html! {
             <div class="tools">
-                <Memo panel={panel.clone()} part={signs as fn(&Panel) -> Html} />
+                <Memo panel={panel.clone()} part={legend as fn(&Panel) -> Html} />
                 <p class="could" data-test="hint">{ session.hint() }</p>
                 <div class="findings">
                     if cut || matches!(session.selected, Some(Target::Event(_))) {
-                        { lazy(Part::Findings, &panel) }
+                        { lazy(LazyView::Selection, &panel) }
                     }
                 </div>
                 if let Some((_, Some(_))) = session.previous {
@@ -355,9 +358,9 @@ impl Render {
                         onclick={move |_: MouseEvent| show.emit(turned)}>
                         <span class="word">{ "Scale " }</span>{ axis }</button>
                 }
-                { set("Zoom in", "plus", self.closer(0.5), "zoom-in") }
-                { set("Zoom out", "bar", self.closer(2.0), "zoom-out") }
-                { set("Show the whole run", "fit", self.pane.whole(), "zoom-all") }
+                { set("Zoom in", "plus", self.zoomed(0.5), "zoom-in") }
+                { set("Zoom out", "bar", self.zoomed(2.0), "zoom-out") }
+                { set("Show the whole run", "fit", self.viewport.whole(), "zoom-all") }
             </div>
         }
     }

@@ -24,22 +24,22 @@ pub struct Viewport {
     /// part.
     part: Option<(u32, u32)>,
     /// Whether the user has taken control of the viewport. Resuming playback clears this flag.
-    is_held: bool,
+    is_pinned: bool,
 }
 
 impl Viewport {
     /// Returns the initial viewport.
-    pub fn first(session: &Session) -> Viewport {
+    pub fn initial(session: &Session) -> Viewport {
         // Space the events evenly, instead of by time, in imported logs and in a student's variant
         // of an exercise. Both are easier to read that way: a log's events come in bursts, and a
         // variant may begin after a long wait.
         let id = session.exercise.as_ref().map_or("", |exercise| &exercise.id);
         let is_variant = is_assignment(id) || student_of(id).is_some();
         let axis = if session.trace.is_recorded() || is_variant { Axis::Steps } else { Axis::Time };
-        let to = page(&session.trace, axis);
+        let to = default_width(&session.trace, axis);
         let run = Rc::as_ptr(&session.trace);
         let (cursor, part) = (session.cursor, None);
-        Viewport { axis, from: 0.0, to, cursor, run, part, is_held: false }.near(session)
+        Viewport { axis, from: 0.0, to, cursor, run, part, is_pinned: false }.keep_in_view(session)
     }
 
     /// Returns the viewport updated to keep the playhead in view, or fitted to a new story part. It
@@ -50,28 +50,33 @@ impl Viewport {
         if same {
             return self;
         }
-        let is_held = self.is_held && !session.playing;
-        let mut next = Viewport { cursor: session.cursor, run, is_held, ..self };
+        let is_held = self.is_pinned && !session.playing;
+        let mut next = Viewport { cursor: session.cursor, run, is_pinned: is_held, ..self };
         if self.part.is_some() && part_to_follow(session).is_none() && !is_held {
-            next = Viewport { from: 0.0, to: page(&session.trace, next.axis), part: None, ..next };
+            next = Viewport {
+                from: 0.0,
+                to: default_width(&session.trace, next.axis),
+                part: None,
+                ..next
+            };
         }
-        if self.run != run || self.is_held && !is_held {
+        if self.run != run || self.is_pinned && !is_held {
             next.part = None;
         }
-        if self.run != run && next.to - next.from > page(&session.trace, next.axis) {
+        if self.run != run && next.to - next.from > default_width(&session.trace, next.axis) {
             // The run has changed. Limit the width to the default, because the same fraction of a
             // longer run could hold thousands of events.
-            next.to = next.from + page(&session.trace, next.axis);
+            next.to = next.from + default_width(&session.trace, next.axis);
         }
-        next.near(session)
+        next.keep_in_view(session)
     }
 
-    fn near(self, session: &Session) -> Viewport {
-        let part = part_to_follow(session).filter(|_| !self.is_held);
+    fn keep_in_view(self, session: &Session) -> Viewport {
+        let part = part_to_follow(session).filter(|_| !self.is_pinned);
         if let Some(part) = part.filter(|part| self.part != Some(*part)) {
-            return self.around(&session.trace, part);
+            return self.fitted_to(&session.trace, part);
         }
-        let (at, width) = (self.share(session), self.to - self.from);
+        let (at, width) = (self.playhead(session), self.to - self.from);
         let hidden = at < self.from || at > self.to - width * 0.02 && self.to < 1.0;
         if !hidden {
             return self;
@@ -82,7 +87,7 @@ impl Viewport {
 
     /// Returns the viewport zoomed so that the events from `first` to `last` fill most of the
     /// width.
-    fn around(self, trace: &Trace, (first, last): (u32, u32)) -> Viewport {
+    fn fitted_to(self, trace: &Trace, (first, last): (u32, u32)) -> Viewport {
         let events = [first, (first + 1).min(last), last];
         let [from, second, to] = events.map(|event| share_of(trace, self.axis, event));
         // A long wait after the first event would squeeze the other events against the right edge.
@@ -97,8 +102,8 @@ impl Viewport {
 
     /// Returns the viewport marked as user-controlled, so that it no longer zooms to each story
     /// part.
-    pub fn held(self) -> Viewport {
-        Viewport { is_held: true, ..self }
+    pub fn pinned(self) -> Viewport {
+        Viewport { is_pinned: true, ..self }
     }
 
     /// Returns the first and last event of the story part that the viewport is fitted to, if any.
@@ -107,7 +112,7 @@ impl Viewport {
     }
 
     /// Returns the playhead's position as a fraction of the axis.
-    pub fn share(&self, session: &Session) -> f64 {
+    pub fn playhead(&self, session: &Session) -> f64 {
         share_of(&session.trace, self.axis, session.cursor)
     }
 
@@ -131,7 +136,7 @@ impl Viewport {
     }
 
     /// Switches between the time axis and the step axis, centering the playhead.
-    pub fn turned(self, session: &Session) -> Viewport {
+    pub fn with_other_axis(self, session: &Session) -> Viewport {
         let axis = match self.axis {
             Axis::Time => Axis::Steps,
             Axis::Steps => Axis::Time,
@@ -156,7 +161,7 @@ fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
 }
 
 /// Returns the default viewport width as a fraction of the axis.
-fn page(trace: &Trace, axis: Axis) -> f64 {
+fn default_width(trace: &Trace, axis: Axis) -> f64 {
     match trace.last() {
         last if last <= PAGE_EVENTS + PAGE_EVENTS / 2 => 1.0,
         _ => share_of(trace, axis, PAGE_EVENTS).clamp(0.01, 1.0),

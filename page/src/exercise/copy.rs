@@ -10,7 +10,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The state of a button that copies a link.
-struct Copying {
+struct CopyState {
     url: Rc<str>,
     onclick: Callback<MouseEvent>,
     /// Whether the browser has copied this URL, or `None` before the first click.
@@ -18,7 +18,7 @@ struct Copying {
 }
 
 #[hook]
-fn use_copying(link: &Link) -> Copying {
+fn use_copy(link: &Link) -> CopyState {
     let last = use_state(|| None::<(Rc<str>, bool)>);
     let address = window().location().href().unwrap_or_default();
     let page = address.split('#').next().unwrap_or_default();
@@ -31,10 +31,10 @@ fn use_copying(link: &Link) -> Copying {
         })
     };
     let is_done = last.as_ref().filter(|(copied, _)| *copied == url).map(|(_, is_done)| *is_done);
-    Copying { url, onclick, is_done }
+    CopyState { url, onclick, is_done }
 }
 
-impl Copying {
+impl CopyState {
     /// Shows `confirmation`, or the URL in a field named `label` if the browser did not copy it.
     fn status(&self, confirmation: &'static str, label: &'static str) -> Html {
         match self.is_done {
@@ -57,7 +57,7 @@ pub struct HandInProps {
 /// Copies the hand-in link, which holds only the exercise and the learner's changes.
 #[component]
 pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
-    let copying = use_copying(&panel.session.hand_in());
+    let copying = use_copy(&panel.session.hand_in());
     let is_begun = panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
     let (label, confirmation) = if is_begun {
         ("Copy hand-in", "Copied. Send this link to your lecturer.")
@@ -87,7 +87,7 @@ pub struct AssignProps {
 /// exercise cannot be graded fairly.
 #[component]
 pub fn Assign(AssignProps { pattern, exercises, id }: &AssignProps) -> Html {
-    let copying = use_copying(&Link { exercise: Some(assignment_id(id)), ..Link::of(pattern) });
+    let copying = use_copy(&Link { exercise: Some(assignment_id(id)), ..Link::of(pattern) });
     html! {
         <section class="assign" aria-label="For a course">
             <h3>{ "For a course" }</h3>

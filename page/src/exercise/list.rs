@@ -3,14 +3,14 @@
 
 use crate::browser::href;
 use crate::panel::Panel;
-use crate::progress::{kept, progress, replace};
+use crate::progress::{progress, replace, saved_text};
 use crate::save::save_text;
 use crate::widgets::icon::icon;
 use patternscope::exercise::assignment::{assignment_id, base_name, is_practice_only, student_of};
 use patternscope::exercise::{Exercise, declared};
 use patternscope::guide::Page;
 use patternscope::guide::home::entries;
-use patternscope::lesson::{Catalog, Listed};
+use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::session::progress::Progress;
@@ -18,7 +18,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The hint below the lists, which explains assignment links and the "practice only" tag.
-const ASSIGNING: &str = "To give each student a variant, open an exercise and choose Copy \
+const ASSIGNMENT_HINT: &str = "To give each student a variant, open an exercise and choose Copy \
     assignment link. In an exercise marked “practice only”, one solution fits many variants.";
 
 /// The pattern's exercises, shown in the story column.
@@ -37,11 +37,11 @@ pub fn of_pattern(panel: &Panel) -> Html {
             <h3>{ "For a course" }</h3>
             <ul class="links">
                 <li>{ page_link(Page::WORKSHEET) }</li>
-                <li><a href={href(&marking(panel))} data-test="to-marking">{ Page::Mark.title() }
+                <li><a href={href(&grading_link(panel))} data-test="to-marking">{ Page::Mark.title() }
                 </a></li>
                 <li><a href={format!("#/{}", Page::Exercises.name())}>{ "All exercises" }</a></li>
             </ul>
-            <p class="hint assigning">{ ASSIGNING }</p>
+            <p class="hint assigning">{ ASSIGNMENT_HINT }</p>
             <p class="hint">{ "To make an exercise of your own from this run, choose Share." }</p>
         </div>
     }
@@ -52,7 +52,7 @@ fn page_link(page: Page) -> Html {
 }
 
 /// Returns the link to the grading page for the current exercise.
-fn marking(panel: &Panel) -> Link {
+fn grading_link(panel: &Panel) -> Link {
     let exercise = panel.session.exercise.as_ref().map(|exercise| {
         let mut link = Link { acts: Vec::new(), ..panel.session.hand_in() };
         if student_of(&exercise.id).is_some() {
@@ -64,7 +64,7 @@ fn marking(panel: &Panel) -> Link {
 }
 
 /// A card for the pattern's first unsolved exercise, or for its first exercise if all are solved.
-pub fn next(pattern: &str) -> Html {
+pub fn next_exercise(pattern: &str) -> Html {
     let (catalog, known) = (catalog_with_exercises(), progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
     let all = listed.map(|it| declared(pattern, it.exercises)).unwrap_or_default();
@@ -81,7 +81,7 @@ pub fn next(pattern: &str) -> Html {
     }
 }
 
-fn items(listed: &Listed, now: Option<&str>) -> Html {
+fn items(listed: &CatalogEntry, now: Option<&str>) -> Html {
     let pattern = listed.about.name;
     let (known, all) = (progress(), declared(pattern, listed.exercises));
     let item = |one: Exercise| {
@@ -110,15 +110,15 @@ fn items(listed: &Listed, now: Option<&str>) -> Html {
 
 /// The page that lists all exercises.
 #[component]
-pub fn All() -> Html {
+pub fn AllExercises() -> Html {
     let catalog = catalog_with_exercises();
     // This counter changes when progress is imported from a file, which re-renders the whole page.
-    let seen = use_state(|| 0);
+    let revision = use_state(|| 0);
     let read = {
-        let seen = seen.clone();
-        Callback::from(move |()| seen.set(*seen + 1))
+        let revision = revision.clone();
+        Callback::from(move |()| revision.set(*revision + 1))
     };
-    let (done, count) = counted(&catalog);
+    let (done, count) = solved_count(&catalog);
     html! {
         <main>
             <article class="guide" data-test="all-exercises">
@@ -137,14 +137,14 @@ pub fn All() -> Html {
                         </section>
                     }) }
                 </div>
-                <p class="hint assigning">{ ASSIGNING }</p>
+                <p class="hint assigning">{ ASSIGNMENT_HINT }</p>
                 <ProgressFile {read} />
             </article>
         </main>
     }
 }
 
-fn counted(catalog: &Catalog) -> (usize, usize) {
+fn solved_count(catalog: &Catalog) -> (usize, usize) {
     let known = progress();
     let names = catalog.listed().iter().flat_map(|listed| {
         let pattern = listed.about.name;
@@ -168,7 +168,7 @@ fn ProgressFile(ProgressFileProps { read }: &ProgressFileProps) -> Html {
     let save = {
         let status = status.setter();
         move |_: MouseEvent| {
-            let text = kept().unwrap_or_else(|| Progress::default().text());
+            let text = saved_text().unwrap_or_else(|| Progress::default().text());
             status.set(save_text("patternscope-progress.json", "application/json", &text));
         }
     };
@@ -185,7 +185,7 @@ fn ProgressFile(ProgressFileProps { read }: &ProgressFileProps) -> Html {
         move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
             let (status, read) = (status.clone(), read.clone());
-            super::file(&field, move |bytes| {
+            super::read_chosen_file(&field, move |bytes| {
                 let text = String::from_utf8_lossy(&bytes);
                 status.set(match Progress::read(text.trim()) {
                     Some(progress) => {

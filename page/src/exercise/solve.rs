@@ -5,19 +5,19 @@
 //! the hand-in button.
 
 use super::copy::{Assign, HandIn};
-use super::fewer::Fewer;
+use super::minimality::MinimalityCheck;
 use super::student::{AskForId, identity};
 use crate::browser::href;
 use crate::panel::Panel;
 use crate::progress::{change, progress};
-use crate::text::{capital, prose, time};
+use crate::text::{capitalize, prose, time};
 use crate::widgets::field::field;
 use crate::widgets::icon::icon;
 use patternscope::exercise;
 use patternscope::exercise::assignment::{base_name, is_assignment, student_of};
-use patternscope::exercise::{Allowed, Attempt, Exercise, Least, noun};
+use patternscope::exercise::{Allowed, Attempt, Exercise, Par, noun};
 use patternscope::link::Link;
-use patternscope::run::trace::{Planned, Source};
+use patternscope::run::trace::{PlannedIntervention, Source};
 use patternscope::session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -26,7 +26,7 @@ use yew::prelude::*;
 #[component]
 pub fn Solve(panel: &Panel) -> Html {
     let session = &panel.session;
-    let attempt = use_memo(work(session), |_| session.attempt());
+    let attempt = use_memo(attempt_key(session), |_| session.attempt());
     let solved = attempt.as_ref().as_ref().is_some_and(Attempt::is_solved);
     use_solved(session);
     let (Some(exercise), Some(attempt)) = (&session.exercise, attempt.as_ref()) else {
@@ -41,7 +41,8 @@ pub fn Solve(panel: &Panel) -> Html {
         };
     }
     let pattern = session.trace.pattern;
-    let done: Vec<(u32, &Planned)> = session.trace.acts.iter().filter_map(own).collect();
+    let done: Vec<(u32, &PlannedIntervention)> =
+        session.trace.acts.iter().filter_map(learners_act).collect();
     // The explanation goes below the settings. Above them, it would appear out of view while the
     // learner drags a slider.
     let has_settings = exercise.allows("set");
@@ -57,7 +58,7 @@ pub fn Solve(panel: &Panel) -> Html {
                     { verdict(session, attempt, &done) }
                     if let Some(why) = &session.refused {
                         <p class="notice warn" role="alert" data-test="refused">
-                            <span>{ capital(why) }{ ". Nothing was changed." }</span></p>
+                            <span>{ capitalize(why) }{ ". Nothing was changed." }</span></p>
                     }
                 </div>
                 { heading(panel, exercise) }
@@ -68,7 +69,7 @@ pub fn Solve(panel: &Panel) -> Html {
                 if !done.is_empty() {
                     <h3>{ "What you have done" }</h3>
                     <ul class="done" data-test="done">
-                        { for done.into_iter().map(|(place, act)| item(panel, place, act)) }
+                        { for done.into_iter().map(|(index, act)| item(panel, index, act)) }
                     </ul>
                 }
                 { settings(panel, exercise) }
@@ -76,7 +77,7 @@ pub fn Solve(panel: &Panel) -> Html {
                     { explanation(panel, exercise, attempt.spent.count) }
                 }
                 if !solved {
-                    { least(exercise) }
+                    { par_hint(exercise) }
                     <Hints key={exercise.id.clone()} hints={exercise.hints.clone()} />
                 }
             </div>
@@ -86,7 +87,7 @@ pub fn Solve(panel: &Panel) -> Html {
                 <HandIn panel={panel.clone()} {solved} />
             </div>
             if !exercise.is_own() && student_of(&exercise.id).is_none() {
-                <Assign {pattern} exercises={declared_by(pattern)} id={exercise.id.clone()} />
+                <Assign {pattern} exercises={exercises_source(pattern)} id={exercise.id.clone()} />
             }
         </>
     }
@@ -94,7 +95,7 @@ pub fn Solve(panel: &Panel) -> Html {
 
 /// Returns the memoization key for an attempt's verdict: the run plus the exercise's id. The id is
 /// needed because two variants can have the same run but different goals.
-pub(super) fn work(session: &Session) -> Link {
+pub(super) fn attempt_key(session: &Session) -> Link {
     Link { exercise: session.link.exercise.clone(), ..session.link.experiment() }
 }
 
@@ -102,14 +103,14 @@ pub(super) fn work(session: &Session) -> Link {
 #[hook]
 fn use_solved(session: &Rc<Session>) {
     let session = session.clone();
-    use_effect_with(work(&session), move |_| {
+    use_effect_with(attempt_key(&session), move |_| {
         change(|progress| session.record_solution(progress));
     });
 }
 
 fn heading(panel: &Panel, exercise: &Exercise) -> Html {
     let all = siblings(panel.session.trace.pattern);
-    let place = all.iter().position(|it| it.id == base_name(&exercise.id));
+    let index = all.iter().position(|it| it.id == base_name(&exercise.id));
     let title = match exercise.title.as_str() {
         "" => "Your task",
         title => title,
@@ -117,12 +118,12 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
     html! {
         <>
             <p class="eyebrow">
-                { match place {
+                { match index {
                     Some(at) => {
                         let suffix = exercise.id.split_once('.').map(|(_, suffix)| suffix);
-                        let like = suffix.and_then(|suffix| suffix.parse::<u32>().ok());
-                        let like = like.map_or_else(String::new, |it| format!(", variant {it}"));
-                        format!("Exercise {} of {}{like}", at + 1, all.len())
+                        let variant = suffix.and_then(|suffix| suffix.parse::<u32>().ok());
+                        let variant = variant.map_or_else(String::new, |it| format!(", variant {it}"));
+                        format!("Exercise {} of {}{variant}", at + 1, all.len())
                     }
                     None => "Exercise, from the person who made this link".to_string(),
                 } }
@@ -141,25 +142,25 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
 
 /// Returns `act` with its index in the link if the learner added it, or `None` if it comes from the
 /// story or the exercise.
-fn own(act: &Planned) -> Option<(u32, &Planned)> {
+fn learners_act(act: &PlannedIntervention) -> Option<(u32, &PlannedIntervention)> {
     match act.source {
-        Source::Link(place) => Some((place, act)),
+        Source::Link(index) => Some((index, act)),
         Source::Script(_) | Source::Given(_) => None,
     }
 }
 
-fn item(panel: &Panel, place: u32, act: &Planned) -> Html {
-    let words = capital(&act.text);
-    let label = format!("Take back: {words}");
+fn item(panel: &Panel, index: u32, act: &PlannedIntervention) -> Html {
+    let label_text = capitalize(&act.text);
+    let label = format!("Take back: {label_text}");
     let why = match (&act.unread, act.void) {
         (Some(why), _) => Some(why.as_str()),
         (None, why) => why,
     };
     let text = match act.event {
         Some(event) => html! {
-            <button class="plain" onclick={panel.on(Action::Go(event))}>{ words }</button>
+            <button class="plain" onclick={panel.on(Action::Go(event))}>{ label_text }</button>
         },
-        None => html! { <span>{ words }</span> },
+        None => html! { <span>{ label_text }</span> },
     };
     html! {
         <li>
@@ -168,7 +169,7 @@ fn item(panel: &Panel, place: u32, act: &Planned) -> Html {
                 if let Some(why) = why { <small>{ format!(" No effect: {why}.") }</small> }
             </span>
             <button class="button square small bare" aria-label={label.clone()} title={label}
-                data-test="take-back" onclick={panel.on(Action::RemoveAct(place))}>
+                data-test="take-back" onclick={panel.on(Action::RemoveAct(index))}>
                 { icon("cross") }</button>
         </li>
     }
@@ -235,24 +236,24 @@ fn settings(panel: &Panel, exercise: &Exercise) -> Html {
 }
 
 /// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.
-fn verdict(session: &Session, attempt: &Attempt, done: &[(u32, &Planned)]) -> Html {
+fn verdict(session: &Session, attempt: &Attempt, done: &[(u32, &PlannedIntervention)]) -> Html {
     let used = attempt.spent.count;
     match &attempt.missing {
         None => html! {
             <p class="pinned good" data-test="solved">
-                <b>{ format!("Solved with {}", interventions(used)) }</b>{ play_on(session) }</p>
+                <b>{ format!("Solved with {}", interventions(used)) }</b>{ play_prompt(session) }</p>
         },
         Some(_) if done.is_empty() && used == 0 => html! {},
         Some(why) => html! {
             <p class="pinned open" data-test="unsolved">
-                <b>{ "Not solved. " }</b>{ prose(&capital(why)) }{ "." }</p>
+                <b>{ "Not solved. " }</b>{ prose(&capitalize(why)) }{ "." }</p>
         },
     }
 }
 
 /// A prompt to continue playback. It is shown until playback reaches the result of the learner's
 /// solution.
-pub(super) fn play_on(session: &Session) -> Html {
+pub(super) fn play_prompt(session: &Session) -> Html {
     html! {
         if session.is_before_result() {
             <span class="play-on" data-test="play-on">{ " Play on to see it happen." }</span>
@@ -269,8 +270,8 @@ fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
                     it does not count as your progress. Choose Start again to solve the \
                     exercise yourself." }</p>
             }
-            { broken(panel) }
-            if let Some(Least { count, proved }) = fewest(exercise).filter(|_| used > 1) {
+            { violations(panel) }
+            if let Some(Par { count, proved }) = par(exercise).filter(|_| used > 1) {
                 <p class="soft">{ match (used.cmp(&count), proved) {
                     (std::cmp::Ordering::Less, _) =>
                         format!("Fewer than anybody has needed so far: the best was {count}."),
@@ -282,7 +283,7 @@ fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
                 } }</p>
             }
             if used > 1 && !exercise.least.is_some_and(|least| least.proved) {
-                <Fewer link={Link { acts: Vec::new(), ..panel.session.hand_in() }}
+                <MinimalityCheck link={Link { acts: Vec::new(), ..panel.session.hand_in() }}
                     count={used - 1} />
             }
             if !exercise.solved.is_empty() {
@@ -291,7 +292,7 @@ fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html {
             if !exercise.known.is_empty() {
                 <p class="reason">{ "Known as: " }<b>{ &exercise.known }</b></p>
             }
-            { onward(panel, exercise) }
+            { next_buttons(panel, exercise) }
         </section>
     }
 }
@@ -302,8 +303,8 @@ fn interventions(count: u32) -> String {
 
 /// For each guarantee that the goals ask to break, shows why it broke and a button that goes to
 /// that event.
-fn broken(panel: &Panel) -> Html {
-    use patternscope::run::trace::Standing;
+fn violations(panel: &Panel) -> Html {
+    use patternscope::run::trace::PropertyStatus;
     let goals = panel.session.exercise.iter().flat_map(|it| &it.goals);
     let names = goals.filter_map(|goal| match goal {
         exercise::Goal::Break(name) => Some(name.as_str()),
@@ -314,14 +315,14 @@ fn broken(panel: &Panel) -> Html {
         let verdict = all.find(|it| it.id == Some(name) || it.name == name)?;
         let headline = panel.session.trace.statements().headline(verdict);
         match &verdict.standing {
-            Standing::Broken(event, why) => Some((*event, headline, why.clone())),
+            PropertyStatus::Broken(event, why) => Some((*event, headline, why.clone())),
             _ => None,
         }
     });
     let item = |(event, headline, why): (u32, String, String)| {
         html! {
             <>
-                <p class="reason"><b>{ headline }{ ". " }</b>{ prose(&capital(&why)) }{ "." }</p>
+                <p class="reason"><b>{ headline }{ ". " }</b>{ prose(&capitalize(&why)) }{ "." }</p>
                 <button class="button" data-test="where" onclick={panel.on(Action::Go(event))}>
                     { "See where it breaks" }</button>
             </>
@@ -331,17 +332,17 @@ fn broken(panel: &Panel) -> Html {
 }
 
 /// Returns the source text of the pattern's exercises.
-fn declared_by(pattern: &str) -> &'static str {
+fn exercises_source(pattern: &str) -> &'static str {
     patternscope::patterns::catalog().get(pattern).map_or("", |lesson| lesson.exercises())
 }
 
 /// All exercises of the pattern.
 fn siblings(pattern: &str) -> Vec<Exercise> {
-    exercise::declared(pattern, declared_by(pattern))
+    exercise::declared(pattern, exercises_source(pattern))
 }
 
 /// Buttons for the next exercise and for another variant.
-fn onward(panel: &Panel, solved: &Exercise) -> Html {
+fn next_buttons(panel: &Panel, solved: &Exercise) -> Html {
     let pattern = panel.session.trace.pattern;
     let (all, name) = (siblings(pattern), base_name(&solved.id));
     let at = all.iter().position(|it| it.id == name);
@@ -353,8 +354,8 @@ fn onward(panel: &Panel, solved: &Exercise) -> Html {
                 <a class="button" data-test="next-exercise" href={href(&link(&next.id))}>
                     { format!("Next: {}", next.title) }</a>
             }
-            if exercise::has_more(declared_by(pattern), name) {
-                <super::variant::Another pattern={pattern} id={solved.id.clone()} />
+            if exercise::has_practice_variants(exercises_source(pattern), name) {
+                <super::variant::AnotherVariant pattern={pattern} id={solved.id.clone()} />
             }
         </p>
     }
@@ -362,16 +363,16 @@ fn onward(panel: &Panel, solved: &Exercise) -> Html {
 
 /// Returns the par, which is the fewest interventions known to solve the exercise. It is declared
 /// by the exercise or, for a generated variant, found by the solver.
-fn fewest(exercise: &Exercise) -> Option<Least> {
-    let found = || super::variant::fewest(&exercise.id).map(|count| Least { count, proved: false });
+fn par(exercise: &Exercise) -> Option<Par> {
+    let found = || super::variant::par(&exercise.id).map(|count| Par { count, proved: false });
     exercise.least.or_else(found)
 }
 
 /// States the fewest interventions known to solve the exercise, unless finding that number is the
 /// task.
-fn least(exercise: &Exercise) -> Html {
-    let shown = fewest(exercise).filter(|_| !exercise.asks_for_fewest());
-    let Some(Least { count, proved }) = shown else { return html! {} };
+fn par_hint(exercise: &Exercise) -> Html {
+    let shown = par(exercise).filter(|_| !exercise.asks_for_fewest());
+    let Some(Par { count, proved }) = shown else { return html! {} };
     html! {
         <p class="hint" data-test="least">
             { format!("It can be done with {}.", interventions(count)) }
@@ -396,12 +397,12 @@ fn Hints(HintsProps { hints }: &HintsProps) -> Html {
         let shown = shown.clone();
         move |_: MouseEvent| shown.set(*shown + 1)
     };
-    let words = if *shown == 0 { "Give me a hint" } else { "Another hint" };
+    let label = if *shown == 0 { "Give me a hint" } else { "Another hint" };
     html! {
         <div class="hints" role="status">
             { for hints.iter().take(*shown).map(|hint| html! { <p data-test="hint">{ hint }</p> }) }
             if *shown < hints.len() {
-                <button class="button small" data-test="give-hint" onclick={more}>{ words }</button>
+                <button class="button small" data-test="give-hint" onclick={more}>{ label }</button>
             }
         </div>
     }

@@ -3,7 +3,7 @@
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
 use patternscope::link::Link;
-use patternscope::session::jobs::{News, Order, Sought};
+use patternscope::session::jobs::{Report, Request, SolveResult};
 use yew::prelude::*;
 
 #[derive(Properties, Clone, PartialEq)]
@@ -11,22 +11,22 @@ pub struct Props {
     /// The exercise. Changing it restarts the search.
     pub link: Link,
     /// Receives the result.
-    pub notify: Callback<Sought>,
+    pub notify: Callback<SolveResult>,
 }
 
 /// A progress bar that runs the search. Unmounting it cancels the search.
 pub struct Solver {
-    share: f64,
+    progress: f64,
     _job: Job,
 }
 
 impl Component for Solver {
-    type Message = News;
+    type Message = Report;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Solver {
-        let order = Order::Solve(ctx.props().link.clone());
-        Solver { share: 0.0, _job: workers::begin(order, ctx.link().callback(|(news, _)| news)) }
+        let order = Request::Solve(ctx.props().link.clone());
+        Solver { progress: 0.0, _job: workers::begin(order, ctx.link().callback(|(news, _)| news)) }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
@@ -36,16 +36,16 @@ impl Component for Solver {
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, news: News) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, news: Report) -> bool {
         match news {
-            News::Underway(share) => self.share = share,
-            News::Sought(sought) => ctx.props().notify.emit(sought),
-            _ => ctx.props().notify.emit(Sought::Nothing),
+            Report::Underway(share) => self.progress = share,
+            Report::Sought(sought) => ctx.props().notify.emit(sought),
+            _ => ctx.props().notify.emit(SolveResult::Nothing),
         }
         true
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        html! { <ProgressBar label="Looking for a solution" share={self.share} /> }
+        html! { <ProgressBar label="Looking for a solution" fraction={self.progress} /> }
     }
 }

@@ -2,10 +2,10 @@
 //! the student's own variant of the exercise.
 
 use super::copy::HandIn;
-use super::solve::{play_on, work};
+use super::solve::{attempt_key, play_prompt};
 use crate::browser::{href, window};
 use crate::panel::Panel;
-use crate::text::{capital, prose};
+use crate::text::{capitalize, prose};
 use patternscope::exercise::assignment::{assignment_id, normalize_id, student_of, variant_id};
 use patternscope::link::Link;
 use patternscope::session::Session;
@@ -58,7 +58,7 @@ pub fn AskForId(panel: &Panel) -> Html {
                     let _ = window().location().set_hash(&variant);
                 }
                 Err(why) => {
-                    error.set(Some(format!("{}.", capital(&why))));
+                    error.set(Some(format!("{}.", capitalize(&why))));
                     let _ = field.focus();
                 }
             }
@@ -114,7 +114,7 @@ pub fn identity(session: &Session) -> Html {
 #[component]
 pub fn Embedded(panel: &Panel) -> Html {
     let session = &panel.session;
-    let attempt = use_memo(work(session), |_| session.attempt());
+    let attempt = use_memo(attempt_key(session), |_| session.attempt());
     let has_student = session.link.exercise.as_deref().and_then(student_of).is_some();
     let Some(attempt) = attempt.as_ref().as_ref().filter(|_| has_student) else {
         return html! { <AskForId ..panel.clone() /> };
@@ -124,11 +124,11 @@ pub fn Embedded(panel: &Panel) -> Html {
             { identity(session) }
             <p role="status" data-test="embedded-verdict">
                 { match (&session.refused, &attempt.missing) {
-                    (Some(why), _) => html! { <>{ capital(why) }{ ". Nothing was changed." }</> },
-                    (None, None) => html! { <><b>{ "Solved." }</b>{ play_on(session) }</> },
+                    (Some(why), _) => html! { <>{ capitalize(why) }{ ". Nothing was changed." }</> },
+                    (None, None) => html! { <><b>{ "Solved." }</b>{ play_prompt(session) }</> },
                     (None, Some(_)) if attempt.spent.count == 0 => html! {},
                     (None, Some(why)) => html! {
-                        <><b>{ "Not solved. " }</b>{ prose(&capital(why)) }{ "." }</>
+                        <><b>{ "Not solved. " }</b>{ prose(&capitalize(why)) }{ "." }</>
                     },
                 } }
             </p>

@@ -6,7 +6,7 @@
 use super::solver::Solver;
 use crate::browser::{href, window};
 use patternscope::link::Link;
-use patternscope::session::jobs::Sought;
+use patternscope::session::jobs::SolveResult;
 use std::cell::RefCell;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ thread_local! {
 }
 
 /// Returns the fewest interventions found for this variant.
-pub fn fewest(id: &str) -> Option<u32> {
+pub fn par(id: &str) -> Option<u32> {
     FEWEST.with_borrow(|all| all.iter().find(|(name, _)| name == id).map(|(_, count)| *count))
 }
 
@@ -32,36 +32,36 @@ pub struct Props {
 
 /// The button that searches for a variant and opens it.
 #[component]
-pub fn Another(Props { pattern, id }: &Props) -> Html {
+pub fn AnotherVariant(Props { pattern, id }: &Props) -> Html {
     // The number of the variant being tried.
-    let looked = use_state(|| None::<u32>);
+    let candidate = use_state(|| None::<u32>);
     let (name, now) = id.split_once('.').unwrap_or((id, ""));
     let now: u32 = now.parse().unwrap_or(0);
     let variant = |number: u32| format!("{name}.{number}");
     let begin = {
-        let looked = looked.clone();
-        move |_: MouseEvent| looked.set(if looked.is_some() { None } else { Some(now + 1) })
+        let candidate = candidate.clone();
+        move |_: MouseEvent| candidate.set(if candidate.is_some() { None } else { Some(now + 1) })
     };
-    let search = (*looked).map(|number| {
-        let (looked, exercise) = (looked.setter(), variant(number));
+    let search = (*candidate).map(|number| {
+        let (candidate, exercise) = (candidate.setter(), variant(number));
         let link = Link { exercise: Some(exercise.clone()), ..Link::of(pattern) };
         let address = href(&link);
         let notify = Callback::from(move |sought| match sought {
-            Sought::With(count) => {
+            SolveResult::With(count) => {
                 FEWEST.with_borrow_mut(|all| all.push((exercise.clone(), count)));
-                looked.set(None);
+                candidate.set(None);
                 let _ = window().location().set_hash(&address);
             }
-            Sought::Already | Sought::Nothing => {
-                looked.set(Some(number + 1).filter(|next| *next <= now + VARIANTS_MAX));
+            SolveResult::Already | SolveResult::Nothing => {
+                candidate.set(Some(number + 1).filter(|next| *next <= now + VARIANTS_MAX));
             }
         });
         html! { <Solver {link} {notify} /> }
     });
-    let words = if looked.is_some() { "Stop looking" } else { "Another one like this" };
+    let label = if candidate.is_some() { "Stop looking" } else { "Another one like this" };
     html! {
         <>
-            <button class="button" data-test="another" onclick={begin}>{ words }</button>
+            <button class="button" data-test="another" onclick={begin}>{ label }</button>
             { search.unwrap_or_default() }
         </>
     }

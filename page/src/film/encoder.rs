@@ -9,45 +9,47 @@ use super::gif_writer::{GifWriter, Histogram, Palette};
 
 /// A command for an [`Encoder`]. Frames are RGBA pixels.
 #[derive(Copy, Clone, Debug)]
-pub enum Step<'p> {
+pub enum Command<'p> {
     /// Count this frame's colors for the palette.
     Count(&'p [u8]),
     /// Begin a file of this width and height.
     Begin(u16, u16),
-    /// Add a frame with this delay in ms. Decode the reply with [`length`].
+    /// Add a frame with this delay in ms. Decode the reply with [`file_size`].
     Add(&'p [u8], u32),
     /// Finish the file and reply with its bytes.
     End,
 }
 
-impl Step<'_> {
+impl Command<'_> {
     /// Serializes the command as a tag byte, a `u32` and the pixels.
-    pub fn bytes(self) -> Vec<u8> {
-        let (letter, number, picture): (u8, u32, &[u8]) = match self {
-            Step::Count(picture) => (b'C', 0, picture),
-            Step::Begin(width, height) => (b'B', u32::from(width) << 16 | u32::from(height), &[]),
-            Step::Add(picture, ms) => (b'A', ms, picture),
-            Step::End => (b'E', 0, &[]),
+    pub fn to_bytes(self) -> Vec<u8> {
+        let (tag, number, picture): (u8, u32, &[u8]) = match self {
+            Command::Count(picture) => (b'C', 0, picture),
+            Command::Begin(width, height) => {
+                (b'B', u32::from(width) << 16 | u32::from(height), &[])
+            }
+            Command::Add(picture, ms) => (b'A', ms, picture),
+            Command::End => (b'E', 0, &[]),
         };
-        [&[letter][..], &number.to_le_bytes(), picture].concat()
+        [&[tag][..], &number.to_le_bytes(), picture].concat()
     }
 
-    fn read(bytes: &[u8]) -> Option<Step<'_>> {
-        let (letter, rest) = bytes.split_first()?;
+    fn from_bytes(bytes: &[u8]) -> Option<Command<'_>> {
+        let (tag, rest) = bytes.split_first()?;
         let (number, picture) = rest.split_first_chunk()?;
         let number = u32::from_le_bytes(*number);
-        match letter {
-            b'C' => Some(Step::Count(picture)),
-            b'B' => Some(Step::Begin((number >> 16) as u16, number as u16)),
-            b'A' => Some(Step::Add(picture, number)),
-            b'E' => Some(Step::End),
+        match tag {
+            b'C' => Some(Command::Count(picture)),
+            b'B' => Some(Command::Begin((number >> 16) as u16, number as u16)),
+            b'A' => Some(Command::Add(picture, number)),
+            b'E' => Some(Command::End),
             _ => None,
         }
     }
 }
 
-/// Decodes the file size so far from the reply to [`Step::Add`].
-pub fn length(answer: &[u8]) -> usize {
+/// Decodes the file size so far from the reply to [`Command::Add`].
+pub fn file_size(answer: &[u8]) -> usize {
     answer.try_into().map_or(0, usize::from_le_bytes)
 }
 
@@ -62,35 +64,35 @@ pub struct Encoder {
 impl Encoder {
     /// Executes a serialized command and returns its reply. Returns `None` if the command fails or
     /// comes in the wrong order, such as `Add` before `Begin`.
-    pub fn take(&mut self, step: &[u8]) -> Option<Vec<u8>> {
-        match Step::read(step)? {
-            Step::Count(picture) => {
+    pub fn execute(&mut self, step: &[u8]) -> Option<Vec<u8>> {
+        match Command::from_bytes(step)? {
+            Command::Count(picture) => {
                 self.colors.get_or_insert_default().add(picture);
                 Some(Vec::new())
             }
-            Step::Begin(width, height) => {
+            Command::Begin(width, height) => {
                 if let Some(colors) = self.colors.take() {
                     self.palette = Some(colors.palette());
                 }
                 self.writer = Some(GifWriter::new(self.palette.clone()?, (width, height)).ok()?);
                 Some(Vec::new())
             }
-            Step::Add(picture, ms) => {
+            Command::Add(picture, ms) => {
                 let writer = self.writer.as_mut()?;
                 writer.add(picture, ms).ok()?;
                 Some(writer.bytes().to_le_bytes().into())
             }
-            Step::End => self.writer.take()?.end().ok(),
+            Command::End => self.writer.take()?.finish().ok(),
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Encoder, GifWriter, Histogram, Step, length};
+    use super::{Command, Encoder, GifWriter, Histogram, file_size};
 
     #[test]
-    fn steps_make_the_same_file_as_a_reel_whatever_was_tried_before() {
+    fn commands_make_the_same_file_as_a_writer_after_a_restart() {
         let picture: Vec<u8> = (0..3 * 2 * 4).map(|at| at * 10).collect();
         let mut colors = Histogram::default();
         colors.add(&picture);
@@ -98,19 +100,19 @@ mod tests {
         writer.add(&picture, 700).expect("a picture");
 
         let mut encoder = Encoder::default();
-        let mut take = |step: Step<'_>| encoder.take(&step.bytes()).expect("an answer");
-        take(Step::Count(&picture));
-        take(Step::Begin(3, 2));
-        take(Step::Add(&[255; 24], 0));
-        take(Step::Begin(3, 2));
-        assert_eq!(length(&take(Step::Add(&picture, 700))), writer.bytes());
-        assert_eq!(take(Step::End), writer.end().expect("a file"));
+        let mut take = |step: Command<'_>| encoder.execute(&step.to_bytes()).expect("an answer");
+        take(Command::Count(&picture));
+        take(Command::Begin(3, 2));
+        take(Command::Add(&[255; 24], 0));
+        take(Command::Begin(3, 2));
+        assert_eq!(file_size(&take(Command::Add(&picture, 700))), writer.bytes());
+        assert_eq!(take(Command::End), writer.finish().expect("a file"));
     }
 
     #[test]
-    fn a_step_out_of_turn_has_no_answer() {
-        for step in [Step::Begin(1, 1), Step::Add(&[0; 4], 10), Step::End] {
-            assert_eq!(Encoder::default().take(&step.bytes()), None, "{step:?}");
+    fn a_command_out_of_order_has_no_reply() {
+        for step in [Command::Begin(1, 1), Command::Add(&[0; 4], 10), Command::End] {
+            assert_eq!(Encoder::default().execute(&step.to_bytes()), None, "{step:?}");
         }
     }
 }

@@ -3,7 +3,7 @@
 //! Only the encoding moves to the worker. The main thread always renders the frames, because a
 //! worker cannot draw an SVG.
 
-use super::encoder::{Encoder, Step};
+use super::encoder::{Command, Encoder};
 use crate::browser::pause;
 use crate::workers::hire;
 use js_sys::{Function, Promise, Uint8Array};
@@ -13,30 +13,30 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
 /// An [`Encoder`] in a worker or on the main thread.
-pub enum Encoding {
+pub enum EncoderClient {
     /// The encoder runs in a web worker.
     InWorker(Worker),
     OnMainThread(Box<Encoder>),
 }
 
-impl Encoding {
+impl EncoderClient {
     /// Starts a worker, and falls back to the main thread if it does not reply.
-    pub async fn begin() -> Encoding {
-        match Worker::hire() {
-            Ok(worker) if worker.ask(Step::Count(&[])).await.is_some() => {
-                Encoding::InWorker(worker)
+    pub async fn begin() -> EncoderClient {
+        match Worker::spawn() {
+            Ok(worker) if worker.request(Command::Count(&[])).await.is_some() => {
+                EncoderClient::InWorker(worker)
             }
-            _ => Encoding::OnMainThread(Box::default()),
+            _ => EncoderClient::OnMainThread(Box::default()),
         }
     }
 
     /// Executes an encoder command and returns its reply, or an error if the encoder fails.
-    pub async fn take(&mut self, step: Step<'_>) -> Result<Vec<u8>, JsValue> {
+    pub async fn execute(&mut self, step: Command<'_>) -> Result<Vec<u8>, JsValue> {
         let answer = match self {
-            Encoding::InWorker(worker) => worker.ask(step).await,
-            Encoding::OnMainThread(encoder) => {
+            EncoderClient::InWorker(worker) => worker.request(step).await,
+            EncoderClient::OnMainThread(encoder) => {
                 pause(0.0).await;
-                encoder.take(&step.bytes())
+                encoder.execute(&step.to_bytes())
             }
         };
         answer.ok_or_else(|| "the GIF cannot be encoded".into())
@@ -51,7 +51,7 @@ pub struct Worker {
 }
 
 impl Worker {
-    fn hire() -> Result<Worker, JsValue> {
+    fn spawn() -> Result<Worker, JsValue> {
         let waiting: Rc<Cell<Option<Function>>> = Rc::default();
         let resolve = waiting.clone();
         let handler = Closure::<dyn FnMut(JsValue)>::new(move |answer: JsValue| {
@@ -60,14 +60,16 @@ impl Worker {
             }
         });
         // The same handler receives replies and worker failures. On a failure it is called without
-        // an argument, so `ask` returns `None`.
+        // an argument, so `request` returns `None`.
         let handler = handler.into_js_value();
         Ok(Worker { send: hire(&handler, &handler)?, waiting })
     }
 
-    async fn ask(&self, step: Step<'_>) -> Option<Vec<u8>> {
+    async fn request(&self, step: Command<'_>) -> Option<Vec<u8>> {
         let answer = Promise::new(&mut |resolve, _| self.waiting.set(Some(resolve)));
-        self.send.call2(&JsValue::NULL, &"".into(), &Uint8Array::from(&step.bytes()[..])).ok()?;
+        self.send
+            .call2(&JsValue::NULL, &"".into(), &Uint8Array::from(&step.to_bytes()[..]))
+            .ok()?;
         Some(JsFuture::from(answer).await.ok()?.dyn_ref::<Uint8Array>()?.to_vec())
     }
 }

@@ -4,13 +4,13 @@
 //! For a GIF, a few sample frames first determine the palette and the estimated file size. This
 //! file also saves a single frame as a PNG.
 
-use super::encoder::{Step, length};
-use super::encoder_client::Encoding;
+use super::encoder::{Command, file_size};
+use super::encoder_client::EncoderClient;
 use super::frame::{Renderer, Size};
 use super::plan::{self, Caption, Frame, Plan};
 use super::settings::{CancelFlag, Format, Settings};
 use super::video;
-use crate::save::{blob_of, download, outcome};
+use crate::save::{blob_of, download, status_message};
 use js_sys::{Array, Promise, Uint8Array};
 use patternscope::session::Session;
 use std::rc::Rc;
@@ -26,11 +26,11 @@ const SAMPLES: usize = 5;
 /// A progress report of an export.
 pub enum Progress {
     /// The estimated file size, in bytes.
-    About(usize),
+    Estimate(usize),
     /// The fraction that is done.
-    Made(f64),
+    Fraction(f64),
     /// The final status message.
-    Over(String),
+    Finished(String),
 }
 
 /// An export in progress. Dropping it cancels the export.
@@ -42,70 +42,72 @@ impl Drop for Export {
     }
 }
 
-/// Estimates the size of the GIF in the background, and reports it as `Progress::About`.
+/// Estimates the size of the GIF in the background, and reports it as `Progress::Estimate`.
 pub fn estimate_size(settings: Settings, notify: Callback<Progress>) -> Export {
-    let stopped = CancelFlag::default();
-    let making = Export(stopped.clone());
+    let canceled = CancelFlag::default();
+    let export = Export(canceled.clone());
     spawn_local(async move {
-        if let Ok(Some((_, bytes))) = sample(&settings, &settings.plan(), &stopped).await {
-            notify.emit(Progress::About(bytes));
+        if let Ok(Some((_, bytes))) = sample(&settings, &settings.plan(), &canceled).await {
+            notify.emit(Progress::Estimate(bytes));
         }
     });
-    making
+    export
 }
 
 /// Renders the film and saves it.
-pub fn make(settings: Settings, notify: Callback<Progress>) -> Export {
-    let stopped = CancelFlag::default();
-    let making = Export(stopped.clone());
+pub fn export_film(settings: Settings, notify: Callback<Progress>) -> Export {
+    let canceled = CancelFlag::default();
+    let export = Export(canceled.clone());
     spawn_local(async move {
         let plan = settings.plan();
-        let share = |share| notify.emit(Progress::Made(share));
-        let (ending, made) = match settings.format {
-            Format::Gif => ("gif", gif(&settings, &plan, &stopped, &share).await),
+        let share = |share| notify.emit(Progress::Fraction(share));
+        let (extension, made) = match settings.format {
+            Format::Gif => ("gif", gif(&settings, &plan, &canceled, &share).await),
             Format::Video => {
-                let ending = video::ending(video::kind().unwrap_or_default());
-                (ending, video::record(&settings, &plan, &stopped, &share).await)
+                let extension = video::extension(video::mime_type().unwrap_or_default());
+                (extension, video::record(&settings, &plan, &canceled, &share).await)
             }
         };
-        let name = format!("{}.{ending}", settings.session.link.pattern);
+        let name = format!("{}.{extension}", settings.session.link.pattern);
         let saved = match made {
             Ok(None) => return,
             Ok(Some(film)) => download(&name, &film).map(|()| film.size()),
-            Err(_) if stopped.get() => return,
-            Err(_) => return notify.emit(Progress::Over(settings.format.failure().to_string())),
+            Err(_) if canceled.get() => return,
+            Err(_) => {
+                return notify.emit(Progress::Finished(settings.format.failure().to_string()));
+            }
         };
         let size =
-            saved.as_ref().map_or(String::new(), |size| format!(" It has {}.", bytes(*size)));
-        notify.emit(Progress::Over(outcome(&name, saved.is_ok()) + &size));
+            saved.as_ref().map_or(String::new(), |size| format!(" It has {}.", format_size(*size)));
+        notify.emit(Progress::Finished(status_message(&name, saved.is_ok()) + &size));
     });
-    making
+    export
 }
 
 /// Saves the current moment as a PNG in the slide size, and calls `notify` with a status message.
-pub fn still(session: &Rc<Session>, notify: Callback<String>) {
+pub fn export_still(session: &Rc<Session>, notify: Callback<String>) {
     let (session, name) = (session.clone(), format!("{}.slide.png", session.link.pattern));
     spawn_local(async move {
         let drawn = async {
             let (event, trace) = (session.cursor, &session.trace);
             // The diagram shows only part of a long run, and that part must include the current
             // event.
-            let (from, to) = plan::part(&session);
+            let (from, to) = plan::part_range(&session);
             let (from, to) = (from.min(event), to.max(event));
             let renderer = Renderer::new(&session, Size::Slide, from, to)?.like_page();
-            let shot =
+            let frame =
                 Frame { event, time: trace.record(event).time, percent: 0, caption: 0, ms: 0 };
             // Several story parts can share an event. Use the caption of the part that the page
             // shows, not simply the event's last caption.
-            let is_told = |caption: &Caption| {
+            let is_shown = |caption: &Caption| {
                 caption.part.is_empty() || session.part().is_none_or(|it| it.id == caption.part)
             };
-            let said =
-                plan::captions(&session, event).into_iter().rfind(is_told).unwrap_or_default();
-            let happened = plan::happened(trace, event);
-            let below = if said.text == happened { String::new() } else { happened };
-            let said = Caption { below, ..said };
-            renderer.draw(shot, &said).await?;
+            let current =
+                plan::captions(&session, event).into_iter().rfind(is_shown).unwrap_or_default();
+            let happened = plan::describe_event(trace, event);
+            let below = if current.text == happened { String::new() } else { happened };
+            let current = Caption { below, ..current };
+            renderer.draw(frame, &current).await?;
             let drawn = Promise::new(&mut |done, failed| {
                 if let Err(error) = renderer.canvas.to_blob(&done) {
                     let _ = failed.call1(&JsValue::NULL, &error);
@@ -115,12 +117,12 @@ pub fn still(session: &Rc<Session>, notify: Callback<String>) {
             download(&name, &picture)
         };
         let drawn: Result<(), JsValue> = drawn.await;
-        notify.emit(outcome(&name, drawn.is_ok()));
+        notify.emit(status_message(&name, drawn.is_ok()));
     });
 }
 
 /// Formats a byte count as kB or MB.
-pub fn bytes(count: f64) -> String {
+pub fn format_size(count: f64) -> String {
     match count < 950_000.0 {
         true => format!("{:.0}\u{a0}kB", (count / 1e3).max(1.0)),
         false => format!("{:.1}\u{a0}MB", count / 1e6),
@@ -133,68 +135,68 @@ pub fn bytes(count: f64) -> String {
 async fn sample(
     settings: &Settings,
     plan: &Plan,
-    stopped: &CancelFlag,
-) -> Result<Option<(Encoding, usize)>, JsValue> {
+    canceled: &CancelFlag,
+) -> Result<Option<(EncoderClient, usize)>, JsValue> {
     let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
     // Split the pairs of consecutive frames into two groups, and sample each separately. Many
     // pixels change when the event or the caption changes, but few change during motion.
-    let turns = |at: &usize| {
-        let (one, next) = (plan.shots[*at], plan.shots[at + 1]);
+    let is_transition = |at: &usize| {
+        let (one, next) = (plan.frames[*at], plan.frames[at + 1]);
         (one.event, one.caption) != (next.event, next.caption)
     };
-    let (turning, moving): (Vec<usize>, Vec<usize>) =
-        (1..plan.shots.len()).map(|at| at - 1).partition(turns);
-    let (mut encoding, mut pictures) = (Encoding::begin().await, Vec::new());
-    encoding.take(Step::Count(&renderer.inks())).await?;
-    let some = |places: &[usize]| {
-        let step = places.len().div_ceil(SAMPLES).max(1);
-        places.iter().copied().step_by(step).collect::<Vec<usize>>()
+    let (transitions, moving): (Vec<usize>, Vec<usize>) =
+        (1..plan.frames.len()).map(|at| at - 1).partition(is_transition);
+    let (mut encoding, mut pictures) = (EncoderClient::begin().await, Vec::new());
+    encoding.execute(Command::Count(&renderer.theme_pixels())).await?;
+    let some = |indices: &[usize]| {
+        let step = indices.len().div_ceil(SAMPLES).max(1);
+        indices.iter().copied().step_by(step).collect::<Vec<usize>>()
     };
-    let chosen = [some(&turning), some(&moving)];
-    for shot in chosen.iter().flatten().flat_map(|at| &plan.shots[*at..at + 2]) {
-        renderer.draw(*shot, &plan.caption(shot)).await?;
-        if stopped.get() {
+    let chosen = [some(&transitions), some(&moving)];
+    for frame in chosen.iter().flatten().flat_map(|at| &plan.frames[*at..at + 2]) {
+        renderer.draw(*frame, &plan.caption(frame)).await?;
+        if canceled.get() {
             return Ok(None);
         }
         let pixels = renderer.pixels()?;
-        encoding.take(Step::Count(&pixels)).await?;
+        encoding.execute(Command::Count(&pixels)).await?;
         pictures.push(pixels);
     }
     let (width, height) = settings.size.pixels();
-    let begin = Step::Begin(width as u16, height as u16);
-    encoding.take(begin).await?;
+    let begin = Command::Begin(width as u16, height as u16);
+    encoding.execute(begin).await?;
     let mut sum = 0;
     let mut pairs = pictures.chunks(2);
-    for (chosen, all) in chosen.iter().zip([&turning, &moving]) {
+    for (chosen, all) in chosen.iter().zip([&transitions, &moving]) {
         let mut changed = 0;
         for pair in pairs.by_ref().take(chosen.len()) {
-            let before = length(&encoding.take(Step::Add(&pair[0], 0)).await?);
+            let before = file_size(&encoding.execute(Command::Add(&pair[0], 0)).await?);
             // The film's first frame is stored in full, so count the size of one full frame.
             sum = if sum == 0 { before } else { sum };
-            changed += length(&encoding.take(Step::Add(&pair[1], 0)).await?) - before;
+            changed += file_size(&encoding.execute(Command::Add(&pair[1], 0)).await?) - before;
         }
         sum += changed * all.len() / chosen.len().max(1);
     }
-    encoding.take(begin).await?;
+    encoding.execute(begin).await?;
     Ok(Some((encoding, sum)))
 }
 
 async fn gif(
     settings: &Settings,
     plan: &Plan,
-    stopped: &CancelFlag,
+    canceled: &CancelFlag,
     notify: &dyn Fn(f64),
 ) -> Result<Option<Blob>, JsValue> {
-    let Some((mut encoding, _)) = sample(settings, plan, stopped).await? else { return Ok(None) };
+    let Some((mut encoding, _)) = sample(settings, plan, canceled).await? else { return Ok(None) };
     let renderer = Renderer::new(&settings.session, settings.size, settings.from, settings.to)?;
-    for (number, shot) in (1..).zip(&plan.shots) {
-        renderer.draw(*shot, &plan.caption(shot)).await?;
-        if stopped.get() {
+    for (number, frame) in (1..).zip(&plan.frames) {
+        renderer.draw(*frame, &plan.caption(frame)).await?;
+        if canceled.get() {
             return Ok(None);
         }
-        encoding.take(Step::Add(&renderer.pixels()?, shot.ms)).await?;
-        notify(f64::from(number) / plan.shots.len() as f64);
+        encoding.execute(Command::Add(&renderer.pixels()?, frame.ms)).await?;
+        notify(f64::from(number) / plan.frames.len() as f64);
     }
-    let file = encoding.take(Step::End).await?;
+    let file = encoding.execute(Command::End).await?;
     blob_of("image/gif", &Array::of1(&Uint8Array::from(&file[..]))).map(Some)
 }

@@ -27,8 +27,8 @@ use patternscope::draw::text::MIN_SIZE;
 use patternscope::session::{Session, Time};
 use patternscope::view::diagram::fold;
 use patternscope::view::{
-    Anchor, Axis, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, enlarged,
-    lane_height, share_of, spacetime, stage, svg, topology,
+    Anchor, Axis, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, lane_height,
+    max_zoom, share_of, spacetime, stage, svg, topology,
 };
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -36,17 +36,17 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
 
 /// Maximum zoom of the cards on the stage.
-const LARGEST: f64 = 1.6;
-/// In a run with at most `FEW` nodes, the cards grow with the stage. If the stage is wider than
-/// `USUAL` pixels, their zoom is at least the stage's width divided by `USUAL`.
-const FEW: usize = 8;
-const USUAL: f64 = 700.0;
+const CARD_ZOOM_MAX: f64 = 1.6;
+/// In a run with at most `FEW_NODES` nodes, the cards grow with the stage. If the stage is wider than
+/// `BASE_WIDTH` pixels, their zoom is at least the stage's width divided by `BASE_WIDTH`.
+const FEW_NODES: usize = 8;
+const BASE_WIDTH: f64 = 700.0;
 /// Zoom of a diagram that has at most `LANES` lanes.
-const CLOSER: f64 = 1.2;
+const DIAGRAM_ZOOM: f64 = 1.2;
 const LANES: usize = 6;
 /// The diagram shows the whole run if it has at most this many events. Otherwise, it shows only the
 /// events that the film covers.
-const WHOLE: u32 = 60;
+const WHOLE_RUN_MAX: u32 = 60;
 /// Margin at each end of the diagram when it shows only the film's events, as a fraction of their
 /// time span.
 const MARGIN: f64 = 0.04;
@@ -63,7 +63,7 @@ pub enum Size {
 /// The layout of a frame, in pixels.
 struct Layout {
     /// The caption's left, top, width and bottom.
-    words: [f64; 4],
+    caption: [f64; 4],
     /// Font sizes of the title and the text.
     font_sizes: [f64; 2],
     /// The stage's left, top, width and height. `diagram` has the same form.
@@ -83,13 +83,13 @@ impl Size {
     fn layout(self) -> Layout {
         match self {
             Size::Chat => Layout {
-                words: [16.0, 10.0, 608.0, 154.0],
+                caption: [16.0, 10.0, 608.0, 154.0],
                 font_sizes: [21.0, 17.0],
                 stage: [0.0, 158.0, 640.0, 306.0],
                 diagram: [0.0, 464.0, 640.0, 176.0],
             },
             Size::Slide => Layout {
-                words: [32.0, 36.0, 338.0, 690.0],
+                caption: [32.0, 36.0, 338.0, 690.0],
                 font_sizes: [30.0, 22.0],
                 stage: [400.0, 0.0, 880.0, 450.0],
                 diagram: [400.0, 450.0, 880.0, 270.0],
@@ -104,7 +104,7 @@ pub struct Renderer {
     size: Size,
     css: String,
     /// The CSS for the caption and the background, including the theme's colors.
-    words: String,
+    caption_css: String,
     /// The font family.
     fonts: String,
     /// The stage's zoom factor.
@@ -145,14 +145,14 @@ impl Renderer {
         );
         let trace = &session.trace;
         let [_, _, wide, high] = layout.stage;
-        let least = if trace.cast.len() <= FEW { (wide / USUAL).max(1.0) } else { 1.0 };
+        let least = if trace.cast.len() <= FEW_NODES { (wide / BASE_WIDTH).max(1.0) } else { 1.0 };
         Ok(Renderer {
-            zoom: enlarged(trace, (wide, high), LARGEST).max(least),
+            zoom: max_zoom(trace, (wide, high), CARD_ZOOM_MAX).max(least),
             diagram: diagram(session, layout.diagram, from, to),
             session: session.clone(),
             size,
             css,
-            words,
+            caption_css: words,
             fonts,
             canvas,
             context,
@@ -183,7 +183,7 @@ impl Renderer {
         pause(0.0).await;
         let diagram = self.diagram(shot);
         pause(0.0).await;
-        let mut text = svg(&self.words(caption), Sheet::Diagram, &self.words);
+        let mut text = svg(&self.caption_scene(caption), Sheet::Diagram, &self.caption_css);
         text.truncate(text.rfind("</svg>").unwrap_or(text.len()));
         let image = load(&format!("{text}{stage}{diagram}</svg>")).await?;
         self.context.draw_image_with_html_image_element(&image, 0.0, 0.0)
@@ -191,15 +191,15 @@ impl Renderer {
 
     /// Redraws the current frame, because the video recorder captures the canvas only when
     /// something is drawn on it.
-    pub fn again(&self) -> Result<(), JsValue> {
+    pub fn redraw(&self) -> Result<(), JsValue> {
         self.context.draw_image_with_html_canvas_element(&self.canvas, 0.0, 0.0)
     }
 
     /// Returns synthetic pixels in every theme color, for building the palette. Sampled frames
     /// alone can miss colors that are rare or appear late.
-    pub fn inks(&self) -> Vec<u8> {
+    pub fn theme_pixels(&self) -> Vec<u8> {
         const OFTEN: usize = 1_000;
-        let colors = self.words.split('#').skip(1).filter_map(|rest| rest.get(..6));
+        let colors = self.caption_css.split('#').skip(1).filter_map(|rest| rest.get(..6));
         let colors = colors.filter_map(|digits| u32::from_str_radix(digits, 16).ok());
         colors.flat_map(|color| (color << 8).to_be_bytes().repeat(OFTEN)).collect()
     }
@@ -245,7 +245,7 @@ impl Renderer {
             ..TopologyOptions::default()
         };
         let scene = topology(&session.trace, shot.event, &options);
-        self.placed(scene, shot, Sheet::Stage, [left, top, self.zoom])
+        self.positioned(scene, shot, Sheet::Stage, [left, top, self.zoom])
     }
 
     fn diagram(&self, shot: Frame) -> String {
@@ -254,21 +254,21 @@ impl Renderer {
         let until = Some(self.diagram.until.unwrap_or(shot.event).max(shot.event));
         let options = SpacetimeOptions { until, ..self.diagram.clone() };
         let scene = spacetime(&self.session.trace, shot.event, &options);
-        let closer = closer(&self.session).min(high / scene.height);
-        self.placed(scene, shot, Sheet::Diagram, [left, top, closer])
+        let zoom = diagram_zoom(&self.session).min(high / scene.height);
+        self.positioned(scene, shot, Sheet::Diagram, [left, top, zoom])
     }
 
     /// Returns a drawing as SVG, positioned by `place`, which is `[left, top, scale]`.
-    fn placed(&self, mut scene: Scene, shot: Frame, sheet: Sheet, place: [f64; 3]) -> String {
+    fn positioned(&self, mut scene: Scene, shot: Frame, sheet: Sheet, place: [f64; 3]) -> String {
         move_to(&mut scene.shapes, shot.time);
-        let ([left, top, times], drawn) = (place, svg(&scene, sheet, &self.css));
-        format!("<g transform=\"translate({left} {top}) scale({times:.3})\">{drawn}</g>")
+        let ([left, top, scale], drawn) = (place, svg(&scene, sheet, &self.css));
+        format!("<g transform=\"translate({left} {top}) scale({scale:.3})\">{drawn}</g>")
     }
 
     /// Returns the background with the caption on it.
-    fn words(&self, caption: &Caption) -> Scene {
+    fn caption_scene(&self, caption: &Caption) -> Scene {
         let layout = self.size.layout();
-        let ([left, top, wide, foot], [title, text]) = (layout.words, layout.font_sizes);
+        let ([left, top, wide, foot], [title, text]) = (layout.caption, layout.font_sizes);
         let (width, height) = self.size.pixels();
         let mut scene = Scene { width: width.into(), height: height.into(), ..Scene::default() };
         let mut y = top;
@@ -303,15 +303,15 @@ fn diagram(
 ) -> SpacetimeOptions {
     let trace = &session.trace;
     let window = match trace.last() {
-        last if last <= WHOLE => (0.0, 1.0),
+        last if last <= WHOLE_RUN_MAX => (0.0, 1.0),
         _ => {
             let at = |event| share_of(trace, Axis::Time, event);
             let margin = ((at(to) - at(from)) * MARGIN).max(0.002);
             ((at(from) - margin).max(0.0), (at(to) + margin).min(1.0))
         }
     };
-    let closer = closer(session);
-    let (width, height) = (wide / closer, high / closer);
+    let zoom = diagram_zoom(session);
+    let (width, height) = (wide / zoom, high / zoom);
     let options =
         SpacetimeOptions { width, from: window.0, to: window.1, ..SpacetimeOptions::default() };
     match trace.cast.len() {
@@ -319,7 +319,7 @@ fn diagram(
             SpacetimeOptions { lane_height: lane_height(few, height), ..options }
         }
         _ => {
-            let lanes = Rc::from(fold::telling(trace, &options, None, LANES));
+            let lanes = Rc::from(fold::most_relevant_nodes(trace, &options, None, LANES));
             let lane_height = lane_height(LANES, height - fold::BAND);
             SpacetimeOptions { lanes: Some(lanes), lane_height, ..options }
         }
@@ -327,8 +327,8 @@ fn diagram(
 }
 
 /// Returns the diagram's zoom factor.
-fn closer(session: &Session) -> f64 {
-    if session.trace.cast.len() <= LANES { CLOSER } else { 1.0 }
+fn diagram_zoom(session: &Session) -> f64 {
+    if session.trace.cast.len() <= LANES { DIAGRAM_ZOOM } else { 1.0 }
 }
 
 /// Positions every moving shape at time `now`.

@@ -14,7 +14,7 @@ const BITS: u32 = 6;
 pub struct Histogram(Vec<(u64, [u8; 3])>);
 
 /// Returns a color's histogram bucket.
-fn place([red, green, blue]: [u8; 3]) -> usize {
+fn bucket([red, green, blue]: [u8; 3]) -> usize {
     let part = |part: u8| usize::from(part >> (8 - BITS));
     (part(red) << (2 * BITS)) | (part(green) << BITS) | part(blue)
 }
@@ -39,7 +39,7 @@ impl Histogram {
     /// Counts the colors of a frame.
     pub fn add(&mut self, rgba: &[u8]) {
         for color in colors(rgba) {
-            let known = &mut self.0[place(color)];
+            let known = &mut self.0[bucket(color)];
             if known.0 == 0 {
                 known.1 = color;
             }
@@ -65,7 +65,7 @@ impl Histogram {
             }
             chosen.push(color);
         }
-        Palette { colors: chosen, known: vec![TRANSPARENT; 1 << (3 * BITS)] }
+        Palette { colors: chosen, cache: vec![TRANSPARENT; 1 << (3 * BITS)] }
     }
 }
 
@@ -75,18 +75,18 @@ pub struct Palette {
     /// The colors. `colors[i]` has the palette index `i + 1`, because index 0 is transparent.
     colors: Vec<[u8; 3]>,
     /// Memoized palette index of each histogram bucket, or `TRANSPARENT` if not yet looked up.
-    known: Vec<u8>,
+    cache: Vec<u8>,
 }
 
 impl Palette {
-    fn number(&mut self, color: [u8; 3]) -> u8 {
-        let place = place(color);
-        if self.known[place] == TRANSPARENT {
+    fn index_of(&mut self, color: [u8; 3]) -> u8 {
+        let place = bucket(color);
+        if self.cache[place] == TRANSPARENT {
             let numbers = (1..).zip(&self.colors);
             let nearest = numbers.min_by_key(|(_, other)| distance(color, **other));
-            self.known[place] = nearest.map_or(1, |(number, _)| number);
+            self.cache[place] = nearest.map_or(1, |(number, _)| number);
         }
-        self.known[place]
+        self.cache[place]
     }
 }
 
@@ -96,10 +96,10 @@ pub struct GifWriter {
     palette: Palette,
     width: usize,
     /// The previous frame, as palette indices.
-    before: Vec<u8>,
+    previous: Vec<u8>,
     /// The latest frame and its duration in ms. It is not written yet, because identical frames
     /// that follow extend its duration.
-    waiting: Option<(Frame<'static>, u32)>,
+    pending: Option<(Frame<'static>, u32)>,
 }
 
 impl GifWriter {
@@ -108,41 +108,41 @@ impl GifWriter {
         let colors = [[0; 3]].iter().chain(&palette.colors).flatten().copied();
         let mut encoder = Encoder::new(Vec::new(), width, height, &colors.collect::<Vec<u8>>())?;
         encoder.set_repeat(Repeat::Infinite)?;
-        Ok(GifWriter { encoder, palette, width: width.into(), before: Vec::new(), waiting: None })
+        Ok(GifWriter { encoder, palette, width: width.into(), previous: Vec::new(), pending: None })
     }
 
     /// Adds a frame that lasts `ms`. An unchanged frame extends the previous one instead.
     pub fn add(&mut self, rgba: &[u8], ms: u32) -> Result<(), EncodingError> {
-        let now: Vec<u8> = colors(rgba).map(|color| self.palette.number(color)).collect();
-        if self.before.is_empty() {
-            self.before = vec![TRANSPARENT; now.len()];
+        let now: Vec<u8> = colors(rgba).map(|color| self.palette.index_of(color)).collect();
+        if self.previous.is_empty() {
+            self.previous = vec![TRANSPARENT; now.len()];
         }
-        match (changes(&self.before, &now, self.width), &mut self.waiting) {
+        match (changes(&self.previous, &now, self.width), &mut self.pending) {
             (Some(frame), _) => {
                 self.write()?;
-                self.waiting = Some((frame, ms));
+                self.pending = Some((frame, ms));
             }
-            (None, Some((_, stands))) => *stands += ms,
+            (None, Some((_, duration))) => *duration += ms,
             (None, None) => {}
         }
-        self.before = now;
+        self.previous = now;
         Ok(())
     }
 
     /// Returns the file size so far.
     pub fn bytes(&self) -> usize {
-        let waiting = self.waiting.as_ref().map_or(0, |(frame, _)| frame.buffer.len());
+        let waiting = self.pending.as_ref().map_or(0, |(frame, _)| frame.buffer.len());
         self.encoder.get_ref().len() + waiting
     }
 
     /// Finishes the file and returns its bytes.
-    pub fn end(mut self) -> Result<Vec<u8>, EncodingError> {
+    pub fn finish(mut self) -> Result<Vec<u8>, EncodingError> {
         self.write()?;
         self.encoder.into_inner()
     }
 
     fn write(&mut self) -> Result<(), EncodingError> {
-        let Some((mut frame, ms)) = self.waiting.take() else { return Ok(()) };
+        let Some((mut frame, ms)) = self.pending.take() else { return Ok(()) };
         frame.delay = (ms / 10).min(u32::from(u16::MAX)) as u16;
         self.encoder.write_lzw_pre_encoded_frame(&frame)
     }
@@ -213,7 +213,7 @@ mod tests {
             writer.add(picture, 300).expect("a picture");
         }
         let bytes = writer.bytes();
-        let file = writer.end().expect("a file");
+        let file = writer.finish().expect("a file");
         assert!(file.starts_with(b"GIF89a") && file.len().abs_diff(bytes) < 80, "{bytes}");
         let mut options = DecodeOptions::new();
         options.set_color_output(ColorOutput::RGBA);
@@ -244,7 +244,7 @@ mod tests {
         let mut palette = colors.palette();
         assert_eq!(palette.colors.len(), COLORS);
         for color in [[247, 246, 242], [184, 35, 227]] {
-            let number = palette.number(color);
+            let number = palette.index_of(color);
             let found = palette.colors[usize::from(number) - 1];
             assert!(distance(found, color) < 50, "{color:?}: {found:?}");
         }

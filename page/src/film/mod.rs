@@ -14,7 +14,7 @@ mod wrap;
 
 use crate::widgets::progress_bar::ProgressBar;
 use crate::widgets::scroll;
-use export::{Export, Progress, bytes, estimate_size, make, still};
+use export::{Export, Progress, estimate_size, export_film, export_still, format_size};
 use frame::Size;
 use patternscope::session::Session;
 use plan::LONGEST_MS;
@@ -49,19 +49,19 @@ pub enum Msg {
 pub struct Film {
     is_open: bool,
     /// Whether the form was just opened and may need scrolling into view.
-    opens: bool,
+    needs_scroll: bool,
     settings: Settings,
     /// The film's duration, in ms.
     ms: u32,
     /// The estimated file size, in bytes.
-    about: Option<usize>,
+    estimate: Option<usize>,
     /// Whether the size is being estimated. Starting the export cancels the estimate.
     is_estimating: bool,
     /// The fraction of the export that is done.
-    share: Option<f64>,
+    progress: Option<f64>,
     status: String,
     /// The running estimate or export.
-    making: Option<Export>,
+    job: Option<Export>,
 }
 
 impl Component for Film {
@@ -70,19 +70,19 @@ impl Component for Film {
 
     fn create(ctx: &Context<Film>) -> Film {
         let session = ctx.props().session.clone();
-        let (from, to) = plan::part(&session);
+        let (from, to) = plan::part_range(&session);
         let settings = Settings { session, from, to, size: Size::Chat, format: Format::Gif };
         let (is_open, opens, status) = (false, false, String::new());
         Film {
             is_open,
-            opens,
+            needs_scroll: opens,
             settings,
             ms: 0,
-            about: None,
+            estimate: None,
             is_estimating: false,
-            share: None,
+            progress: None,
             status,
-            making: None,
+            job: None,
         }
     }
 
@@ -90,32 +90,36 @@ impl Component for Film {
         match msg {
             Msg::Toggle => {
                 self.is_open = !self.is_open;
-                self.opens = self.is_open;
-                self.look(ctx);
+                self.needs_scroll = self.is_open;
+                self.refresh(ctx);
             }
             Msg::Choose(settings) => {
                 self.settings = settings;
-                self.look(ctx);
+                self.refresh(ctx);
             }
             Msg::Make => {
-                (self.share, self.status, self.is_estimating) = (Some(0.0), String::new(), false);
-                self.making = Some(make(self.settings.clone(), ctx.link().callback(Msg::Report)));
+                (self.progress, self.status, self.is_estimating) =
+                    (Some(0.0), String::new(), false);
+                self.job =
+                    Some(export_film(self.settings.clone(), ctx.link().callback(Msg::Report)));
             }
-            Msg::Stop => self.look(ctx),
+            Msg::Stop => self.refresh(ctx),
             Msg::Still => {
-                let notify = ctx.link().callback(|status| Msg::Report(Progress::Over(status)));
-                still(&ctx.props().session, notify);
+                let notify = ctx.link().callback(|status| Msg::Report(Progress::Finished(status)));
+                export_still(&ctx.props().session, notify);
             }
-            Msg::Report(Progress::About(size)) => self.about = Some(size),
-            Msg::Report(Progress::Made(share)) => self.share = Some(share),
-            Msg::Report(Progress::Over(status)) => (self.share, self.status) = (None, status),
+            Msg::Report(Progress::Estimate(size)) => self.estimate = Some(size),
+            Msg::Report(Progress::Fraction(share)) => self.progress = Some(share),
+            Msg::Report(Progress::Finished(status)) => {
+                (self.progress, self.status) = (None, status)
+            }
         }
         true
     }
 
     fn rendered(&mut self, _: &Context<Film>, _first: bool) {
-        if std::mem::take(&mut self.opens) {
-            scroll::show(".film", (16.0, 16.0));
+        if std::mem::take(&mut self.needs_scroll) {
+            scroll::scroll_into_view(".film", (16.0, 16.0));
         }
     }
 
@@ -148,21 +152,21 @@ impl Component for Film {
 
 impl Film {
     /// Cancels any running work and estimates the film with the current settings.
-    fn look(&mut self, ctx: &Context<Film>) {
-        (self.making, self.share, self.about) = (None, None, None);
+    fn refresh(&mut self, ctx: &Context<Film>) {
+        (self.job, self.progress, self.estimate) = (None, None, None);
         self.status.clear();
         self.ms = self.settings.plan().ms();
         self.is_estimating =
-            self.is_open && self.refused().is_none() && self.settings.format == Format::Gif;
+            self.is_open && self.problem().is_none() && self.settings.format == Format::Gif;
         if self.is_estimating {
-            self.making =
-                Some(estimate_size(self.settings.clone(), ctx.link().callback(Msg::Report)));
+            self.job = Some(estimate_size(self.settings.clone(), ctx.link().callback(Msg::Report)));
         }
     }
 
     fn form(&self, ctx: &Context<Film>) -> Html {
         let (settings, link) = (&self.settings, ctx.link());
-        let (whole, part) = (plan::whole(&settings.session), plan::part(&settings.session));
+        let (whole, part) =
+            (plan::whole_range(&settings.session), plan::part_range(&settings.session));
         let follows = settings.session.follows();
         let chip = |words: &str, test: &'static str, next: Settings| {
             let pressed = (next == *settings).to_string();
@@ -221,7 +225,7 @@ impl Film {
     }
 
     /// Returns the reason why this film cannot be made, if any.
-    fn refused(&self) -> Option<String> {
+    fn problem(&self) -> Option<String> {
         let (settings, last) = (&self.settings, self.settings.session.trace.last());
         if settings.from >= settings.to || settings.to > last {
             Some(format!("Choose a first event before the last one, and none after event {last}."))
@@ -231,7 +235,7 @@ impl Film {
                 "This film would play for {seconds}\u{a0}s, but {most}\u{a0}s is the limit. Choose \
                  fewer events."
             ))
-        } else if settings.format == Format::Video && video::kind().is_none() {
+        } else if settings.format == Format::Video && video::mime_type().is_none() {
             Some("This browser cannot record a video. Choose GIF.".to_string())
         } else {
             None
@@ -240,20 +244,22 @@ impl Film {
 
     /// The film's duration, size and export button, or the reason why it cannot be made.
     fn summary(&self, ctx: &Context<Film>) -> Html {
-        if let Some(refused) = self.refused() {
+        if let Some(refused) = self.problem() {
             return html! { <p class="hint" data-test="film-refused">{ refused }</p> };
         }
         let (settings, seconds) = (&self.settings, (self.ms + 500) / 1_000);
-        let about = match (settings.format, self.about) {
+        let about = match (settings.format, self.estimate) {
             (Format::Gif, None) if !self.is_estimating => String::new(),
             (Format::Gif, None) => "Its size is being estimated…".to_string(),
-            (Format::Gif, Some(size)) => format!("It will have about {}.", bytes(size as f64)),
+            (Format::Gif, Some(size)) => {
+                format!("It will have about {}.", format_size(size as f64))
+            }
             (Format::Video, _) => {
-                let most = bytes(video::most(settings, self.ms) as f64);
+                let most = format_size(video::max_size(settings, self.ms) as f64);
                 format!("It will have at most {most}. Recording it takes as long as playing it.")
             }
         };
-        let (is_running, link) = (self.share.is_some(), ctx.link());
+        let (is_running, link) = (self.progress.is_some(), ctx.link());
         let (words, test) = match settings.format {
             _ if is_running => ("Stop", "film-stop"),
             Format::Gif => ("Save as GIF", "film-make"),
@@ -268,8 +274,8 @@ impl Film {
                 // Use one button for both starting and stopping, because replacing the focused
                 // button with another would lose the focus.
                 <div class="row">
-                    if let Some(share) = self.share {
-                        <ProgressBar label="Making the film" {share} />
+                    if let Some(share) = self.progress {
+                        <ProgressBar label="Making the film" fraction={share} />
                     }
                     <button class={classes!("button", "small", (!is_running).then_some("primary"))}
                         data-test={test} {onclick}>{ words }</button>

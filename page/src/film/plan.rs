@@ -12,18 +12,18 @@ use patternscope::session::{Session, Time};
 /// Maximum duration of a film. In a chat, nobody watches a longer one.
 pub const LONGEST_MS: u32 = 90_000;
 /// Frame interval while something moves.
-const PICTURE_MS: u32 = 100;
+const FRAME_MS: u32 = 100;
 /// Playback time for a message with the median latency. This sets the film's speed.
-const FLIGHT_MS: u32 = 1_600;
+const MESSAGE_MS: u32 = 1_600;
 /// In a film without messages, the playback time for the median gap between events. This sets that
 /// film's speed. In every film, it is also the maximum playback time for a gap with no message in
 /// flight.
-const ALONE_MS: u32 = 600;
+const IDLE_MS: u32 = 600;
 /// Minimum and maximum playback time between two events, before `MOVING_MS` is applied. The minimum
 /// keeps each event visible.
 const GAP_MS: (u32, u32) = (400, 1_500);
 /// Limit on the sum of a film's gaps (the playback times between events). If the sum is larger, all
-/// gaps shrink in proportion. No gap shrinks below half of `PICTURE_MS`, so that every event stays
+/// gaps shrink in proportion. No gap shrinks below half of `FRAME_MS`, so that every event stays
 /// visible.
 const MOVING_MS: u32 = 40_000;
 /// Replaces `MOVING_MS` in the film of a chapter. It is lower because such a film hides its
@@ -34,9 +34,9 @@ const READING_MS: (u32, u32) = (1_200, 8_000);
 /// Reading time per word, at 240 words per minute.
 const WORD_MS: u32 = 250;
 /// If a film is longer than `TARGET_MS`, its reading pauses shrink. Each pause keeps at least the
-/// fraction `HURRY` of its length. The film loops, so a viewer can read a caption again.
+/// fraction `PAUSE_SCALE_MIN` of its length. The film loops, so a viewer can read a caption again.
 const TARGET_MS: u32 = 75_000;
-const HURRY: f64 = 0.65;
+const PAUSE_SCALE_MIN: f64 = 0.65;
 /// Duration of the last frame, in addition to its reading time.
 const END_MS: u32 = 1_000;
 
@@ -72,7 +72,7 @@ pub struct Frame {
 
 impl Frame {
     /// Whether this frame is shorter than the shortest pause for reading. Every motion frame is.
-    pub fn passes(&self) -> bool {
+    pub fn is_brief(&self) -> bool {
         self.ms < READING_MS.0
     }
 }
@@ -83,7 +83,7 @@ pub struct Plan {
     /// All captions up to the film's end, including those before its start.
     pub captions: Vec<Caption>,
     /// The frames.
-    pub shots: Vec<Frame>,
+    pub frames: Vec<Frame>,
     /// Whether the film shows a chapter. A chapter's texts each describe one moment, so they are
     /// hidden during motion.
     is_chapter: bool,
@@ -92,19 +92,19 @@ pub struct Plan {
 impl Plan {
     /// Returns the caption of a frame. Between two parts of a chapter, the earlier text no longer
     /// describes the picture, so the caption is only the next part's title.
-    pub fn caption(&self, shot: &Frame) -> Caption {
-        let said = &self.captions[shot.caption];
-        match self.captions.get(shot.caption + 1) {
-            Some(next) if self.is_chapter && shot.percent > 0 => {
-                Caption { title: next.title.clone(), text: String::new(), ..said.clone() }
+    pub fn caption(&self, frame: &Frame) -> Caption {
+        let current = &self.captions[frame.caption];
+        match self.captions.get(frame.caption + 1) {
+            Some(next) if self.is_chapter && frame.percent > 0 => {
+                Caption { title: next.title.clone(), text: String::new(), ..current.clone() }
             }
-            _ => said.clone(),
+            _ => current.clone(),
         }
     }
 
     /// Returns the film's duration, in ms.
     pub fn ms(&self) -> u32 {
-        self.shots.iter().map(|shot| shot.ms).sum()
+        self.frames.iter().map(|frame| frame.ms).sum()
     }
 }
 
@@ -114,8 +114,8 @@ impl Plan {
 /// A stop is an event at which the story pauses. The range normally leads from the previous stop to
 /// the current one, as the "Next part" button plays it. A range without any message only introduces
 /// what follows. In that case, the range from the current stop to the next is preferred.
-pub fn part(session: &Session) -> (u32, u32) {
-    let (first, last) = whole(session);
+pub fn part_range(session: &Session) -> (u32, u32) {
+    let (first, last) = whole_range(session);
     if !session.follows() {
         return (first, last);
     }
@@ -134,7 +134,7 @@ pub fn part(session: &Session) -> (u32, u32) {
 /// Returns the first and last event for a film of the whole run. The film starts at the event at
 /// which the page opens. In a chapter, it ends at the event of the last part. Elsewhere, it ends at
 /// the run's last event.
-pub fn whole(session: &Session) -> (u32, u32) {
+pub fn whole_range(session: &Session) -> (u32, u32) {
     let chapter = session.part().and(session.chapter());
     if let Some(last) = chapter.and_then(|(_, chapter)| chapter.parts.last()) {
         return (session.trace.opening, last.event);
@@ -150,7 +150,7 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
     let captions = captions(session, to);
     let is_chapter = session.part().is_some();
     let gaps = gaps(trace, from, to, if is_chapter { CHAPTER_MOVING_MS } else { MOVING_MS });
-    let mut shots = Vec::new();
+    let mut frames = Vec::new();
     let mut caption = captions.iter().rposition(|one| one.at <= from).unwrap_or_default();
     for at in from..=to {
         let time = trace.record(at).time;
@@ -170,11 +170,11 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
             let later = if place == here.len() && !is_chapter { later } else { 0 };
             let ms = reading_ms(&captions[*number]).saturating_sub(later).max(READING_MS.0);
             caption = *number;
-            shots.push(Frame { event: at, time, percent: 0, caption, ms });
+            frames.push(Frame { event: at, time, percent: 0, caption, ms });
         }
         let Some(gap) = gaps.get((at - from) as usize) else { continue };
         let whole = trace.record(at + 1).time.since(time).0;
-        let pictures = (gap / PICTURE_MS).max(1);
+        let pictures = (gap / FRAME_MS).max(1);
         let way = (0..pictures).map(|number| Frame {
             event: at,
             time: Time(time.0 + whole * u64::from(number) / u64::from(pictures)),
@@ -182,22 +182,22 @@ pub fn plan(session: &Session, from: u32, to: u32) -> Plan {
             caption,
             ms: gap / pictures,
         });
-        shots.extend(way);
+        frames.extend(way);
     }
-    shots.push(Frame { event: to, time: trace.record(to).time, percent: 0, caption, ms: END_MS });
-    hurry(&mut shots);
-    Plan { captions, shots, is_chapter }
+    frames.push(Frame { event: to, time: trace.record(to).time, percent: 0, caption, ms: END_MS });
+    shorten_pauses(&mut frames);
+    Plan { captions, frames, is_chapter }
 }
 
 /// Shortens the reading times of a long film.
-fn hurry(shots: &mut [Frame]) {
-    let reads = |shot: &&mut Frame| !shot.passes();
-    let whole: u32 = shots.iter().map(|shot| shot.ms).sum();
-    let reading: u32 = shots.iter_mut().filter(reads).map(|shot| shot.ms).sum();
+fn shorten_pauses(frames: &mut [Frame]) {
+    let reads = |frame: &&mut Frame| !frame.is_brief();
+    let whole: u32 = frames.iter().map(|frame| frame.ms).sum();
+    let reading: u32 = frames.iter_mut().filter(reads).map(|frame| frame.ms).sum();
     let left = TARGET_MS.saturating_sub(whole - reading);
-    let share = (f64::from(left) / f64::from(reading.max(1))).clamp(HURRY, 1.0);
-    for shot in shots.iter_mut().filter(reads) {
-        shot.ms = ((f64::from(shot.ms) * share) as u32 / 10 * 10).max(READING_MS.0);
+    let share = (f64::from(left) / f64::from(reading.max(1))).clamp(PAUSE_SCALE_MIN, 1.0);
+    for frame in frames.iter_mut().filter(reads) {
+        frame.ms = ((f64::from(frame.ms) * share) as u32 / 10 * 10).max(READING_MS.0);
     }
 }
 
@@ -213,32 +213,32 @@ fn reading_ms(caption: &Caption) -> u32 {
 /// that a viewer can follow a typical message. `moving_ms` is the limit on the total.
 fn gaps(trace: &Trace, from: u32, to: u32, moving_ms: u32) -> Vec<u32> {
     let passed = |at: u32, later: u32| trace.record(later).time.since(trace.record(at).time).0;
-    let flights = trace.letters.iter().filter_map(|letter| match letter.ending {
-        Ending::Arrived(end) | Ending::Lost(end, _) if letter.sent_by < to && end > from => {
-            Some(passed(letter.sent_by, end))
+    let flights = trace.letters.iter().filter_map(|message| match message.ending {
+        Ending::Arrived(end) | Ending::Lost(end, _) if message.sent_by < to && end > from => {
+            Some(passed(message.sent_by, end))
         }
         _ => None,
     });
     let (usual, takes) = match median(flights) {
-        Some(flight) => (flight, FLIGHT_MS),
-        None => (median((from..to).map(|at| passed(at, at + 1))).unwrap_or(1), ALONE_MS),
+        Some(flight) => (flight, MESSAGE_MS),
+        None => (median((from..to).map(|at| passed(at, at + 1))).unwrap_or(1), IDLE_MS),
     };
     let (least, most) = GAP_MS;
     let gap = |at: u32| {
         // Keep the gap short when no message is in flight.
-        let most = if trace.in_flight(at).next().is_some() { most } else { ALONE_MS };
+        let most = if trace.in_flight(at).next().is_some() { most } else { IDLE_MS };
         let gap = passed(at, at + 1).saturating_mul(u64::from(takes)) / usual;
         gap.clamp(u64::from(least), u64::from(most)) as u32
     };
     let gaps: Vec<u32> = (from..to).map(gap).collect();
     let sum: u32 = gaps.iter().sum();
-    let hurried = |gap: u32| match sum > moving_ms {
+    let scaled = |gap: u32| match sum > moving_ms {
         true => (u64::from(gap) * u64::from(moving_ms) / u64::from(sum)) as u32,
         false => gap,
     };
     // GIF delays are in hundredths of a second, and programs differ in how they play delays below
     // 0.05 s.
-    gaps.into_iter().map(|gap| (hurried(gap) / 10 * 10).max(PICTURE_MS / 2)).collect()
+    gaps.into_iter().map(|gap| (scaled(gap) / 10 * 10).max(FRAME_MS / 2)).collect()
 }
 
 /// Returns the median of the nonzero values.
@@ -261,27 +261,27 @@ pub fn captions(session: &Session, to: u32) -> Vec<Caption> {
         let parts: Vec<_> = told.flat_map(|stop| &stop.parts).collect();
         let announced = !session.follows() && !record.notes.is_empty();
         let done = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
-        let is_news = at == 0 || announced || done || !record.breaks.is_empty();
+        let is_notable = at == 0 || announced || done || !record.breaks.is_empty();
         // Describe a notable event that no story part covers. In a chapter, do so only for event 0,
         // because the chapter's parts cover every event that matters.
-        if parts.is_empty() && is_news && (session.part().is_none() || at == 0) {
-            all.push(said(at, "", &happened(trace, at)));
+        if parts.is_empty() && is_notable && (session.part().is_none() || at == 0) {
+            all.push(new_caption(at, "", &describe_event(trace, at)));
         }
         for part in parts {
-            all.push(Caption { part: part.name, ..said(at, part.title, &part.text) });
+            all.push(Caption { part: part.name, ..new_caption(at, part.title, &part.text) });
         }
         let notes = session.notes().iter().filter(|note| note.at == at);
-        all.extend(notes.map(|note| said(at, "Note", &note.text)));
+        all.extend(notes.map(|note| new_caption(at, "Note", &note.text)));
     }
     all
 }
 
-fn said(at: u32, title: &str, text: &str) -> Caption {
+fn new_caption(at: u32, title: &str, text: &str) -> Caption {
     Caption { at, title: title.to_string(), text: text.to_string(), ..Caption::default() }
 }
 
 /// Describes an event and the guarantee that it broke, if any.
-pub fn happened(trace: &Trace, at: u32) -> String {
+pub fn describe_event(trace: &Trace, at: u32) -> String {
     let record = trace.record(at);
     let mut text = record.text.clone();
     for note in &record.notes {
@@ -311,21 +311,22 @@ mod tests {
     fn a_film_goes_from_an_event_to_another() {
         for lesson in catalog().iter() {
             let session = open(lesson.about().name);
-            let stretches = [whole(&session), part(&session), (3, 3), (5, 9), (9, 5), (2, 9_999)];
+            let stretches =
+                [whole_range(&session), part_range(&session), (3, 3), (5, 9), (9, 5), (2, 9_999)];
             for (from, to) in stretches {
-                let Plan { captions, shots, .. } = plan(&session, from, to);
+                let Plan { captions, frames, .. } = plan(&session, from, to);
                 let told = format!("{}: {from} to {to}", session.link);
                 let last = session.trace.last();
-                let (first, end) = (shots[0], shots[shots.len() - 1]);
+                let (first, end) = (frames[0], frames[frames.len() - 1]);
                 assert_eq!((first.event, end.event), (from.min(to), to.min(last)), "{told}");
-                for pair in shots.windows(2) {
+                for pair in frames.windows(2) {
                     assert!(pair[0].time <= pair[1].time, "{told}: {pair:?}");
                     assert!(pair[1].event - pair[0].event <= 1, "{told}: {pair:?}");
                     assert!(pair[0].caption <= pair[1].caption, "{told}: {pair:?}");
                 }
-                for shot in shots {
-                    assert!(shot.ms >= 50 && shot.ms <= READING_MS.1, "{told}: {shot:?}");
-                    assert!(captions[shot.caption].at <= shot.event, "{told}: {shot:?}");
+                for frame in frames {
+                    assert!(frame.ms >= 50 && frame.ms <= READING_MS.1, "{told}: {frame:?}");
+                    assert!(captions[frame.caption].at <= frame.event, "{told}: {frame:?}");
                 }
             }
         }
@@ -337,9 +338,12 @@ mod tests {
         let film = plan(&session, 0, session.trace.last());
         assert!(film.ms() <= LONGEST_MS, "{}", film.ms());
         for (number, caption) in film.captions.iter().enumerate() {
-            let stands = film.shots.iter().filter(|shot| shot.caption == number);
-            let ms: u32 = stands.map(|shot| shot.ms).sum();
-            assert!(f64::from(ms) >= f64::from(reading_ms(caption)) * HURRY, "{ms}: {caption:?}");
+            let stands = film.frames.iter().filter(|frame| frame.caption == number);
+            let ms: u32 = stands.map(|frame| frame.ms).sum();
+            assert!(
+                f64::from(ms) >= f64::from(reading_ms(caption)) * PAUSE_SCALE_MIN,
+                "{ms}: {caption:?}"
+            );
         }
     }
 
@@ -348,13 +352,19 @@ mod tests {
         for lesson in catalog().iter() {
             for chapter in lesson.storyboard().map_or(&[][..], |it| it.chapters) {
                 let session = open(&chapter.link(lesson.about().name).to_string());
-                let (from, to) = whole(&session);
+                let (from, to) = whole_range(&session);
                 let film = plan(&session, from, to);
                 assert!(film.ms() <= LONGEST_MS, "{}: {} ms", session.link, film.ms());
                 let mut told = Vec::new();
-                for (shot, caption) in film.shots.iter().map(|shot| (shot, film.caption(shot))) {
+                for (frame, caption) in film.frames.iter().map(|frame| (frame, film.caption(frame)))
+                {
                     if !caption.text.is_empty() {
-                        assert_eq!((shot.event, shot.percent), (caption.at, 0), "{}", caption.part);
+                        assert_eq!(
+                            (frame.event, frame.percent),
+                            (caption.at, 0),
+                            "{}",
+                            caption.part
+                        );
                         told.push(caption.part);
                     }
                 }
@@ -366,7 +376,7 @@ mod tests {
 
     /// Each message is slow enough to follow, without making the film mostly static.
     #[test]
-    fn a_message_takes_a_moment() {
+    fn a_message_is_slow_enough_to_follow() {
         let session = open("quorum?seed=1");
         // The events from a doctor's request to its response.
         let (from, to) = (12, 20);
@@ -418,28 +428,29 @@ mod tests {
             // In a chapter, two parts may share an event.
             ("quorum?at=20", (19, 20)),
         ] {
-            assert_eq!(part(&open(link)), stretch, "{link}");
+            assert_eq!(part_range(&open(link)), stretch, "{link}");
         }
         let raft = open("state-machine-replication?seed=1");
         let is_elected = |part: &&NarratedPart| part.title == "A leader is elected";
         let elected = raft.trace.beats.iter().find(is_elected).and_then(|part| part.at);
         let elected = elected.expect("an election");
         let session = raft.update(&catalog(), Action::Go(elected));
-        let (from, to) = part(&session);
+        let (from, to) = part_range(&session);
         assert!(from < elected && to == elected, "{from} to {to}");
-        let Plan { captions, shots, .. } = plan(&session, from, to);
-        let last = &captions[shots[shots.len() - 1].caption];
+        let Plan { captions, frames, .. } = plan(&session, from, to);
+        let last = &captions[frames[frames.len() - 1].caption];
         assert_eq!(last.title, "A leader is elected");
-        let read: u32 = shots.iter().filter(|shot| shot.event == elected).map(|shot| shot.ms).sum();
+        let read: u32 =
+            frames.iter().filter(|frame| frame.event == elected).map(|frame| frame.ms).sum();
         assert!(read >= reading_ms(last), "{read}: there is time to read what came of it");
     }
 
     /// In free play, captions describe events and have no story titles.
     #[test]
-    fn without_a_story_events_speak() {
+    fn without_a_story_captions_describe_events() {
         let free = open("quorum").update(&catalog(), Action::Explore);
         let captions = captions(&free, free.trace.last());
         assert!(captions.len() > 5 && captions.iter().all(|caption| caption.title.is_empty()));
-        assert_eq!(part(&free), whole(&free));
+        assert_eq!(part_range(&free), whole_range(&free));
     }
 }

@@ -3,7 +3,12 @@
 
 /// Wraps `text` to `width` in at most `max_lines` lines. `measured` returns the width of a string.
 /// Truncated text ends with "…".
-pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64) -> Vec<String> {
+pub fn lines(
+    text: &str,
+    width: f64,
+    max_lines: usize,
+    measured: &dyn Fn(&str) -> f64,
+) -> Vec<String> {
     let (mut all, mut line) = (Vec::new(), String::new());
     for word in terms(text) {
         let longer = if line.is_empty() { word.to_string() } else { format!("{line} {word}") };
@@ -15,18 +20,18 @@ pub fn lines(text: &str, width: f64, most: usize, measured: &dyn Fn(&str) -> f64
             all.push(std::mem::take(&mut line));
         }
         // User text can contain words longer than a line.
-        for letter in word.chars() {
-            line.push(letter);
+        for ch in word.chars() {
+            line.push(ch);
             if measured(&line) > width && line.chars().count() > 1 {
                 line.pop();
-                all.push(std::mem::replace(&mut line, letter.to_string()));
+                all.push(std::mem::replace(&mut line, ch.to_string()));
             }
         }
     }
     all.push(line);
     all.retain(|line| !line.is_empty());
-    if all.len() > most {
-        all.truncate(most);
+    if all.len() > max_lines {
+        all.truncate(max_lines);
         if let Some(last) = all.last_mut() {
             while measured(&format!("{last}…")) > width && last.pop().is_some() {}
             last.push('…');

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// Each role that a column can have, as (role, label of its selector, word used in the summary and
 /// in the test id).
-const MEANINGS: [(Meaning, &str, &str); 7] = [
+const ROLES: [(Meaning, &str, &str); 7] = [
     (Meaning::Host, "Host", "host"),
     (Meaning::Event, "Event", "event"),
     (Meaning::Time, "Time", "time"),
@@ -20,18 +20,18 @@ const MEANINGS: [(Meaning, &str, &str); 7] = [
 ];
 
 /// The roles that every log needs.
-const NEEDED: [Meaning; 2] = [Meaning::Host, Meaning::Event];
+const REQUIRED: [Meaning; 2] = [Meaning::Host, Meaning::Event];
 
 /// A summary of the column mapping that expands into its controls.
 pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
     let taken = columns.all().filter_map(|(name, meaning)| {
-        let (_, _, word) = MEANINGS.iter().find(|(it, ..)| *it == meaning)?;
+        let (_, _, word) = ROLES.iter().find(|(it, ..)| *it == meaning)?;
         Some(format!("“{name}” as the {word}"))
     });
     let select = |(meaning, label, word): (Meaning, &'static str, &'static str)| {
         let chosen = columns.place(meaning);
         let free = columns.all().enumerate();
-        let free = free.filter(|(_, (_, it))| *it == meaning || !NEEDED.contains(it));
+        let free = free.filter(|(_, (_, it))| *it == meaning || !REQUIRED.contains(it));
         let onchange = link.callback(move |event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
             Msg::Column(meaning, select.value().parse().ok())
@@ -39,7 +39,7 @@ pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
         html! {
             <label class="soft">{ label }{ " " }
                 <select data-test={format!("column-{word}")} {onchange}>
-                    if !NEEDED.contains(&meaning) {
+                    if !REQUIRED.contains(&meaning) {
                         <option value="" selected={chosen.is_none()}>{ "none" }</option>
                     }
                     { for free.map(|(at, (name, _))| html! {
@@ -53,7 +53,7 @@ pub fn columns(link: &Scope<LogViewer>, columns: &Columns) -> Html {
     html! {
         <details class="columns-read" data-test="log-columns">
             <summary>{ format!("Columns: {}", taken.collect::<Vec<String>>().join(", ")) }</summary>
-            <p class="row">{ for MEANINGS.into_iter().map(select) }</p>
+            <p class="row">{ for ROLES.into_iter().map(select) }</p>
             <p class="hint">{ "Events with the same message ID are its sending and its receipts. \
                 Events with the same request ID follow each other. With “Sent to”, each row is a \
                 message." }</p>

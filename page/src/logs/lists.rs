@@ -5,17 +5,17 @@
 //! influenced.
 
 use super::{LogViewer, Msg};
-use patternscope::lesson::many;
+use patternscope::lesson::pluralize;
 use patternscope::logs::Execution;
 use patternscope::run::trace::Relation;
 use yew::html::Scope;
 use yew::prelude::*;
 
 /// Maximum number of events in a list.
-const LISTED: usize = 100;
+const EVENTS_MAX: usize = 100;
 
 /// The result of comparing two executions, prepared for display.
-pub struct Compared<'c> {
+pub struct Comparison<'c> {
     /// Number of events that both have.
     pub shared: usize,
     /// For each execution: its name, the execution itself, and the events that the other one lacks.
@@ -24,8 +24,8 @@ pub struct Compared<'c> {
 
 /// Renders, for each of two compared executions, the events that the other one lacks. Renders
 /// nothing if `found` is `None`.
-pub fn compared(link: &Scope<LogViewer>, found: &Option<Compared<'_>>) -> Html {
-    let Some(Compared { shared, only }) = found else { return html! {} };
+pub fn compared(link: &Scope<LogViewer>, found: &Option<Comparison<'_>>) -> Html {
+    let Some(Comparison { shared, only }) = found else { return html! {} };
     let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {
         html! {
             <section class="card" data-test={format!("only-{at}")}>
@@ -45,7 +45,12 @@ pub fn compared(link: &Scope<LogViewer>, found: &Option<Compared<'_>>) -> Html {
 }
 
 /// The causal past and future of an event, each with the nearest event first.
-pub fn influences(link: &Scope<LogViewer>, side: usize, execution: &Execution, event: u32) -> Html {
+pub fn past_and_future(
+    link: &Scope<LogViewer>,
+    pane: usize,
+    execution: &Execution,
+    event: u32,
+) -> Html {
     let relations = execution.trace.relations(event);
     let is = |relation: Relation, at: u32| relations[at as usize] == relation;
     let (earlier, later) = ((1..event).rev(), event..=execution.trace.last());
@@ -55,27 +60,27 @@ pub fn influences(link: &Scope<LogViewer>, side: usize, execution: &Execution, e
         <div class="beside">
             <section class="card" data-test="log-past">
                 <h2>{ format!("{} could have influenced event {event}", events(past.len())) }</h2>
-                { list(link, side, execution, &past) }
+                { list(link, pane, execution, &past) }
             </section>
             <section class="card" data-test="log-future">
                 <h2>{ format!("Event {event} could have influenced {}", events(future.len())) }</h2>
-                { list(link, side, execution, &future) }
+                { list(link, pane, execution, &future) }
             </section>
         </div>
     }
 }
 
 fn events(count: usize) -> String {
-    many(count as u64, "event")
+    pluralize(count as u64, "event")
 }
 
 /// A list of events. Clicking one selects it in the diagram of the pane with index `pane`.
-fn list(link: &Scope<LogViewer>, side: usize, execution: &Execution, events: &[u32]) -> Html {
+fn list(link: &Scope<LogViewer>, pane: usize, execution: &Execution, events: &[u32]) -> Html {
     let trace = &execution.trace;
     let one = |event: &u32| {
         let (event, record) = (*event, trace.record(*event));
         let host = record.node.map_or("", |node| trace.name(node));
-        let go = link.callback(move |_: MouseEvent| Msg::Look(side, event));
+        let go = link.callback(move |_: MouseEvent| Msg::Reveal(pane, event));
         html! {
             <li><button class="inline" onclick={go}>{ format!("Event {event}") }</button>
                 { " " }<b>{ host }</b>{ ": " }{ &record.text }</li>
@@ -83,9 +88,9 @@ fn list(link: &Scope<LogViewer>, side: usize, execution: &Execution, events: &[u
     };
     html! {
         <>
-            <ul class="events">{ for events.iter().take(LISTED).map(one) }</ul>
-            if events.len() > LISTED {
-                <p class="soft">{ format!("{} more are not listed.", events.len() - LISTED) }</p>
+            <ul class="events">{ for events.iter().take(EVENTS_MAX).map(one) }</ul>
+            if events.len() > EVENTS_MAX {
+                <p class="soft">{ format!("{} more are not listed.", events.len() - EVENTS_MAX) }</p>
             }
         </>
     }

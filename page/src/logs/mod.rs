@@ -9,7 +9,7 @@
 //! 1. The user opens files or pastes text.
 //! 2. The `Loader` parses them into a `Log`, in time slices. If parsing needs a regular expression,
 //!    a worker runs that `Search` and returns the matches as `Found`.
-//! 3. Each `Side` shows an execution as a diagram and an event list, with a text search.
+//! 3. Each `Pane` shows an execution as a diagram and an event list, with a text search.
 
 mod columns;
 mod event_list;
@@ -20,15 +20,16 @@ mod opening;
 mod preview;
 mod regex_search;
 pub mod save;
-mod side;
+mod pane;
 
 use crate::browser::set_title;
 use crate::context::AppContext;
-use crate::keys::{Listener, listen_first};
+use crate::shortcuts::{Listener, intercept};
 use gloo_timers::callback::Timeout;
-use lists::{Compared, compared};
-use open_form::{Drops, Typed, intake};
+use lists::{Comparison, compared};
+use open_form::{DropListener, RegexField, open_form};
 use opening::{Job, Selection};
+use pane::Pane;
 use patternscope::guide::Page;
 use patternscope::lesson::Catalog;
 use patternscope::logs::compare::{Difference, compare, flagged};
@@ -36,19 +37,18 @@ use patternscope::logs::{Columns, Execution, Expressions, Found, Meaning, Source
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::split_point;
 use patternscope::view::Target;
-use side::Side;
 use std::rc::Rc;
 use web_sys::{File, HtmlSelectElement};
 use yew::prelude::*;
 
-fn inside(context: &AppContext) -> Html {
+fn render_viewer(context: &AppContext) -> Html {
     html! { <LogViewer ..context.clone() /> }
 }
 
-split_point!("your_log", pub fn draw(context: &AppContext) -> Html = inside);
+split_point!("your_log", pub fn draw(context: &AppContext) -> Html = render_viewer);
 
 /// A log that has been opened.
-struct Opened {
+struct OpenLog {
     name: String,
     executions: Vec<Rc<Execution>>,
     columns: Option<Columns>,
@@ -73,9 +73,9 @@ pub enum Msg {
     /// Open this pasted text as a log.
     Pasted(String),
     /// The user edited one of the two regular expression fields. Holds the field and its new text.
-    Typed(Typed, String),
+    Edit(RegexField, String),
     /// Parse the most recently opened files or pasted text again, with the current expressions.
-    Again,
+    Reparse,
     /// Assign this role to the column with this index in the current log, or to no column.
     Column(Meaning, Option<usize>),
     /// The result of the regular expression search.
@@ -85,11 +85,11 @@ pub enum Msg {
     /// The user performed an action in this pane's diagram or event list.
     Do(usize, Action),
     /// Go to this event, select it, and scroll the pane's diagram into view.
-    Look(usize, u32),
+    Reveal(usize, u32),
     Search(usize, String),
     Next(usize, bool),
-    Toggle(usize, NodeId),
-    Choose(usize, String),
+    ToggleHost(usize, NodeId),
+    FilterHosts(usize, String),
     /// A keyboard action for the pane that was used last.
     Key(Action),
 }
@@ -97,24 +97,24 @@ pub enum Msg {
 /// The log viewer.
 pub struct LogViewer {
     catalog: Rc<Catalog>,
-    typed: Expressions,
+    expressions: Expressions,
     /// The files or pasted text that were opened most recently, even if parsing them failed.
     last: Vec<Source>,
     /// The beginning of the log that was most recently opened or pasted, for the preview.
     sample: AttrValue,
     /// Whether the most recent log could not be parsed, although it contains text. If so, the form
     /// expands to show the regular expression fields.
-    is_refused: bool,
+    has_parse_failed: bool,
     selection: Selection,
-    logs: Vec<Opened>,
-    sides: Vec<Side>,
+    logs: Vec<OpenLog>,
+    panes: Vec<Pane>,
     difference: Option<Difference>,
     /// The index of the pane that the user interacted with last. It receives keyboard actions.
-    used: usize,
+    active_pane: usize,
     job: Option<Job>,
     status: String,
     _keys: Listener,
-    _drops: Drops,
+    _drops: DropListener,
 }
 
 impl Component for LogViewer {
@@ -133,75 +133,78 @@ impl Component for LogViewer {
         set_title(&format!("{} · patternscope", Page::Log.title()));
         LogViewer {
             catalog: ctx.props().catalog.clone(),
-            typed: Expressions::default(),
+            expressions: Expressions::default(),
             last: Vec::new(),
             sample: AttrValue::default(),
-            is_refused: false,
+            has_parse_failed: false,
             selection: Selection::default(),
             logs: Vec::new(),
-            sides: Vec::new(),
+            panes: Vec::new(),
             difference: None,
-            used: 0,
+            active_pane: 0,
             job: None,
             status: String::new(),
-            _keys: listen_first(handler),
-            _drops: Drops::new(ctx.link().callback(Msg::Files)),
+            _keys: intercept(handler),
+            _drops: DropListener::new(ctx.link().callback(Msg::Files)),
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Files(files) => self.files(ctx, files),
+            Msg::Files(files) => self.load_files(ctx, files),
             Msg::Read(selection, index, source) => self.loaded(ctx, selection, index, source),
             Msg::Pasted(text) => {
                 self.open(ctx, vec![Source::new("Pasted log".to_string(), text.into_bytes())]);
             }
             Msg::Slice => return self.slice(ctx),
             Msg::Sample(text) => self.sample = text.into(),
-            Msg::Suggest => self.typed.event = patternscope::logs::suggest_expression(&self.sample),
-            Msg::Typed(Typed::Event, text) => self.typed.event = text,
-            Msg::Typed(Typed::Between, text) => self.typed.between = text,
-            Msg::Again => self.open(ctx, self.last.clone()),
-            Msg::Column(meaning, place) => self.read_by(ctx, meaning, place),
+            Msg::Suggest => {
+                self.expressions.event = patternscope::logs::suggest_expression(&self.sample)
+            }
+            Msg::Edit(RegexField::Event, text) => self.expressions.event = text,
+            Msg::Edit(RegexField::Separator, text) => self.expressions.between = text,
+            Msg::Reparse => self.open(ctx, self.last.clone()),
+            Msg::Column(meaning, place) => self.remap_column(ctx, meaning, place),
             Msg::Found(found) => {
                 if let Some(job) = &mut self.job {
                     job.loader.answer(found, ctx.link());
                 }
             }
-            Msg::Show(side, place) => self.place(side, place),
-            Msg::Do(side, action) => return self.act(side, action),
-            Msg::Look(side, event) => {
-                self.act(side, Action::Go(event));
-                self.act(side, Action::Select(Some(Target::Event(event))));
+            Msg::Show(pane, place) => self.set_pane(pane, place),
+            Msg::Do(pane, action) => return self.dispatch(pane, action),
+            Msg::Reveal(pane, event) => {
+                self.dispatch(pane, Action::Go(event));
+                self.dispatch(pane, Action::Select(Some(Target::Event(event))));
                 // Wait until the lists below are rendered, so that the page is long enough to
                 // scroll.
-                Timeout::new(0, move || side::reveal(side)).forget();
+                Timeout::new(0, move || pane::reveal(pane)).forget();
             }
-            Msg::Search(side, words) => {
-                if let Some(event) = self.sides.get_mut(side).and_then(|side| side.seek(words)) {
-                    self.act(side, Action::Go(event));
+            Msg::Search(pane, query) => {
+                if let Some(event) = self.panes.get_mut(pane).and_then(|pane| pane.set_query(query))
+                {
+                    self.dispatch(pane, Action::Go(event));
                 }
             }
-            Msg::Next(side, is_back) => {
-                if let Some(event) = self.sides.get(side).and_then(|side| side.next(is_back)) {
-                    self.act(side, Action::Go(event));
+            Msg::Next(pane, is_back) => {
+                if let Some(event) = self.panes.get(pane).and_then(|pane| pane.next(is_back)) {
+                    self.dispatch(pane, Action::Go(event));
                 }
             }
-            Msg::Toggle(side, node) => {
-                self.sides.get_mut(side).into_iter().for_each(|side| side.toggle(node));
+            Msg::ToggleHost(pane, node) => {
+                self.panes.get_mut(pane).into_iter().for_each(|pane| pane.toggle_host(node));
             }
-            Msg::Choose(side, parts) => {
-                self.sides.get_mut(side).into_iter().for_each(|side| side.choose(&parts));
+            Msg::FilterHosts(pane, parts) => {
+                self.panes.get_mut(pane).into_iter().for_each(|pane| pane.filter_hosts(&parts));
             }
-            Msg::Key(action) => return self.act(self.used, action),
+            Msg::Key(action) => return self.dispatch(self.active_pane, action),
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
-        let is_open = !self.sides.is_empty();
-        let form = intake(link, self);
+        let is_open = !self.panes.is_empty();
+        let form = open_form(link, self);
         let class = (!self.status.is_empty()).then_some(if self.job.is_some() {
             "notice"
         } else {
@@ -214,17 +217,17 @@ impl Component for LogViewer {
                     <h1>{ Page::Log.title() }</h1>
                     { status }
                     if is_open {
-                        { self.choices(ctx) }
-                        if let Some(read) = &self.logs[self.sides[0].place.0].columns {
+                        { self.selectors(ctx) }
+                        if let Some(read) = &self.logs[self.panes[0].place.0].columns {
                             { columns::columns(link, read) }
                         }
-                        <div class={if self.sides.len() > 1 { "beside" } else { "" }}>
-                            { for self.sides.iter().enumerate().map(|(at, side)| {
-                                side.view(link, at, &self.name(side.place))
+                        <div class={if self.panes.len() > 1 { "beside" } else { "" }}>
+                            { for self.panes.iter().enumerate().map(|(at, pane)| {
+                                pane.view(link, at, &self.name(pane.place))
                             }) }
                         </div>
                         { compared(link, &self.compared()) }
-                        <details class="card" data-test="log-more" open={self.is_refused}>
+                        <details class="card" data-test="log-more" open={self.has_parse_failed}>
                             <summary>{ "Open another log" }</summary>{ form }
                         </details>
                     } else {
@@ -252,21 +255,21 @@ impl LogViewer {
 
     /// Shows the execution at `place` (log index, execution index) in a pane, or closes the pane if
     /// `place` is `None`. Then updates the comparison.
-    fn place(&mut self, side: usize, place: Option<(usize, usize)>) {
-        let shown = place.and_then(|place| Some(Side::new(place, self.execution(place)?)));
-        match (shown, side < self.sides.len()) {
-            (Some(shown), true) => self.sides[side] = shown,
-            (Some(shown), false) => self.sides.push(shown),
-            (None, true) => drop(self.sides.remove(side)),
+    fn set_pane(&mut self, pane: usize, place: Option<(usize, usize)>) {
+        let shown = place.and_then(|place| Some(Pane::new(place, self.execution(place)?)));
+        match (shown, pane < self.panes.len()) {
+            (Some(shown), true) => self.panes[pane] = shown,
+            (Some(shown), false) => self.panes.push(shown),
+            (None, true) => drop(self.panes.remove(pane)),
             (None, false) => {}
         }
-        if let [one, other] = self.sides.as_slice()
+        if let [one, other] = self.panes.as_slice()
             && one.place == other.place
         {
-            self.sides.truncate(1);
+            self.panes.truncate(1);
         }
-        self.used = 0;
-        self.difference = match self.sides.as_slice() {
+        self.active_pane = 0;
+        self.difference = match self.panes.as_slice() {
             [one, other] => Some(compare(&one.execution, &other.execution)),
             _ => None,
         };
@@ -274,51 +277,51 @@ impl LogViewer {
         let first = first.map(|both| both.map(|event| event.copied()));
         let none = Vec::new();
         let only = self.difference.as_ref().map(|it| [&it.first, &it.second]);
-        for (at, side) in self.sides.iter_mut().enumerate() {
+        for (at, pane) in self.panes.iter_mut().enumerate() {
             let only = only.map_or(&none, |only| only[at]);
             let trace = match only.is_empty() {
-                true => side.execution.trace.clone(),
-                false => flagged(&side.execution, only),
+                true => pane.execution.trace.clone(),
+                false => flagged(&pane.execution, only),
             };
-            side.session = Rc::new(Session::of_log(trace));
+            pane.session = Rc::new(Session::of_log(trace));
         }
         // Move both panes to their first difference.
-        for (side, event) in first.into_iter().flatten().enumerate() {
-            event.map(|event| self.act(side, Action::Go(event)));
+        for (pane, event) in first.into_iter().flatten().enumerate() {
+            event.map(|event| self.dispatch(pane, Action::Go(event)));
         }
     }
 
     /// Returns the events that only one pane has, with each pane's name.
-    fn compared(&self) -> Option<Compared<'_>> {
+    fn compared(&self) -> Option<Comparison<'_>> {
         let Difference { first, second, shared } = self.difference.as_ref()?;
-        let [one, other] = self.sides.as_slice() else { return None };
+        let [one, other] = self.panes.as_slice() else { return None };
         let only = [(one, first), (other, second)]
-            .map(|(side, events)| (self.name(side.place), &*side.execution, events));
-        Some(Compared { shared: *shared, only })
+            .map(|(pane, events)| (self.name(pane.place), &*pane.execution, events));
+        Some(Comparison { shared: *shared, only })
     }
 
-    fn act(&mut self, side: usize, action: Action) -> bool {
-        let Some(shown) = self.sides.get_mut(side).filter(|_| action.only_looks()) else {
+    fn dispatch(&mut self, pane: usize, action: Action) -> bool {
+        let Some(shown) = self.panes.get_mut(pane).filter(|_| action.only_looks()) else {
             return false;
         };
         if !matches!(action, Action::Hover(_)) {
-            self.used = side;
+            self.active_pane = pane;
         }
         let next = shown.session.update(&self.catalog, action);
-        let is_seen = next != *shown.session;
+        let has_changed = next != *shown.session;
         shown.session = Rc::new(next);
-        is_seen
+        has_changed
     }
 
     /// The selectors for the shown execution and the one to compare it with.
-    fn choices(&self, ctx: &Context<Self>) -> Html {
+    fn selectors(&self, ctx: &Context<Self>) -> Html {
         let places = || {
             let logs = self.logs.iter().enumerate();
             logs.flat_map(|(log, it)| (0..it.executions.len()).map(move |at| (log, at)))
         };
-        let select = |side: usize, label: &'static str, test: &'static str| {
-            let chosen = self.sides.get(side).map(|side| side.place);
-            let beside = self.sides.first().map(|side| side.place).filter(|_| side > 0);
+        let select = |pane: usize, label: &'static str, test: &'static str| {
+            let chosen = self.panes.get(pane).map(|pane| pane.place);
+            let beside = self.panes.first().map(|pane| pane.place).filter(|_| pane > 0);
             let all: Vec<(usize, usize)> = places().collect();
             // A browser keeps the option that the user picked, even if `selected` changes. The key
             // forces a new element whenever the chosen execution or the number of logs changes.
@@ -329,12 +332,12 @@ impl LogViewer {
             let onchange = ctx.link().callback(move |event: Event| {
                 let select: HtmlSelectElement = event.target_unchecked_into();
                 let place = select.value().parse::<usize>().ok();
-                Msg::Show(side, place.and_then(|place| all.get(place).copied()))
+                Msg::Show(pane, place.and_then(|place| all.get(place).copied()))
             });
             html! {
                 <label class="soft">{ label }{ " " }
                     <select {key} data-test={test} {onchange} style="max-width:min(360px,80vw)">
-                        if side > 0 {
+                        if pane > 0 {
                             <option value="" selected={chosen.is_none()}>{ "nothing" }</option>
                         }
                         { for options.map(|(at, place)| html! {

@@ -16,9 +16,9 @@ const SAMPLE_MAX: usize = 64 * 1024;
 /// One of the two regular expression fields: the one that matches an event, or the one that matches
 /// the separator between executions.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Typed {
+pub enum RegexField {
     Event,
-    Between,
+    Separator,
 }
 
 /// An example log: a shop receives two purchase orders for its last bicycle. The bank's clock runs
@@ -41,12 +41,12 @@ const EXAMPLE: &str = "time,host,event,message
 
 /// Window listeners that accept files by drag and drop anywhere on the page. They are removed when
 /// this value goes out of scope.
-pub struct Drops([(&'static str, Handler); 2]);
+pub struct DropListener([(&'static str, Handler); 2]);
 
 type Handler = Closure<dyn FnMut(DragEvent)>;
 
-impl Drops {
-    pub fn new(files: Callback<Vec<File>>) -> Drops {
+impl DropListener {
+    pub fn new(files: Callback<Vec<File>>) -> DropListener {
         let over = Closure::new(|event: DragEvent| event.prevent_default());
         let dropped = Closure::new(move |event: DragEvent| {
             event.prevent_default();
@@ -54,7 +54,7 @@ impl Drops {
             let all = all.iter().flat_map(|all| (0..all.length()).filter_map(|at| all.item(at)));
             files.emit(all.collect());
         });
-        let drops = Drops([("dragover", over), ("drop", dropped)]);
+        let drops = DropListener([("dragover", over), ("drop", dropped)]);
         for (name, closure) in &drops.0 {
             let function = closure.as_ref().unchecked_ref();
             let _ = window().add_event_listener_with_callback(name, function);
@@ -63,7 +63,7 @@ impl Drops {
     }
 }
 
-impl Drop for Drops {
+impl Drop for DropListener {
     fn drop(&mut self) {
         for (name, closure) in &self.0 {
             let function = closure.as_ref().unchecked_ref();
@@ -73,8 +73,8 @@ impl Drop for Drops {
 }
 
 /// The form for opening a log.
-pub fn intake(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
-    let LogViewer { typed, sample, is_refused, last, .. } = viewer;
+pub fn open_form(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
+    let LogViewer { expressions: typed, sample, has_parse_failed: is_refused, last, .. } = viewer;
     let edited = link.callback(|event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
         Msg::Sample(text[..text.floor_char_boundary(SAMPLE_MAX)].to_string())
@@ -96,9 +96,9 @@ pub fn intake(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
         let field = form.query_selector("textarea").ok()??;
         Some(Msg::Pasted(field.dyn_into::<HtmlTextAreaElement>().ok()?.value()))
     });
-    let field = |which: Typed, label: &'static str, value: &str, hint: &'static str, test| {
+    let field = |which: RegexField, label: &'static str, value: &str, hint: &'static str, test| {
         let oninput = link.callback(move |event: InputEvent| {
-            Msg::Typed(which, event.target_unchecked_into::<HtmlInputElement>().value())
+            Msg::Edit(which, event.target_unchecked_into::<HtmlInputElement>().value())
         });
         html! {
             <label class="own">{ label }
@@ -141,9 +141,9 @@ pub fn intake(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                     <li>{ "For any other text, type a regular expression with the groups event and \
                         host, and if you have them time, clock and message." }</li>
                 </ul>
-                { field(Typed::Event, "Expression for an event", &typed.event,
+                { field(RegexField::Event, "Expression for an event", &typed.event,
                     r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})", "log-expression") }
-                { field(Typed::Between, "Expression between two executions", &typed.between,
+                { field(RegexField::Separator, "Expression between two executions", &typed.between,
                     r"^=== (?<trace>.*) ===$", "log-between") }
                 if !sample.trim().is_empty() {
                     <Preview text={sample.clone()} typed={typed.clone()} />
@@ -156,7 +156,7 @@ pub fn intake(link: &Scope<LogViewer>, viewer: &LogViewer) -> Html {
                     }
                     if !last.is_empty() {
                         <button class="button" data-test="log-again"
-                            onclick={link.callback(|_: MouseEvent| Msg::Again)}>
+                            onclick={link.callback(|_: MouseEvent| Msg::Reparse)}>
                             { "Read the last log again" }</button>
                     }
                 </p>

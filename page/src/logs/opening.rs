@@ -1,9 +1,9 @@
 //! Opens logs in the viewer: loads the chosen files, parses them, and shows the result.
 
 use super::loader::Loader;
-use super::{LogViewer, Msg, Opened};
+use super::{LogViewer, Msg, OpenLog};
 use crate::browser::read_file;
-use patternscope::logs::{Expressions, Log, Meaning, Reading, Source, refusal};
+use patternscope::logs::{Expressions, Log, LogReader, Meaning, Source, size_error};
 use std::rc::Rc;
 use web_sys::File;
 use yew::Context;
@@ -36,10 +36,10 @@ fn name_of<'n>(mut names: impl ExactSizeIterator<Item = &'n str>) -> String {
 
 impl LogViewer {
     /// Starts loading the files, unless their total size is over the limit.
-    pub(super) fn files(&mut self, ctx: &Context<Self>, files: Vec<File>) {
+    pub(super) fn load_files(&mut self, ctx: &Context<Self>, files: Vec<File>) {
         let names: Vec<String> = files.iter().map(File::name).collect();
         let name = if names.len() == 1 { &names[0] } else { "The selection" };
-        if let Some(why) = refusal(name, files.iter().map(|file| file.size() as u64).sum()) {
+        if let Some(why) = size_error(name, files.iter().map(|file| file.size() as u64).sum()) {
             self.status = why;
             return;
         }
@@ -72,19 +72,24 @@ impl LogViewer {
         let name = name_of(sources.iter().map(Source::name));
         self.sample = sources.first().and_then(Source::start).unwrap_or_default().into();
         self.last.clone_from(&sources);
-        self.start(ctx, name, Reading::new(sources, self.typed.clone(), None), None);
+        self.start(ctx, name, LogReader::new(sources, self.expressions.clone(), None), None);
     }
 
     /// Parses the current log again, with `meaning` assigned to the column at index `column`, or to
     /// no column.
-    pub(super) fn read_by(&mut self, ctx: &Context<Self>, meaning: Meaning, column: Option<usize>) {
-        let Some(place) = self.sides.first().map(|side| side.place) else { return };
-        let Opened { name, sources, columns: Some(columns), .. } = &mut self.logs[place.0] else {
+    pub(super) fn remap_column(
+        &mut self,
+        ctx: &Context<Self>,
+        meaning: Meaning,
+        column: Option<usize>,
+    ) {
+        let Some(place) = self.panes.first().map(|pane| pane.place) else { return };
+        let OpenLog { name, sources, columns: Some(columns), .. } = &mut self.logs[place.0] else {
             return;
         };
         columns.choose(meaning, column);
         let columns = Some(columns.clone());
-        let reading = Reading::new(sources.clone(), Expressions::default(), columns);
+        let reading = LogReader::new(sources.clone(), Expressions::default(), columns);
         let name = name.clone();
         self.start(ctx, name, reading, Some(place));
     }
@@ -93,7 +98,7 @@ impl LogViewer {
         &mut self,
         ctx: &Context<Self>,
         name: String,
-        reading: Reading,
+        reading: LogReader,
         replaces: Option<(usize, usize)>,
     ) {
         self.status = format!("Reading {name}…");
@@ -105,7 +110,8 @@ impl LogViewer {
         let result = self.job.as_mut().and_then(|job| job.loader.slice(ctx.link()));
         let Some(result) = result else { return false };
         let Some(Job { name, replaces, .. }) = self.job.take() else { return false };
-        self.is_refused = result.is_err() && replaces.is_none() && !self.sample.trim().is_empty();
+        self.has_parse_failed =
+            result.is_err() && replaces.is_none() && !self.sample.trim().is_empty();
         self.status = match (result, replaces) {
             (Ok(log), _) => {
                 self.show(name, log, replaces);
@@ -121,23 +127,23 @@ impl LogViewer {
     /// logs remain available in the selectors.
     fn show(&mut self, name: String, log: Log, replaces: Option<(usize, usize)>) {
         let executions: Vec<_> = log.executions.into_iter().map(Rc::new).collect();
-        self.sides.clear();
+        self.panes.clear();
         if let Some((index, execution)) = replaces {
             let execution = execution.min(executions.len() - 1);
             self.logs[index].executions = executions;
-            return self.place(0, Some((index, execution)));
+            return self.set_pane(0, Some((index, execution)));
         }
         if self.logs.len() == LOGS_MAX {
             self.logs.remove(0);
         }
-        let (name, sources) = (self.unused(name), self.last.clone());
-        self.logs.push(Opened { name, executions, columns: log.columns, sources });
-        self.place(0, Some((self.logs.len() - 1, 0)));
+        let (name, sources) = (self.unique_name(name), self.last.clone());
+        self.logs.push(OpenLog { name, executions, columns: log.columns, sources });
+        self.set_pane(0, Some((self.logs.len() - 1, 0)));
     }
 
     /// Returns `name`, with a number appended if an opened log already has that name. Both logs are
     /// kept, because a file that is opened twice has probably changed in between.
-    fn unused(&self, name: String) -> String {
+    fn unique_name(&self, name: String) -> String {
         let is_free = |name: &String| self.logs.iter().all(|log| log.name != *name);
         let numbered = (2..).map(|number| format!("{name} ({number})"));
         std::iter::once(name.clone()).chain(numbered).find(is_free).unwrap_or(name)

@@ -14,8 +14,8 @@ const TIMEOUT_MS: u32 = 10_000;
 /// A running search. Dropping it terminates the worker.
 pub struct RegexSearch {
     worker: Worker,
-    _heard: Closure<dyn FnMut(MessageEvent)>,
-    _lost: Closure<dyn FnMut(Event)>,
+    _on_message: Closure<dyn FnMut(MessageEvent)>,
+    _on_error: Closure<dyn FnMut(Event)>,
     _timer: Timeout,
 }
 
@@ -62,6 +62,6 @@ impl RegexSearch {
                 TIMEOUT_MS / 1_000
             )));
         });
-        Some(RegexSearch { worker, _heard: handler, _lost: lost, _timer: timer })
+        Some(RegexSearch { worker, _on_message: handler, _on_error: lost, _timer: timer })
     }
 }

@@ -3,8 +3,8 @@
 //! A release build loads this code together with the other exports, in their wasm chunk. It is not
 //! part of the log viewer's chunk.
 
-use crate::save::{save_drawing, save_text, whole};
-use patternscope::logs::{Execution, write};
+use crate::save::{save_drawing, save_text, whole_run_options};
+use patternscope::logs::{Execution, export};
 use patternscope::session::{NodeId, Session};
 use patternscope::view::{Anchor, Axis, Point, Shape, Sheet, SpacetimeOptions, Target, spacetime};
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// An execution to export, and the base name of its files.
 #[derive(Clone, Properties)]
-pub struct Logged {
+pub struct SaveLogProps {
     pub execution: Rc<Execution>,
     /// The viewer's state, which supplies the cursor and the selection for pictures.
     pub session: Rc<Session>,
@@ -21,8 +21,8 @@ pub struct Logged {
     pub name: AttrValue,
 }
 
-impl PartialEq for Logged {
-    fn eq(&self, other: &Logged) -> bool {
+impl PartialEq for SaveLogProps {
+    fn eq(&self, other: &SaveLogProps) -> bool {
         let is_same =
             Rc::ptr_eq(&self.execution, &other.execution) && self.session == other.session;
         is_same && self.name == other.name && self.lanes == other.lanes
@@ -39,15 +39,15 @@ enum Format {
 }
 
 /// Lane height in an exported picture, in pixels.
-const LANE: f64 = 48.0;
-/// Caption metrics in pixels: `LINE` is the line height, and `LETTER` is an upper bound on the
+const LANE_HEIGHT: f64 = 48.0;
+/// Caption metrics in pixels: `LINE_HEIGHT` is the line height, and `CHAR_WIDTH` is an upper bound on the
 /// average character width.
-const LINE: f64 = 22.0;
-const LETTER: f64 = 8.0;
+const LINE_HEIGHT: f64 = 22.0;
+const CHAR_WIDTH: f64 = 8.0;
 
 /// A button for every format.
 #[component]
-pub fn SaveLog(log: &Logged) -> Html {
+pub fn SaveLog(log: &SaveLogProps) -> Html {
     let status = use_state(String::new);
     let button = |(format, word, test): (Format, &'static str, &'static str)| {
         let (log, status) = (log.clone(), status.setter());
@@ -71,15 +71,15 @@ pub fn SaveLog(log: &Logged) -> Html {
     }
 }
 
-fn save(log: &Logged, format: Format, status: &UseStateSetter<String>) {
-    let Logged { execution, name, .. } = log;
-    let (kind, ending, text) = match format {
+fn save(log: &SaveLogProps, format: Format, status: &UseStateSetter<String>) {
+    let SaveLogProps { execution, name, .. } = log;
+    let (kind, extension, text) = match format {
         Format::Svg => return drawing(log, format!("{name}.svg"), status),
         Format::Png => return drawing(log, format!("{name}.png"), status),
-        Format::Shiviz => ("text/plain", "shiviz.log", write::shiviz(execution)),
+        Format::Shiviz => ("text/plain", "shiviz.log", export::shiviz(execution)),
         // Plain `.csv` could give the export the same name as the CSV file that the user opened.
-        Format::Table => ("text/csv", "events.csv", write::table(execution)),
-        Format::Json => ("application/json", "json", write::json(execution)),
+        Format::Table => ("text/csv", "events.csv", export::table(execution)),
+        Format::Json => ("application/json", "json", export::json(execution)),
     };
     let caveat = match execution.notes.iter().any(|note| note.is_wrong) {
         true => " It has what the diagram shows, without the contradictions of your log.",
@@ -91,33 +91,33 @@ fn save(log: &Logged, format: Format, status: &UseStateSetter<String>) {
         _ => "",
     };
     status.set(match text {
-        Ok(text) => save_text(&format!("{name}.{ending}"), kind, &text) + caveat + fields,
+        Ok(text) => save_text(&format!("{name}.{extension}"), kind, &text) + caveat + fields,
         Err(why) => why,
     });
 }
 
 /// Saves the diagram of the visible hosts, including the selection.
-fn drawing(log: &Logged, name: String, status: &UseStateSetter<String>) {
+fn drawing(log: &SaveLogProps, name: String, status: &UseStateSetter<String>) {
     let (session, trace) = (&log.session, &log.session.trace);
     let options = SpacetimeOptions {
-        lane_height: LANE,
+        lane_height: LANE_HEIGHT,
         lanes: log.lanes.clone(),
         axis: Axis::Steps,
         selected: session.selected,
         compared: session.compared,
         cut: session.cut.clone(),
         clocks: session.clocks(),
-        ..whole(trace)
+        ..whole_run_options(trace)
     };
     let status = status.clone();
     let mut scene = spacetime(trace, session.cursor, &options);
     for line in caption(session) {
-        let line = cut_to(&line, (scene.width / LETTER) as usize);
-        let at = Point::new(10.0, scene.height + LINE - 6.0);
+        let line = truncate(&line, (scene.width / CHAR_WIDTH) as usize);
+        let at = Point::new(10.0, scene.height + LINE_HEIGHT - 6.0);
         scene.shapes.push(Shape::text(at, Anchor::Start, line, "lane-name"));
-        scene.height += LINE;
+        scene.height += LINE_HEIGHT;
     }
-    save_drawing(name, &scene, Sheet::Diagram, told(status));
+    save_drawing(name, &scene, Sheet::Diagram, status_callback(status));
 }
 
 /// Returns the caption's lines: the current event and, if an event is selected, why some events are
@@ -132,11 +132,11 @@ fn caption(session: &Session) -> Vec<String> {
     lines
 }
 
-fn cut_to(text: &str, letters: usize) -> String {
-    let rest = if text.chars().count() > letters { "…" } else { "" };
-    text.chars().take(letters).chain(rest.chars()).collect()
+fn truncate(text: &str, max_chars: usize) -> String {
+    let rest = if text.chars().count() > max_chars { "…" } else { "" };
+    text.chars().take(max_chars).chain(rest.chars()).collect()
 }
 
-fn told(status: UseStateSetter<String>) -> Callback<String> {
+fn status_callback(status: UseStateSetter<String>) -> Callback<String> {
     Callback::from(move |text| status.set(text))
 }

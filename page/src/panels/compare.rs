@@ -3,7 +3,7 @@
 
 use crate::browser::href;
 use crate::panel::Panel;
-use crate::panels::survey::value;
+use crate::panels::survey::select_value;
 use crate::text::prose;
 use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
@@ -21,11 +21,11 @@ pub enum Msg {
     /// Open the comparison, or close it.
     Toggle,
     /// A run of `making` has finished: its index and its outcome.
-    Made(usize, Outcome),
+    RunDone(usize, Outcome),
     /// Compare the values of this parameter.
     Choose(String),
     /// Toggle the rows that are equal in all runs.
-    Same,
+    ToggleSame,
     /// Show the table in a dialog.
     Enlarge,
     /// The dialog was closed.
@@ -40,20 +40,20 @@ pub struct Compare {
     chosen: Option<String>,
     open: bool,
     /// Whether rows that are equal in all runs are shown.
-    same: bool,
+    shows_same: bool,
     /// The displayed comparison. While the same parameter is compared again, the old results stay
     /// until the new ones are complete. For a newly chosen parameter, the table starts with
     /// placeholders.
     shown: Option<Variants>,
     /// The comparison being computed to replace `shown`.
-    making: Option<Variants>,
+    pending: Option<Variants>,
     /// The jobs for `making`.
     jobs: Vec<Job>,
     /// Whether the user has already seen these results. If so, they stay visible when the story
     /// asks a question.
     seen: bool,
     /// Whether the dialog is open.
-    large: bool,
+    is_enlarged: bool,
     dialog: NodeRef,
 }
 
@@ -67,12 +67,12 @@ impl Component for Compare {
             link: ctx.props().session.link.experiment(),
             chosen: None,
             open: false,
-            same: false,
+            shows_same: false,
             shown: None,
-            making: None,
+            pending: None,
             jobs: Vec::new(),
             seen: false,
-            large: false,
+            is_enlarged: false,
             dialog: NodeRef::default(),
         }
     }
@@ -102,18 +102,18 @@ impl Component for Compare {
                 (self.chosen, self.open) = (Some(name), true);
                 self.begin(ctx);
             }
-            Msg::Made(at, outcome) => {
-                if let Some(making) = &mut self.making {
+            Msg::RunDone(at, outcome) => {
+                if let Some(making) = &mut self.pending {
                     making.take(at, outcome);
                 }
-                self.show_when_made();
+                self.show_if_done();
             }
-            Msg::Same => self.same = !self.same,
+            Msg::ToggleSame => self.shows_same = !self.shows_same,
             Msg::Enlarge => {
                 let dialog = self.dialog.cast::<HtmlDialogElement>();
-                self.large = dialog.is_some_and(|dialog| dialog.show_modal().is_ok());
+                self.is_enlarged = dialog.is_some_and(|dialog| dialog.show_modal().is_ok());
             }
-            Msg::Closed => self.large = false,
+            Msg::Closed => self.is_enlarged = false,
         }
         self.seen |= self.open && !ctx.props().session.asked();
         true
@@ -150,7 +150,7 @@ impl Component for Compare {
                     { self.table(ctx, variants) }
                     { remarks(variants) }
                 }
-                { self.window(ctx, shown.filter(|_| self.large)) }
+                { self.dialog(ctx, shown.filter(|_| self.is_enlarged)) }
             </section>
         }
     }
@@ -158,7 +158,7 @@ impl Component for Compare {
 
 impl Compare {
     /// The table in a full-width dialog.
-    fn window(&self, ctx: &Context<Self>, shown: Option<&Variants>) -> Html {
+    fn dialog(&self, ctx: &Context<Self>, shown: Option<&Variants>) -> Html {
         let onclose = ctx.link().callback(|_: Event| Msg::Closed);
         let dialog = self.dialog.clone();
         let close = Callback::from(move |_: MouseEvent| {
@@ -217,30 +217,30 @@ impl Compare {
 
     /// Starts computing the comparison if the panel is open.
     fn begin(&mut self, ctx: &Context<Self>) {
-        (self.making, self.jobs) = (None, Vec::new());
+        (self.pending, self.jobs) = (None, Vec::new());
         let Some(lesson) = self.catalog.get(&self.link.pattern).filter(|_| self.open) else {
             return;
         };
         let Some(name) = self.name(ctx) else { return };
         let old = self.shown.as_ref().filter(|old| old.name == name);
-        self.making = match old {
+        self.pending = match old {
             Some(old) => old.again(lesson, &self.link),
             None => Variants::new(lesson, &self.link, name),
         };
-        let known = self.making.as_ref().is_some_and(|it| it.done() == it.all.len());
+        let known = self.pending.as_ref().is_some_and(|it| it.done() == it.all.len());
         self.seen &= known;
-        if old.is_none() || self.making.is_none() {
-            self.shown = self.making.clone();
+        if old.is_none() || self.pending.is_none() {
+            self.shown = self.pending.clone();
         }
-        if let Some(making) = &self.making {
-            let made = ctx.link().callback(|(at, outcome)| Msg::Made(at, outcome));
+        if let Some(making) = &self.pending {
+            let made = ctx.link().callback(|(at, outcome)| Msg::RunDone(at, outcome));
             self.jobs = workers::compare(making, &made);
         }
-        self.show_when_made();
+        self.show_if_done();
     }
 
-    fn show_when_made(&mut self) {
-        let made = self.making.take_if(|making| making.done() == making.all.len());
+    fn show_if_done(&mut self) {
+        let made = self.pending.take_if(|making| making.done() == making.all.len());
         self.shown = made.or(self.shown.take());
     }
 
@@ -248,7 +248,7 @@ impl Compare {
         let declared = &ctx.props().session.declared;
         let (params, values) = (&declared.params, &declared.values);
         let chosen = self.name(ctx);
-        let onchange = ctx.link().callback(|event: Event| Msg::Choose(value(&event)));
+        let onchange = ctx.link().callback(|event: Event| Msg::Choose(select_value(&event)));
         let option = |name: &'static str| {
             let label = params.get(name).map_or(name, |param| param.label);
             html! { <option value={name} selected={chosen == Some(name)}>{ label }</option> }
@@ -264,9 +264,9 @@ impl Compare {
         let (panel, lines) = (ctx.props(), variants.lines());
         let (differing, same): (Vec<&Line>, Vec<&Line>) =
             lines.iter().partition(|line| line.differs);
-        let onclick = ctx.link().callback(|_: MouseEvent| Msg::Same);
+        let onclick = ctx.link().callback(|_: MouseEvent| Msg::ToggleSame);
         let all = variants.all.len();
-        let busy = self.making.is_some().to_string();
+        let busy = self.pending.is_some().to_string();
         let width = (all + 1).to_string();
         html! {
             <div class="side-by-side" data-test="variants-table" aria-busy={busy}
@@ -289,12 +289,12 @@ impl Compare {
                     if !same.is_empty() && variants.done() == all {
                         <tbody class="same">
                             <tr><th colspan={width}>
-                                <button class="inline" aria-expanded={self.same.to_string()}
+                                <button class="inline" aria-expanded={self.shows_same.to_string()}
                                     data-test="variants-same" {onclick}>
                                     { format!("The same in all: {}", same.len()) }
                                 </button>
                             </th></tr>
-                            if self.same {
+                            if self.shows_same {
                                 { for same.iter().map(|line| constant(line, all)) }
                             }
                         </tbody>

@@ -11,7 +11,7 @@ use crate::panel::{Memo, Panel};
 use yew::prelude::*;
 
 /// The Settings panel: parameters, network settings and interventions.
-pub fn set(panel: &Panel) -> Html {
+pub fn settings(panel: &Panel) -> Html {
     html! {
         <>
             <Memo panel={panel.clone()} part={parameters as fn(&Panel) -> Html} />
@@ -21,7 +21,7 @@ pub fn set(panel: &Panel) -> Html {
 }
 
 /// The Inspect panel: a node's state and the run's costs.
-pub fn state(panel: &Panel) -> Html {
+pub fn inspect(panel: &Panel) -> Html {
     html! {
         <>
             { inspector(panel) }
@@ -36,7 +36,7 @@ pub fn state(panel: &Panel) -> Html {
 
 /// The Measure panel: surveys, comparisons and model checks.
 #[component]
-pub fn Measured(panel: &Panel) -> Html {
+pub fn MeasurePanel(panel: &Panel) -> Html {
     let session = &panel.session;
     html! {
         <div class="measure">

@@ -1,14 +1,14 @@
 //! Shows the costs and metrics of the whole run as a table in the Inspect panel.
 
 use crate::panel::Panel;
-use patternscope::lesson::figure;
+use patternscope::lesson::format_number;
 use yew::prelude::*;
 
 /// Costs and metrics.
 pub fn costs(panel: &Panel) -> Html {
     let trace = &panel.session.trace;
     let row = |(name, value): (&'static str, Option<f64>)| {
-        html! { <tr><th scope="row">{ name }</th><td>{ figure(value) }</td></tr> }
+        html! { <tr><th scope="row">{ name }</th><td>{ format_number(value) }</td></tr> }
     };
     let metrics = trace.metrics.iter().map(|metric| (metric.label, metric.value));
     html! {

@@ -7,7 +7,7 @@ use crate::panels::partition::Partition;
 use crate::stage::command::Command;
 use crate::stage::toolbar::node_buttons;
 use crate::text;
-use crate::widgets::forms::node_select;
+use crate::widgets::node_picker::node_select;
 use patternscope::session::Action;
 use patternscope::view::Target;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 //! A guarantee holds so far, is broken, or does not apply. For a broken guarantee, the panel shows
 //! where it broke.
 
-use crate::panel::{Highlight, Panel, go_to};
+use crate::panel::{Highlight, Panel, event_button};
 use crate::text;
 use crate::widgets::icon::icon;
 use patternscope::run::trace::Verdict;
@@ -29,35 +29,35 @@ pub fn guarantees(panel: &Panel) -> Html {
 fn item(panel: &Panel, verdict: &Verdict) -> Html {
     let now = panel.session.stands(verdict);
     let promised = verdict.promised.is_ok();
-    let (class, sign) = match now.sign {
+    let (class, icon_name) = match now.sign {
         Sign::Holds if promised => ("holds", "check"),
         Sign::Broken => ("broken", "cross"),
         Sign::Open if promised => ("open", "circle"),
         Sign::Holds | Sign::Open => ("unpromised", "bar"),
     };
-    let place = now.event.map(|event| html! { <>{ " " }{ go_to(panel, event) }</> });
+    let place = now.event.map(|event| html! { <>{ " " }{ event_button(panel, event) }</> });
     let Highlight { enter, leave, class: lit } = panel.highlight(now.event.map(Target::Event));
     html! {
         <li class={classes!(class, lit)} data-test="guarantee" onpointerenter={enter}
             onpointerleave={leave}>
-            { icon(sign) }
+            { icon(icon_name) }
             <details open={now.sign == Sign::Broken}>
                 <summary>
                     { verdict.title }
                     if !promised {
                         <span class="tag">{ "not guaranteed here" }</span>
                     }
-                    <span class="hidden">{ format!(" {}", ended(now.words.clone())) }</span>
+                    <span class="hidden">{ format!(" {}", with_period(now.words.clone())) }</span>
                 </summary>
                 <p class="hint">
                     if now.sign == Sign::Broken {
                         <b>{ panel.session.trace.statements().headline(verdict) }{ ". " }</b>
                     }
-                    { text::prose(&ended(text::capital(&now.words))) }
+                    { text::prose(&with_period(text::capitalize(&now.words))) }
                     { place.unwrap_or_default() }
                 </p>
                 if let Err(why) = &verdict.promised {
-                    <p class="hint"><em>{ "Not guaranteed here: " }</em>{ ended(why.clone()) }</p>
+                    <p class="hint"><em>{ "Not guaranteed here: " }</em>{ with_period(why.clone()) }</p>
                 }
                 if now.sign != Sign::Broken {
                     <p class="hint">{ verdict.about }</p>
@@ -68,6 +68,6 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
 }
 
 /// Appends a period if there is none.
-fn ended(words: String) -> String {
-    if words.ends_with('.') { words } else { format!("{words}.") }
+fn with_period(sentence: String) -> String {
+    if sentence.ends_with('.') { sentence } else { format!("{sentence}.") }
 }

@@ -5,7 +5,7 @@ use crate::panel::{Highlight, Panel};
 use crate::panels::message_card::message_card;
 use crate::text;
 use crate::widgets::cells::{Cells, columns, tone};
-use crate::widgets::forms::{many, node_field, nodes};
+use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};
 use patternscope::lesson::inspect::changed;
 use patternscope::lesson::{Card, Durability, Row};
 use patternscope::session::{Action, NodeId, Session, Status};
@@ -14,15 +14,15 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// Returns the selected node, or else the node of the current event.
-fn watched(session: &Session) -> NodeId {
+fn inspected_node(session: &Session) -> NodeId {
     match session.selected {
         Some(Target::Node(node)) => node,
-        _ => acting(session).unwrap_or(NodeId(0)),
+        _ => acting_node(session).unwrap_or(NodeId(0)),
     }
 }
 
 /// Returns the node of the current event, or of the latest earlier event that has one.
-fn acting(session: &Session) -> Option<NodeId> {
+fn acting_node(session: &Session) -> Option<NodeId> {
     let past = session.trace.records[..=session.cursor as usize].iter();
     past.rev().find_map(|record| record.node)
 }
@@ -30,7 +30,7 @@ fn acting(session: &Session) -> Option<NodeId> {
 /// The selected node's card, and the selected message.
 pub fn inspector(panel: &Panel) -> Html {
     let session = &panel.session;
-    let node = watched(session);
+    let node = inspected_node(session);
     let stage = session.trace.stage();
     let card = stage.card(session.cursor, node);
     let before = session.cursor.checked_sub(1).map(|at| stage.card(at, node));
@@ -40,19 +40,19 @@ pub fn inspector(panel: &Panel) -> Html {
         <section class="block" aria-labelledby="inspector-title" data-test="inspector">
             <div class={classes!("title", class)} onpointerenter={enter} onpointerleave={leave}>
                 <h2 id="inspector-title">{ session.trace.name(node) }</h2>
-                { chooser(panel) }
+                { node_picker(panel) }
             </div>
             <p class="change" data-test="change">{ text::prose(&session.change_words(node)) }</p>
             { rows(panel, node, card, old) }
-            { beside(panel, node) }
-            if let Some(Target::Letter(letter)) = session.selected {
-                { message_card(panel, letter) }
+            { comparison(panel, node) }
+            if let Some(Target::Letter(message)) = session.selected {
+                { message_card(panel, message) }
             }
         </section>
     }
 }
 
-fn chooser(panel: &Panel) -> Html {
+fn node_picker(panel: &Panel) -> Html {
     let session = &panel.session;
     let trace = &session.trace;
     let chosen = match session.selected {
@@ -60,7 +60,7 @@ fn chooser(panel: &Panel) -> Html {
         _ => None,
     };
     let select = panel.send.reform(|node: Option<NodeId>| Action::Select(node.map(Target::Node)));
-    if many(trace) {
+    if has_many_nodes(trace) {
         return node_field(trace, "", chosen, ("Inspect", "who acts"), select);
     }
     let onchange = select.reform(|event: Event| {
@@ -95,7 +95,7 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
     let row = |row: &Row| {
         let was = old.and_then(|old| old.rows.iter().find(|was| was.name == row.name));
         let is_new = new.contains(&row.name.as_str());
-        one(panel, node, row, was, is_new)
+        state_row(panel, node, row, was, is_new)
     };
     html! {
         <>
@@ -131,7 +131,7 @@ fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
 
 /// Compares this node's row of cells, such as its log or vector clock, with that of a node that the
 /// user picks. Empty if no other node has a comparable row.
-fn beside(panel: &Panel, node: NodeId) -> Html {
+fn comparison(panel: &Panel, node: NodeId) -> Html {
     let session = &panel.session;
     let others = session.comparable(node);
     if others.is_empty() {
@@ -148,7 +148,7 @@ fn beside(panel: &Panel, node: NodeId) -> Html {
         html! { <option value={other.0.to_string()} selected={chosen == Some(*other)}>
         { trace.name(*other) }</option> }
     };
-    if many(trace) && pair.is_none() {
+    if has_many_nodes(trace) && pair.is_none() {
         let compare = panel.send.reform(move |other| Action::Beside(node, other));
         let field = node_field(trace, "", None, ("Compare with", "compare with"), compare);
         return html! { <div class="pair">{ field }</div> };
@@ -169,7 +169,7 @@ fn beside(panel: &Panel, node: NodeId) -> Html {
     }
 }
 
-fn one(panel: &Panel, node: NodeId, row: &Row, was: Option<&Row>, is_new: bool) -> Html {
+fn state_row(panel: &Panel, node: NodeId, row: &Row, was: Option<&Row>, is_new: bool) -> Html {
     let (keep, means) = match row.keep {
         Durability::Durable => ("keep durable", "survives a crash"),
         Durability::Volatile => ("keep volatile", "lost in a crash"),
@@ -192,7 +192,7 @@ fn one(panel: &Panel, node: NodeId, row: &Row, was: Option<&Row>, is_new: bool) 
             let name = row.name.clone();
             let origin = move |cell| Action::Origin(node, name.clone(), cell);
             let asked = panel.send.reform(origin);
-            html! { <Cells {node} {label} row={row.clone()} {old} {asked} /> }
+            html! { <Cells {node} {label} row={row.clone()} {old} on_click={asked} /> }
         }
     };
     html! {

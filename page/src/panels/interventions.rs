@@ -6,7 +6,7 @@ use crate::text;
 use crate::widgets::icon::icon;
 use patternscope::lesson::sort_by_key;
 use patternscope::link::intervention::split_time;
-use patternscope::run::trace::{Planned, Source};
+use patternscope::run::trace::{PlannedIntervention, Source};
 use patternscope::session::Action;
 use patternscope::view::Target;
 use web_sys::HtmlInputElement;
@@ -17,9 +17,9 @@ use yew::prelude::*;
 pub fn Interventions(panel: &Panel) -> Html {
     let session = &panel.session;
     let edited = use_state(|| None::<u32>);
-    let mut acts: Vec<&Planned> = session.trace.acts.iter().collect();
+    let mut acts: Vec<&PlannedIntervention> = session.trace.acts.iter().collect();
     sort_by_key(&mut acts, |act| (act.skipped, act.time.is_none(), act.time, act.event));
-    let row = |act: &Planned| match act.source {
+    let row = |act: &PlannedIntervention| match act.source {
         Source::Link(place) if *edited == Some(place) => html! {
             <Editor key={format!("edit-{place}")} panel={panel.clone()} {place}
                 close={close(&edited)} />
@@ -43,13 +43,13 @@ fn close(edited: &UseStateHandle<Option<u32>>) -> Callback<()> {
     Callback::from(move |()| edited.set(None))
 }
 
-fn item(panel: &Panel, act: &Planned, edited: &UseStateHandle<Option<u32>>) -> Html {
-    let (class, change, what, sign) = match act.source {
+fn item(panel: &Panel, act: &PlannedIntervention, edited: &UseStateHandle<Option<u32>>) -> Html {
+    let (class, change, verb, icon_name) = match act.source {
         Source::Script(line) if act.skipped => {
             ("act skipped", Action::Unskip(line), "Put back", "undo")
         }
         Source::Script(line) => ("act script", Action::Skip(line), "Leave out", "cross"),
-        Source::Link(place) => ("act own", Action::RemoveAct(place), "Take back", "cross"),
+        Source::Link(index) => ("act own", Action::RemoveAct(index), "Take back", "cross"),
         Source::Given(_) => ("act given", Action::Settle, "", ""),
     };
     let is_given = matches!(act.source, Source::Given(_));
@@ -57,9 +57,9 @@ fn item(panel: &Panel, act: &Planned, edited: &UseStateHandle<Option<u32>>) -> H
     let past = act.event.is_some_and(|event| event <= panel.session.cursor);
     let words = match act.unread {
         Some(_) => act.text.clone(),
-        None => text::capital(&act.text),
+        None => text::capitalize(&act.text),
     };
-    let label = format!("{what}: {words}");
+    let label = format!("{verb}: {words}");
     let text = match act.event {
         Some(event) => html! {
             <button class="plain" onclick={panel.on(Action::Go(event))}>{ &words }</button>
@@ -74,12 +74,12 @@ fn item(panel: &Panel, act: &Planned, edited: &UseStateHandle<Option<u32>>) -> H
         _ => None,
     };
     let edit = match act.source {
-        Source::Link(place) => {
+        Source::Link(index) => {
             let edited = edited.setter();
             let label = format!("Change: {words}");
             html! {
                 <button class="button square small bare" aria-label={label.clone()} title={label}
-                    data-test="edit-act" onclick={move |_: MouseEvent| edited.set(Some(place))}>
+                    data-test="edit-act" onclick={move |_: MouseEvent| edited.set(Some(index))}>
                     { icon("pencil") }</button>
             }
         }
@@ -102,7 +102,7 @@ fn item(panel: &Panel, act: &Planned, edited: &UseStateHandle<Option<u32>>) -> H
                 { edit }
                 if !is_given {
                     <button class="button square small bare" aria-label={label.clone()}
-                        title={label} data-test={test} onclick={panel.on(change)}>{ icon(sign) }
+                        title={label} data-test={test} onclick={panel.on(change)}>{ icon(icon_name) }
                     </button>
                 }
             </span>

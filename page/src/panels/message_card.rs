@@ -1,6 +1,6 @@
 //! The details of one message, with the faults that can be applied to it.
 
-use crate::panel::{Highlight, Panel, go_to};
+use crate::panel::{Highlight, Panel, event_button};
 use crate::stage::toolbar::message_buttons;
 use crate::text;
 use patternscope::run::trace::{Ending, Message};
@@ -11,23 +11,23 @@ use yew::prelude::*;
 /// The details of the message with index `at` in the trace.
 pub fn message_card(panel: &Panel, at: u32) -> Html {
     let trace = &panel.session.trace;
-    let Some(letter) = trace.letters.get(at as usize) else {
+    let Some(message) = trace.letters.get(at as usize) else {
         return html! {};
     };
-    let (from, to) = (trace.name(letter.name.from), trace.name(letter.name.to));
+    let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
     let Highlight { enter, leave, .. } = panel.highlight(Some(Target::Letter(at)));
     html! {
         <div class="letter" data-test="letter" onpointerenter={enter} onpointerleave={leave}>
-            <h3>{ text::prose(trace.message_title(letter)) }</h3>
-            <p>{ format!("From {from} to {to}. Sent at {} in ", text::time(letter.sent)) }
-                { go_to(panel, letter.sent_by) }{ ". " }{ ending(panel, letter) }</p>
-            <div class="row">{ message_buttons(panel, at, letter) }</div>
+            <h3>{ text::prose(trace.message_title(message)) }</h3>
+            <p>{ format!("From {from} to {to}. Sent at {} in ", text::time(message.sent)) }
+                { event_button(panel, message.sent_by) }{ ". " }{ ending(panel, message) }</p>
+            <div class="row">{ message_buttons(panel, at, message) }</div>
         </div>
     }
 }
 
-fn ending(panel: &Panel, letter: &Message) -> Html {
-    let (words, event) = match letter.ending {
+fn ending(panel: &Panel, message: &Message) -> Html {
+    let (words, event) = match message.ending {
         Ending::Arrived(event) => ("Arrives in ", event),
         Ending::Lost(event, Loss::Weather) => ("Lost by chance in ", event),
         Ending::Lost(event, Loss::Cut) => ("Lost on a cut connection in ", event),
@@ -35,5 +35,5 @@ fn ending(panel: &Panel, letter: &Message) -> Html {
         Ending::Lost(event, Loss::Dropped) => ("Dropped by hand in ", event),
         Ending::Open(_) => return html! { "Still on its way when the run ends." },
     };
-    html! { <>{ words }{ go_to(panel, event) }{ "." }</> }
+    html! { <>{ words }{ event_button(panel, event) }{ "." }</> }
 }

@@ -17,7 +17,7 @@ pub mod print;
 mod settings;
 mod survey;
 
-use crate::lazy::{Part, lazy};
+use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::run::trace::Verdict;
@@ -27,7 +27,7 @@ use yew::prelude::*;
 
 /// A panel in the tool menu.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Which {
+pub enum Tool {
     /// The algorithm listing or the node state (see `Base`). The menu opens it when the layout has
     /// no separate column for it.
     Algorithm,
@@ -43,16 +43,16 @@ pub enum Which {
     Measure,
 }
 
-impl Which {
+impl Tool {
     /// Returns the panel's label and its test id.
-    pub fn words(self) -> (&'static str, &'static str) {
+    pub fn label_and_id(self) -> (&'static str, &'static str) {
         match self {
-            Which::Algorithm => ("Algorithm", "algorithm"),
-            Which::Settings => ("Settings", "settings"),
-            Which::Guarantees => ("Guarantees", "guarantees"),
-            Which::Tree(name) => (name, "tree"),
-            Which::Inspect => ("Inspect", "inspect"),
-            Which::Measure => ("Measure", "measure"),
+            Tool::Algorithm => ("Algorithm", "algorithm"),
+            Tool::Settings => ("Settings", "settings"),
+            Tool::Guarantees => ("Guarantees", "guarantees"),
+            Tool::Tree(name) => (name, "tree"),
+            Tool::Inspect => ("Inspect", "inspect"),
+            Tool::Measure => ("Measure", "measure"),
         }
     }
 }
@@ -73,7 +73,7 @@ impl Base {
     }
 
     /// Returns the label in the tool menu.
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Base::Listing => "Algorithm",
             Base::State => "State",
@@ -85,9 +85,9 @@ impl Base {
 pub struct Props {
     pub panel: Panel,
     /// The open panel.
-    pub open: Option<Which>,
+    pub open: Option<Tool>,
     /// Opens a panel, or closes it with `None`.
-    pub show: Callback<Option<Which>>,
+    pub show: Callback<Option<Tool>>,
 }
 
 /// The column beside the run.
@@ -97,11 +97,11 @@ pub fn Panels(props: &Props) -> Html {
     let session = &panel.session;
     // Keep the Measure panel mounted once opened, so that its results survive closing it.
     let measured = use_mut_ref(|| false);
-    *measured.borrow_mut() |= *open == Some(Which::Measure);
+    *measured.borrow_mut() |= *open == Some(Tool::Measure);
     let base = Base::of(session);
-    let closed = open.is_none_or(|open| open == Which::Algorithm);
-    let sheet = |which: Which, body: Html| {
-        let (title, word) = which.words();
+    let closed = open.is_none_or(|open| open == Tool::Algorithm);
+    let sheet = |which: Tool, body: Html| {
+        let (title, word) = which.label_and_id();
         let close = show.reform(|_: MouseEvent| None);
         html! {
             <div class="sheet-of-panel" hidden={*open != Some(which)}
@@ -113,46 +113,46 @@ pub fn Panels(props: &Props) -> Html {
         }
     };
     let body = match open {
-        None | Some(Which::Algorithm | Which::Measure) => html! {},
-        Some(Which::Settings) => sheet(Which::Settings, lazy(Part::Settings, panel)),
-        Some(Which::Guarantees) => sheet(Which::Guarantees, lazy(Part::Guarantees, panel)),
-        Some(tree @ Which::Tree(_)) => sheet(*tree, lazy(Part::Tree, panel)),
-        Some(Which::Inspect) => sheet(Which::Inspect, lazy(Part::State, panel)),
+        None | Some(Tool::Algorithm | Tool::Measure) => html! {},
+        Some(Tool::Settings) => sheet(Tool::Settings, lazy(LazyView::Settings, panel)),
+        Some(Tool::Guarantees) => sheet(Tool::Guarantees, lazy(LazyView::Guarantees, panel)),
+        Some(tree @ Tool::Tree(_)) => sheet(*tree, lazy(LazyView::Tree, panel)),
+        Some(Tool::Inspect) => sheet(Tool::Inspect, lazy(LazyView::State, panel)),
     };
     html! {
         <aside class="right" aria-label="Algorithm and tools">
             if base != Base::Listing {
                 <div class="side base" hidden={!closed}>
-                    <div class="scroll">{ lazy(Part::State, panel) }</div>
+                    <div class="scroll">{ lazy(LazyView::State, panel) }</div>
                 </div>
             }
             <div class="side opened" hidden={closed}>
                 { body }
                 if *measured.borrow() {
-                    { sheet(Which::Measure, lazy(Part::Measure, panel)) }
+                    { sheet(Tool::Measure, lazy(LazyView::Measure, panel)) }
                 }
             </div>
-            { row(props, base) }
+            { tool_menu(props, base) }
         </aside>
     }
 }
 
 /// The tool menu.
-fn row(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
-    let tree = panel.session.trace.tree.map(Which::Tree);
-    let all = [Which::Algorithm, Which::Settings, Which::Guarantees].into_iter().chain(tree);
-    let all = all.chain([Which::Inspect, Which::Measure]);
-    let word = |which: Which| {
-        let (title, word) = which.words();
-        let title = if which == Which::Algorithm { base.word() } else { title };
+fn tool_menu(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
+    let tree = panel.session.trace.tree.map(Tool::Tree);
+    let all = [Tool::Algorithm, Tool::Settings, Tool::Guarantees].into_iter().chain(tree);
+    let all = all.chain([Tool::Inspect, Tool::Measure]);
+    let word = |which: Tool| {
+        let (title, word) = which.label_and_id();
+        let title = if which == Tool::Algorithm { base.label() } else { title };
         let is_open = *open == Some(which);
         let onclick = show.reform(move |_: MouseEvent| (!is_open).then_some(which));
         html! {
             <button class={format!("to-{word}")} aria-expanded={is_open.to_string()}
                 data-test={format!("panel-{word}")} {onclick}>
                 { title }
-                if which == Which::Guarantees {
-                    { standing(&panel.session) }
+                if which == Tool::Guarantees {
+                    { status_icon(&panel.session) }
                 }
             </button>
         }
@@ -161,12 +161,12 @@ fn row(Props { panel, open, show, .. }: &Props, base: Base) -> Html {
 }
 
 /// An icon that shows whether any guarantee is broken so far.
-fn standing(session: &Session) -> Html {
+fn status_icon(session: &Session) -> Html {
     let broken = |verdict: &Verdict| session.stands(verdict).sign == Sign::Broken;
     let is_broken = session.trace.verdicts.iter().any(broken);
-    let (class, sign, word) = match is_broken {
+    let (class, icon_name, word) = match is_broken {
         true => ("tone-bad", "cross", "one is broken"),
         false => ("tone-good", "check", "none is broken"),
     };
-    html! { <span {class}>{ icon(sign) }<span class="hidden">{ word }</span></span> }
+    html! { <span {class}>{ icon(icon_name) }<span class="hidden">{ word }</span></span> }
 }

@@ -2,16 +2,17 @@
 //! events, and shows their results.
 
 use crate::browser::href;
-use crate::text::{capital, prose};
+use crate::text::{capitalize, prose};
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
 use patternscope::lesson::SortedMap;
 use patternscope::lesson::{
-    AnyLesson, Bounds, Check, Checked, Counterexample, Expected, Found, Mail, Pace, Timers, figure,
+    AnyLesson, Bounds, Check, CheckResult, Checked, Counterexample, DeliveryMode, Expected, Pace,
+    Timers, format_number,
 };
 use patternscope::link::Link;
 use patternscope::session::Session;
-use patternscope::session::jobs::{News, Order};
+use patternscope::session::jobs::{Report, Request};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -31,7 +32,7 @@ pub enum Msg {
     /// Start or stop the check with this index.
     Toggle(usize),
     /// A progress report: the check's index, the report, and whether the check has finished.
-    Progress(usize, News, bool),
+    Progress(usize, Report, bool),
 }
 
 /// The texts that report a check's result: `broken` if it finds a violation, and `held` otherwise.
@@ -46,8 +47,8 @@ impl Headlines {
     fn new(lesson: &dyn AnyLesson, check: &Check) -> Headlines {
         let (statements, guarantee) = (lesson.statements(), check.property);
         Headlines {
-            broken: capital(&statements.violation(guarantee, lesson.title_of(guarantee))),
-            held: capital(statements.absent(guarantee).unwrap_or("nothing was broken")),
+            broken: capitalize(&statements.violation(guarantee, lesson.title_of(guarantee))),
+            held: capitalize(statements.absent(guarantee).unwrap_or("nothing was broken")),
             settings: settings(lesson, check),
         }
     }
@@ -102,11 +103,11 @@ impl Component for Checks {
                     let pattern = ctx.props().session.trace.pattern.to_string();
                     let notify =
                         ctx.link().callback(move |(news, over)| Msg::Progress(at, news, over));
-                    self.running.insert(at, workers::begin(Order::Check(pattern, at), notify));
+                    self.running.insert(at, workers::begin(Request::Check(pattern, at), notify));
                 }
             }
             Msg::Progress(at, news, is_over) => {
-                if let News::Checked(checked) = news {
+                if let Report::Checked(checked) = news {
                     self.checked.insert(at, checked);
                 }
                 if is_over {
@@ -151,7 +152,7 @@ impl Checks {
                 // Only a check that is expected to hold declares its number of states, so only it
                 // gets a progress bar.
                 if let (true, Expected::Holds(all)) = (running, check.expected) {
-                    <ProgressBar label="States tried" share={f64::from(states) / f64::from(all)} />
+                    <ProgressBar label="States tried" fraction={f64::from(states) / f64::from(all)} />
                 }
                 <div role="status">
                     if let Some(checked) = self.checked.get(&at) {
@@ -177,58 +178,58 @@ fn bounds(check: &Check, asked: &[String]) -> String {
         (duplicates, "message twice", "messages twice"),
     ];
     let some = some.into_iter().filter(|(count, ..)| *count > 0);
-    let mut words: Vec<String> = some
+    let mut parts: Vec<String> = some
         .map(|(count, one, many)| format!("{count} {}", if count == 1 { one } else { many }))
         .collect();
-    if mail == Mail::Kept {
-        words.push("messages lost, late and repeated at will".to_string());
+    if mail == DeliveryMode::Kept {
+        parts.push("messages lost, late and repeated at will".to_string());
     }
     match timers {
         Timers::Never => {}
-        Timers::Any => words.push("timers at any moment".to_string()),
-        Timers::AtMost(1) => words.push("1 timer at any moment".to_string()),
-        Timers::AtMost(most) => words.push(format!("{most} timers at any moment")),
-        Timers::Counted(pace) => words.extend(counted(pace)),
+        Timers::Any => parts.push("timers at any moment".to_string()),
+        Timers::AtMost(1) => parts.push("1 timer at any moment".to_string()),
+        Timers::AtMost(most) => parts.push(format!("{most} timers at any moment")),
+        Timers::Counted(pace) => parts.extend(time_bounds(pace)),
     }
     let begins = match opening.len() {
         0 => String::new(),
         moves => format!("begins after {moves} moves that are given"),
     };
-    let bounds = match words.is_empty() {
+    let bounds = match parts.is_empty() {
         true => String::new(),
-        false => format!("up to {}", words.join(", ")),
+        false => format!("up to {}", parts.join(", ")),
     };
     let all = [asked.join(" · "), begins, bounds];
     all.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
 }
 
 /// Describes the bounds of a check with discrete time.
-fn counted(pace: &Pace) -> Vec<String> {
+fn time_bounds(pace: &Pace) -> Vec<String> {
     let Pace { tick, ticks, longest, rates, failing, pauses } = pace;
-    let mut words = vec![format!("{ticks} ticks of {tick}")];
-    words.push(match longest {
+    let mut parts = vec![format!("{ticks} ticks of {tick}")];
+    parts.push(match longest {
         0 => "messages within their tick".to_string(),
         longest => format!("messages {longest} late"),
     });
     let percent = |rate: &u32| format!("{}%", f64::from(*rate) / 10_000.0);
     for (code, rates) in *rates {
         let rates: Vec<String> = rates.iter().map(percent).collect();
-        words.push(format!("the clock of {code} at {}", rates.join(" or ")));
+        parts.push(format!("the clock of {code} at {}", rates.join(" or ")));
     }
     if *pauses > 0 {
-        words.push(format!("{pauses} pause{}", if *pauses == 1 { "" } else { "s" }));
+        parts.push(format!("{pauses} pause{}", if *pauses == 1 { "" } else { "s" }));
     }
     if !failing.is_empty() {
-        words.push(format!("only {} fails", failing.join(", ")));
+        parts.push(format!("only {} fails", failing.join(", ")));
     }
-    words
+    parts
 }
 
 fn result(headlines: &Headlines, check: &Check, checked: &Checked) -> Html {
-    let states = figure(Some(f64::from(checked.states)));
+    let states = format_number(Some(f64::from(checked.states)));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{states} states so far …") }</p> },
-        Some(Found::Holds) => html! {
+        Some(CheckResult::Holds) => html! {
             <p class="pinned good" data-test="proved">
                 <b>{ &headlines.held }{ ". " }</b>
                 { format!("The search covered all {states} states, up to {} moves deep.",
@@ -236,14 +237,14 @@ fn result(headlines: &Headlines, check: &Check, checked: &Checked) -> Html {
                 { " " }{ &headlines.settings }
             </p>
         },
-        Some(Found::TooMany) => html! {
+        Some(CheckResult::TooMany) => html! {
             <p class="pinned">
                 <b>{ &headlines.held }{ ". " }</b>
                 { format!("The search stopped after {states} states, and there are more.") }
                 { " " }{ &headlines.settings }
             </p>
         },
-        Some(Found::Broken(shown)) => broken(&headlines.broken, check, shown),
+        Some(CheckResult::Broken(shown)) => broken(&headlines.broken, check, shown),
     }
 }
 
@@ -261,7 +262,7 @@ fn broken(headline: &str, check: &Check, shown: &Counterexample) -> Html {
     html! {
         <>
             <p class="pinned bad" data-test="refuted">
-                <b>{ headline }{ ". " }</b>{ prose(&capital(why)) }
+                <b>{ headline }{ ". " }</b>{ prose(&capitalize(why)) }
                 { format!(". The shortest such run takes {count}{then} {noun}.") }
             </p>
             if given > 0 {
@@ -277,7 +278,7 @@ fn broken(headline: &str, check: &Check, shown: &Counterexample) -> Html {
                     <a class="button small" data-test="counterexample" href={href(link)}>
                         { "Open this run" }
                     </a>
-                    <a class="button small" href={href(&at(link, *event))}>
+                    <a class="button small" href={href(&link_at(link, *event))}>
                         { "Where it breaks" }
                     </a>
                 </p>
@@ -286,6 +287,6 @@ fn broken(headline: &str, check: &Check, shown: &Counterexample) -> Html {
     }
 }
 
-fn at(link: &Link, event: u32) -> Link {
+fn link_at(link: &Link, event: u32) -> Link {
     Link { at: Some(event.to_string()), ..link.clone() }
 }

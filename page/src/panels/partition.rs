@@ -2,7 +2,7 @@
 //! nodes form the other side.
 
 use crate::panel::Panel;
-use crate::widgets::forms::{many, node_field, nodes};
+use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};
 use patternscope::lesson::SortedSet;
 use patternscope::session::{Action, NodeId};
 use yew::prelude::*;
@@ -61,7 +61,7 @@ pub fn Partition(panel: &Panel) -> Html {
             <p class="hint">{ "Choose one side, or draw a line across the stage. Messages between \
                 the sides are lost: all, or only those in one direction." }</p>
             <div class="row">
-                if many(trace) {
+                if has_many_nodes(trace) {
                     { for side.iter().copied().map(chip) }
                     { node_field(trace, "", None, ("To this side", "name"), add) }
                 } else {

@@ -5,7 +5,7 @@
 
 use crate::browser::href;
 use crate::widgets::svg::{number, overlaid, picture};
-use patternscope::lesson::{Figures, Plot, Spacing, reading};
+use patternscope::lesson::{MetricKind, Plot, Spacing, format_rounded};
 use patternscope::run::Summary;
 use patternscope::session::survey::{Survey, SurveyLine, SurveyRow};
 use patternscope::view::chart::sweep::{Graph, GraphLine, graph, legend};
@@ -18,7 +18,7 @@ const HEIGHT: f64 = 160.0;
 /// Whether the survey is predefined by the pattern or was set up by the user. The tables of a
 /// predefined survey start collapsed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Asked {
+pub enum SurveyKind {
     Declared,
     AdHoc,
 }
@@ -27,24 +27,24 @@ pub enum Asked {
 pub struct Props {
     pub survey: Rc<Survey>,
     pub plots: Vec<Plot>,
-    pub asked: Asked,
+    pub kind: SurveyKind,
 }
 
 /// Compares surveys by pointer, because a deep comparison would cost as much as rendering.
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.survey, &other.survey)
-            && (&self.plots, self.asked) == (&other.plots, other.asked)
+            && (&self.plots, self.kind) == (&other.plots, other.kind)
     }
 }
 
 /// The statistics of one survey row for one plot, and the address of a run whose result is close to
 /// the mean. `None` if no run of the row has reported the plot's metric.
-type Seen = Option<(Summary, String)>;
+type RowStats = Option<(Summary, String)>;
 
 /// Summarizes every row of every series, indexed by series and then by row. This sorts all samples,
 /// so it is done once and shared by the chart and the table.
-fn seen(survey: &Survey, plot: &Plot) -> Vec<Vec<Seen>> {
+fn summarize(survey: &Survey, plot: &Plot) -> Vec<Vec<RowStats>> {
     let one = |row: &SurveyRow| {
         let summary = row.summary(plot)?;
         Some((summary, href(&row.nearest(plot, summary.mean)?)))
@@ -54,20 +54,20 @@ fn seen(survey: &Survey, plot: &Plot) -> Vec<Vec<Seen>> {
 
 /// The survey's results so far.
 #[component]
-pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
+pub fn SurveyResults(Props { survey, plots, kind: asked }: &Props) -> Html {
     // Render the tables only once the user has expanded them, because they take half of the render
     // time.
     let was_opened = use_state_eq(|| false);
     let open = was_opened.setter();
     let ontoggle = move |_: Event| open.set(true);
-    let all: Vec<(&Plot, Vec<Vec<Seen>>)> =
-        plots.iter().map(|plot| (plot, seen(survey, plot))).collect();
+    let all: Vec<(&Plot, Vec<Vec<RowStats>>)> =
+        plots.iter().map(|plot| (plot, summarize(survey, plot))).collect();
     let names: Vec<&str> = survey.lines.iter().map(|line| line.name).collect();
     let sources = |plot: &Plot| survey.sources(plot.metric);
     let theory = plots.iter().any(|plot| !sources(plot).is_empty());
     let varied = survey.lines.iter().any(|line| line.rows.len() > 1);
-    let mut told: Vec<&str> = plots.iter().flat_map(sources).collect();
-    told.dedup();
+    let mut cited: Vec<&str> = plots.iter().flat_map(sources).collect();
+    cited.dedup();
     let source = |source: &&str| html! { <p class="hint">{ format!("Theory: {source}.") }</p> };
     let tables = || all.iter().map(|(plot, seen)| table(survey, plot, seen));
     html! {
@@ -82,30 +82,30 @@ pub fn Answer(Props { survey, plots, asked }: &Props) -> Html {
                     { for all.iter().map(|(plot, seen)| chart(survey, plot, seen)) }
                 </div>
             }
-            if *asked == Asked::Declared {
+            if *asked == SurveyKind::Declared {
                 <details data-test="sweep-figures" {ontoggle}>
                     <summary>{ "The figures" }</summary>
                     if *was_opened {
                         { for tables() }
                     }
-                    { for told.iter().map(source) }
+                    { for cited.iter().map(source) }
                 </details>
             } else {
                 { for tables() }
-                { for told.iter().map(source) }
+                { for cited.iter().map(source) }
             }
         </>
     }
 }
 
-fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
-    let dot = |(row, seen): (&SurveyRow, &Seen)| {
+fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
+    let dot = |(row, stats): (&SurveyRow, &RowStats)| {
         let expected = row.expected(plot.metric).map(|theory| theory.mean);
-        (seen.as_ref().map(|(summary, _)| *summary), expected)
+        (stats.as_ref().map(|(summary, _)| *summary), expected)
     };
-    let line = |(line, seen): (&SurveyLine, &Vec<Seen>)| GraphLine {
+    let line = |(line, stats): (&SurveyLine, &Vec<RowStats>)| GraphLine {
         name: line.name.to_string(),
-        dots: line.rows.iter().zip(seen).map(dot).collect(),
+        dots: line.rows.iter().zip(stats).map(dot).collect(),
     };
     let value = |row: &SurveyRow| (row.value.clone(), row.amount.map(|it| it as f64));
     let drawn = Graph {
@@ -114,16 +114,16 @@ fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
         values: survey.lines[0].rows.iter().map(value).collect(),
         across: survey.over.map_or(Spacing::Linear, |over| over.spacing),
         upward: plot.spacing,
-        lines: survey.lines.iter().zip(seen).map(line).collect(),
+        lines: survey.lines.iter().zip(stats).map(line).collect(),
     };
     let plotted = graph(&drawn, WIDTH, HEIGHT);
     // These links are not tab stops, because the table offers the same links to keyboard users.
     let link = |(line, value, at): &(usize, usize, patternscope::view::Point)| {
         let (name, row) = (survey.lines[*line].name, &survey.lines[*line].rows[*value]);
-        let (seen, href) = seen[*line][*value].clone().unzip();
-        let seen = seen.map(|seen| measured(&seen, plot)).unwrap_or_default();
+        let (stats, href) = stats[*line][*value].clone().unzip();
+        let stats = stats.map(|stats| format_summary(&stats, plot)).unwrap_or_default();
         let name = if name.is_empty() { String::new() } else { format!("{name}, ") };
-        let told = format!("{name}{}: {seen}. Opens a run near this mean.", row.value);
+        let tooltip = format!("{name}{}: {stats}. Opens a run near this mean.", row.value);
         // Limit the clickable radius to half the distance to the nearest point, so that neighbors
         // do not overlap.
         let others = plotted.marks.iter().filter(|other| (other.0, other.1) != (*line, *value));
@@ -131,7 +131,7 @@ fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
         let r = number(halves.fold(9.0, f64::min).max(2.0));
         html! {
             <a {href} tabindex="-1" data-test="sweep-dot">
-                <title>{ told }</title>
+                <title>{ tooltip }</title>
                 <circle class="catch" cx={number(at.x)} cy={number(at.y)} {r} />
             </a>
         }
@@ -144,50 +144,50 @@ fn chart(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
 }
 
 /// Formats a summary as "12.5 ± 0.4", or a proportion as "0.03 (0.01–0.08)".
-fn measured(seen: &Summary, plot: &Plot) -> String {
+fn format_summary(seen: &Summary, plot: &Plot) -> String {
     let [mean, low, high, margin] =
-        [seen.mean, seen.band.0, seen.band.1, seen.margin()].map(reading);
+        [seen.mean, seen.band.0, seen.band.1, seen.margin()].map(format_rounded);
     match plot.figures {
-        Figures::Amounts => format!("{mean} ± {margin}"),
-        Figures::Shares => format!("{mean} ({low}–{high})"),
+        MetricKind::Amounts => format!("{mean} ± {margin}"),
+        MetricKind::Shares => format!("{mean} ({low}–{high})"),
     }
 }
 
-fn table(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
+fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
     let rows = || {
-        let all = survey.rows().zip(seen.iter().flatten());
-        all.filter_map(|(row, seen)| Some((row, seen.as_ref()?.0)))
+        let all = survey.rows().zip(stats.iter().flatten());
+        all.filter_map(|(row, stats)| Some((row, stats.as_ref()?.0)))
     };
     let theory = rows().any(|(row, _)| row.expected(plot.metric).is_some());
     // With fewer than 1,000 samples, the 99.9th percentile is just the maximum.
     let enough = rows().all(|(_, summary)| summary.count >= 1_000);
     let tail = if enough { "99.9 %" } else { "largest" };
     let named = survey.lines.iter().any(|line| !line.name.is_empty());
-    let row = |(row, seen): (&SurveyRow, &Seen)| {
-        let Some((seen, href)) = seen.clone() else { return html! {} };
+    let row = |(row, stats): (&SurveyRow, &RowStats)| {
+        let Some((stats, href)) = stats.clone() else { return html! {} };
         let value = if row.value.is_empty() { "mean" } else { &row.value };
         let expected = row.expected(plot.metric);
-        let expected = expected.map_or("–".to_string(), |theory| reading(theory.mean));
+        let expected = expected.map_or("–".to_string(), |theory| format_rounded(theory.mean));
         html! {
             <tr>
                 <th scope="row">
                     <a {href} title="Opens a run near this mean">{ value }</a>
                 </th>
-                <td>{ measured(&seen, plot) }</td>
+                <td>{ format_summary(&stats, plot) }</td>
                 if theory {
                     <td>{ expected }</td>
                 }
-                <td>{ reading(seen.tail) }</td>
+                <td>{ format_rounded(stats.tail) }</td>
             </tr>
         }
     };
-    let group = |(line, seen): (&SurveyLine, &Vec<Seen>)| {
+    let group = |(line, stats): (&SurveyLine, &Vec<RowStats>)| {
         html! {
             <tbody>
                 if named {
                     <tr><th scope="rowgroup" colspan="4">{ line.name }</th></tr>
                 }
-                { for line.rows.iter().zip(seen).map(row) }
+                { for line.rows.iter().zip(stats).map(row) }
             </tbody>
         }
     };
@@ -202,7 +202,7 @@ fn table(survey: &Survey, plot: &Plot, seen: &[Vec<Seen>]) -> Html {
                 }
                 <td>{ tail }</td>
             </tr></thead>
-            { for survey.lines.iter().zip(seen).map(group) }
+            { for survey.lines.iter().zip(stats).map(group) }
         </table>
     }
 }

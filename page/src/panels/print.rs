@@ -12,8 +12,8 @@ use yew::prelude::*;
 /// Returns whether the page is laid out for print, and re-renders when that changes.
 #[hook]
 fn use_printing() -> bool {
-    let paper = use_state(|| false);
-    let setter = paper.setter();
+    let printing = use_state(|| false);
+    let setter = printing.setter();
     use_effect_with((), move |()| {
         let query = window().match_media("print").ok().flatten();
         let handler = query.map(|query| {
@@ -28,7 +28,7 @@ fn use_printing() -> bool {
             }
         }
     });
-    *paper
+    *printing
 }
 
 /// The section printed below the run.
@@ -36,11 +36,11 @@ fn use_printing() -> bool {
 pub fn Print(panel: &Panel) -> Html {
     let printing = use_printing();
     let session = &panel.session;
-    let told = session.stops().into_iter().filter(|stop| stop.at <= session.cursor);
+    let reached = session.stops().into_iter().filter(|stop| stop.at <= session.cursor);
     html! {
         if printing {
             <section class="printed" data-test="printed">
-                { for told.flat_map(|stop| stop.parts).map(|part| html! {
+                { for reached.flat_map(|stop| stop.parts).map(|part| html! {
                     <div class="block"><h3>{ part.title }</h3><p>{ &part.text }</p></div>
                 }) }
                 { guarantees(panel) }

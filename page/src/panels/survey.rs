@@ -2,15 +2,15 @@
 //! panel offers the pattern's predefined surveys, and a survey of the user's current settings.
 
 use crate::browser::href;
-use crate::panels::plot::{Answer, Asked};
+use crate::panels::plot::{SurveyKind, SurveyResults};
 use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
 use patternscope::lesson::statement::violation_by_title;
-use patternscope::lesson::{AnyLesson, Catalog, Plot, SortedMap, Sweep, many};
+use patternscope::lesson::{AnyLesson, Catalog, Plot, SortedMap, Sweep, pluralize};
 use patternscope::link::Link;
 use patternscope::session::Session;
-use patternscope::session::jobs::{News, Order};
-use patternscope::session::survey::{Finding, Parcel, Survey, SurveyRow};
+use patternscope::session::jobs::{Report, Request};
+use patternscope::session::survey::{Batch, Finding, Survey, SurveyRow};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -29,34 +29,34 @@ pub struct Props {
 
 /// Identifies a survey: a predefined one by its index, or the survey of the current settings.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Question {
+pub enum SurveyId {
     Declared(usize),
-    Own,
+    Current,
 }
 
 pub enum Msg {
     /// Start or stop a survey.
-    Toggle(Question),
+    Toggle(SurveyId),
     /// A job has reported results for this survey's row with this index.
-    Measured(Question, usize, News),
+    Measured(SurveyId, usize, Report),
     /// Show this metric.
     Metric(String),
     /// Vary this parameter, or none if the name is empty.
     Vary(String),
     /// The user chose what happens in each run. Holds the value of the chosen option. An empty
     /// value keeps the story's scripted interventions, and any other value leaves them out.
-    Under(String),
+    Workload(String),
 }
 
 /// The survey panel.
 pub struct Surveys {
     catalog: Catalog,
     link: Link,
-    surveys: SortedMap<Question, Survey>,
+    surveys: SortedMap<SurveyId, Survey>,
     /// The copy of each survey that was last drawn, with the timestamp in ms at which it was
     /// copied. A survey's charts are redrawn only when its own copy is replaced.
-    drawn: SortedMap<Question, (Rc<Survey>, f64)>,
-    running: SortedMap<Question, Vec<Job>>,
+    snapshots: SortedMap<SurveyId, (Rc<Survey>, f64)>,
+    running: SortedMap<SurveyId, Vec<Job>>,
     metric: Option<String>,
     vary: Option<String>,
     without_story: bool,
@@ -72,7 +72,7 @@ impl Component for Surveys {
             link: ctx.props().session.link.experiment(),
             surveys: SortedMap::new(),
             running: SortedMap::new(),
-            drawn: SortedMap::new(),
+            snapshots: SortedMap::new(),
             metric: None,
             vary: None,
             without_story: false,
@@ -89,11 +89,11 @@ impl Component for Surveys {
         }
         if link.pattern != self.link.pattern {
             self.surveys.clear();
-            self.drawn.clear();
+            self.snapshots.clear();
             self.running.clear();
             (self.metric, self.vary) = (None, None);
-        } else if self.surveys.get(&Question::Own).is_some_and(|survey| !survey.has(&link)) {
-            self.forget();
+        } else if self.surveys.get(&SurveyId::Current).is_some_and(|survey| !survey.has(&link)) {
+            self.discard_current();
         }
         self.link = link;
         true
@@ -101,21 +101,21 @@ impl Component for Surveys {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Toggle(asked) => {
-                if self.running.remove(&asked).is_none() {
-                    self.begin(ctx, asked);
+            Msg::Toggle(id) => {
+                if self.running.remove(&id).is_none() {
+                    self.begin(ctx, id);
                 }
-                self.draw(asked);
+                self.snapshot(id);
             }
-            Msg::Measured(asked, row, news) => return self.take(asked, row, news),
+            Msg::Measured(id, row, news) => return self.add_results(id, row, news),
             Msg::Metric(name) => self.metric = Some(name),
             Msg::Vary(name) => {
                 self.vary = (!name.is_empty()).then_some(name);
-                self.forget();
+                self.discard_current();
             }
-            Msg::Under(what) => {
+            Msg::Workload(what) => {
                 self.without_story = !what.is_empty();
-                self.forget();
+                self.discard_current();
             }
         }
         true
@@ -136,11 +136,11 @@ impl Component for Surveys {
                 <div class="row">
                     { self.metrics(ctx, session) }
                     { self.parameters(ctx, session) }
-                    { self.under(ctx, session) }
-                    { self.button(ctx, Question::Own, &format!("Run {RUNS}"), "") }
+                    { self.workload_select(ctx, session) }
+                    { self.button(ctx, SurveyId::Current, &format!("Run {RUNS}"), "") }
                 </div>
-                { self.progress(Question::Own) }
-                if let Some((survey, _)) = self.drawn.get(&Question::Own) {
+                { self.progress(SurveyId::Current) }
+                if let Some((survey, _)) = self.snapshots.get(&SurveyId::Current) {
                     { self.verdict(survey) }
                     { self.result(survey, session) }
                 }
@@ -154,75 +154,78 @@ impl Surveys {
         self.catalog.get(&self.link.pattern)
     }
 
-    fn runs(&self, asked: Question) -> bool {
-        self.running.contains_key(&asked)
+    fn is_running(&self, id: SurveyId) -> bool {
+        self.running.contains_key(&id)
     }
 
     /// Discards the survey of the current settings.
-    fn forget(&mut self) {
-        self.surveys.remove(&Question::Own);
-        self.drawn.remove(&Question::Own);
-        self.running.remove(&Question::Own);
+    fn discard_current(&mut self) {
+        self.surveys.remove(&SurveyId::Current);
+        self.snapshots.remove(&SurveyId::Current);
+        self.running.remove(&SurveyId::Current);
     }
 
     /// Starts a survey, or resumes a stopped one.
-    fn begin(&mut self, ctx: &Context<Self>, asked: Question) {
+    fn begin(&mut self, ctx: &Context<Self>, id: SurveyId) {
         let Some(lesson) = self.catalog.get(&self.link.pattern) else { return };
-        let stopped = self.surveys.get(&asked).is_some_and(|survey| survey.progress() < 1.0);
+        let stopped = self.surveys.get(&id).is_some_and(|survey| survey.progress() < 1.0);
         if !stopped {
-            let survey = match asked {
-                Question::Declared(at) => Survey::declared(lesson, &lesson.sweeps()[at]),
-                Question::Own => {
-                    let bare = self.bare(&ctx.props().session).filter(|_| self.without_story);
+            let survey = match id {
+                SurveyId::Declared(at) => Survey::declared(lesson, &lesson.sweeps()[at]),
+                SurveyId::Current => {
+                    let bare = self
+                        .link_without_story(&ctx.props().session)
+                        .filter(|_| self.without_story);
                     let link = bare.as_ref().unwrap_or(&self.link);
                     Survey::new(lesson, link, self.vary.as_deref(), RUNS)
                 }
             };
-            self.surveys.insert(asked, survey);
+            self.surveys.insert(id, survey);
         }
-        let Some(survey) = self.surveys.get(&asked) else { return };
-        let job = |(row, link, seeds): Parcel| {
-            let told = move |(news, _)| Msg::Measured(asked, row, news);
-            workers::begin(Order::Measure(link, seeds), ctx.link().callback(told))
+        let Some(survey) = self.surveys.get(&id) else { return };
+        let job = |(row, link, seeds): Batch| {
+            let to_msg = move |(news, _)| Msg::Measured(id, row, news);
+            workers::begin(Request::Measure(link, seeds), ctx.link().callback(to_msg))
         };
         let jobs = survey.parcels(workers::max_workers()).into_iter().map(job).collect();
-        self.running.insert(asked, jobs);
+        self.running.insert(id, jobs);
     }
 
     /// Adds results. Returns whether to redraw now.
-    fn take(&mut self, asked: Question, row: usize, news: News) -> bool {
-        let (Some(survey), News::Measured(tally)) = (self.surveys.get_mut(&asked), news) else {
+    fn add_results(&mut self, id: SurveyId, row: usize, news: Report) -> bool {
+        let (Some(survey), Report::Measured(tally)) = (self.surveys.get_mut(&id), news) else {
             // The job could not run. Stop, so that the button offers to resume.
-            return self.running.remove(&asked).is_some();
+            return self.running.remove(&id).is_some();
         };
         survey.take(row, tally);
         let (now, is_over) = (js_sys::Date::now(), survey.progress() >= 1.0);
         if is_over {
-            self.running.remove(&asked);
+            self.running.remove(&id);
         }
-        let paints = is_over || self.drawn.get(&asked).is_none_or(|(_, ms)| now > ms + PAINT_MS);
-        if paints {
-            self.draw(asked);
+        let should_redraw =
+            is_over || self.snapshots.get(&id).is_none_or(|(_, ms)| now > ms + PAINT_MS);
+        if should_redraw {
+            self.snapshot(id);
         }
-        paints
+        should_redraw
     }
 
     /// Takes a new copy of a survey for drawing.
-    fn draw(&mut self, asked: Question) {
-        if let Some(survey) = self.surveys.get(&asked) {
-            self.drawn.insert(asked, (Rc::new(survey.clone()), js_sys::Date::now()));
+    fn snapshot(&mut self, id: SurveyId) {
+        if let Some(survey) = self.surveys.get(&id) {
+            self.snapshots.insert(id, (Rc::new(survey.clone()), js_sys::Date::now()));
         }
     }
 
-    fn button(&self, ctx: &Context<Self>, asked: Question, word: &str, title: &str) -> Html {
-        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(asked));
-        let stopped = self.surveys.get(&asked).is_some_and(|survey| survey.progress() < 1.0);
-        let word = match (self.runs(asked), stopped) {
+    fn button(&self, ctx: &Context<Self>, id: SurveyId, word: &str, title: &str) -> Html {
+        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::Toggle(id));
+        let stopped = self.surveys.get(&id).is_some_and(|survey| survey.progress() < 1.0);
+        let word = match (self.is_running(id), stopped) {
             (true, _) => "Stop",
             (false, true) => "Go on",
             (false, false) => word,
         };
-        let test = if asked == Question::Own { "many-run" } else { "sweep-run" };
+        let test = if id == SurveyId::Current { "many-run" } else { "sweep-run" };
         html! {
             <button class="button small" data-test={test} {onclick}
                 aria-label={(!title.is_empty()).then(|| format!("{word}: {title}"))}>
@@ -231,29 +234,29 @@ impl Surveys {
         }
     }
 
-    fn progress(&self, asked: Question) -> Html {
-        let survey = self.surveys.get(&asked).filter(|_| self.runs(asked));
+    fn progress(&self, id: SurveyId) -> Html {
+        let survey = self.surveys.get(&id).filter(|_| self.is_running(id));
         html! {
             if let Some(survey) = survey {
-                <ProgressBar label="Runs made" share={survey.progress()} />
+                <ProgressBar label="Runs made" fraction={survey.progress()} />
             }
         }
     }
 
     /// A predefined survey with its results so far.
     fn item(&self, ctx: &Context<Self>, at: usize, sweep: &Sweep) -> Html {
-        let asked = Question::Declared(at);
+        let id = SurveyId::Declared(at);
         html! {
             <li data-test="sweep">
                 <div class="row">
                     <span>{ sweep.title }</span>
-                    { self.button(ctx, asked, "Measure", sweep.title) }
+                    { self.button(ctx, id, "Measure", sweep.title) }
                 </div>
-                { self.progress(asked) }
-                if let Some((survey, _)) = self.drawn.get(&asked) {
+                { self.progress(id) }
+                if let Some((survey, _)) = self.snapshots.get(&id) {
                     { self.verdict(survey) }
-                    <Answer survey={survey.clone()} plots={sweep.plots.to_vec()}
-                        asked={Asked::Declared} />
+                    <SurveyResults survey={survey.clone()} plots={sweep.plots.to_vec()}
+                        kind={SurveyKind::Declared} />
                     <p class="hint">{ sweep.watch }</p>
                     <details data-test="sweep-method">
                         <summary>{ "How this was measured" }</summary>
@@ -273,15 +276,15 @@ impl Surveys {
     /// Returns a link for measuring without the story. It is the current link without
     /// interventions, and with the pattern's workload for measurements in place of the story's
     /// script. Returns `None` if that workload would change no setting.
-    fn bare(&self, session: &Session) -> Option<Link> {
+    fn link_without_story(&self, session: &Session) -> Option<Link> {
         Survey::bare(&self.link, session.declared.study.measure)
     }
 
-    fn under(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        let onchange = ctx.link().callback(|event: Event| Msg::Under(value(&event)));
+    fn workload_select(&self, ctx: &Context<Self>, session: &Session) -> Html {
+        let onchange = ctx.link().callback(|event: Event| Msg::Workload(select_value(&event)));
         let without = self.without_story;
         html! {
-            if self.bare(session).is_some() {
+            if self.link_without_story(session).is_some() {
                 <select aria-label="What happens in a run" data-test="many-under" {onchange}>
                     <option value="" selected={!without}>{ "with the story" }</option>
                     <option value="bare" selected={without}>{ "without the story" }</option>
@@ -298,7 +301,7 @@ impl Surveys {
 
     fn metrics(&self, ctx: &Context<Self>, session: &Session) -> Html {
         let chosen = self.metric(session);
-        let onchange = ctx.link().callback(|event: Event| Msg::Metric(value(&event)));
+        let onchange = ctx.link().callback(|event: Event| Msg::Metric(select_value(&event)));
         html! {
             <select aria-label="What is measured" data-test="many-metric" {onchange}>
                 { for session.trace.metrics.iter().map(|metric| html! {
@@ -310,7 +313,7 @@ impl Surveys {
     }
 
     fn parameters(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        let onchange = ctx.link().callback(|event: Event| Msg::Vary(value(&event)));
+        let onchange = ctx.link().callback(|event: Event| Msg::Vary(select_value(&event)));
         let (params, values) = (&session.declared.params, &session.declared.values);
         let option = |name: &'static str| {
             let label = params.get(name).map_or(name, |param| param.label);
@@ -344,7 +347,7 @@ impl Surveys {
     fn verdict(&self, survey: &Survey) -> Html {
         let done: u32 = survey.rows().map(|row| row.done).sum();
         let Some(lesson) = self.lesson().filter(|_| done > 0) else { return html! {} };
-        let (findings, runs) = (survey.findings(lesson), many(done, "run"));
+        let (findings, runs) = (survey.findings(lesson), pluralize(done, "run"));
         let line = |Finding { statement, count, example, .. }: &Finding| {
             html! {
                 <p data-test="many-broken">
@@ -376,7 +379,7 @@ impl Surveys {
         html! {
             <div class="many" data-test="many-result">
                 <p class="hint" data-test="many-what">{ self.measured(survey, session) }</p>
-                <Answer survey={survey.clone()} plots={vec![plot]} asked={Asked::AdHoc} />
+                <SurveyResults survey={survey.clone()} plots={vec![plot]} kind={SurveyKind::AdHoc} />
                 { self.broken(survey) }
             </div>
         }
@@ -384,7 +387,7 @@ impl Surveys {
 }
 
 /// Returns the value of the `<select>` that fired the event.
-pub fn value(event: &Event) -> String {
+pub fn select_value(event: &Event) -> String {
     let select: HtmlSelectElement = event.target_unchecked_into();
     select.value()
 }
@@ -392,18 +395,18 @@ pub fn value(event: &Event) -> String {
 /// Lists the number of runs in which each guarantee was broken.
 fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
     let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
-    let told = |(name, row): (&str, &SurveyRow)| {
+    let row_html = |(name, row): (&str, &SurveyRow)| {
         let name = if name.is_empty() { String::new() } else { format!(" ({name})") };
         let place = survey.over.map(|over| format!("{} = {}{name}: in", over.label, row.value));
         broken_in(lesson, row, place.as_deref().unwrap_or("In"))
     };
-    rows.map(told).collect()
+    rows.map(row_html).collect()
 }
 
 fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, place: &str) -> Html {
     let line = |(title, (count, seed)): (&&'static str, &(u32, u32))| {
         let href = href(&row.link(*seed));
-        let (runs, statement) = (many(row.done, "run"), violation_by_title(lesson, title));
+        let (runs, statement) = (pluralize(row.done, "run"), violation_by_title(lesson, title));
         html! {
             <p class="hint" data-test="many-broken-row">
                 { format!("{place} {count} of {runs}, {statement}. ") }

@@ -1,17 +1,17 @@
 //! Interview practice: the reader answers a question, compares their answer with the guide's, and
 //! rates their own attempt. Questions that went badly come up again.
 
-pub mod folds;
+pub mod open_answers;
 
 use crate::context::AppContext;
 use crate::progress::{change, progress};
 use crate::text::raw;
-use folds::use_open_answers;
+use open_answers::use_open_answers;
 use patternscope::guide::home::entries;
 use patternscope::guide::read::Section;
-use patternscope::guide::write::{Place, question, sentences};
+use patternscope::guide::write::{UrlContext, question, sentences};
 use patternscope::guide::{closing, designs};
-use patternscope::lesson::{Catalog, Listed};
+use patternscope::lesson::{Catalog, CatalogEntry};
 use std::cell::RefCell;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -38,13 +38,13 @@ thread_local! {
 }
 
 /// Ends the practice visit.
-pub fn leave() {
+pub fn end_visit() {
     ASKED.take();
 }
 
 /// A link back to the practice page, shown beside a run. Empty unless a practice visit is in
 /// progress.
-pub fn way_back() -> Html {
+pub fn back_link() -> Html {
     let is_asked = ASKED.with_borrow(Option::is_some);
     html! {
         if is_asked {
@@ -56,14 +56,14 @@ pub fn way_back() -> Html {
     }
 }
 
-fn written(id: &str) -> String {
+fn saved_answer(id: &str) -> String {
     let own = |all: &Vec<(String, String)>| {
         all.iter().find(|(known, _)| known == id).map(|(_, text)| text.clone())
     };
     WRITTEN.with_borrow(own).unwrap_or_default()
 }
 
-fn write(id: &str, text: String) {
+fn save_answer(id: &str, text: String) {
     WRITTEN.with_borrow_mut(|all| {
         all.retain(|(known, _)| known != id);
         all.push((id.to_string(), text));
@@ -71,13 +71,13 @@ fn write(id: &str, text: String) {
 }
 
 /// A question and its topic.
-struct Asked {
+struct Question {
     /// The name of a pattern, or [`designs::TOPIC`].
     topic: &'static str,
     section: Section<'static>,
 }
 
-impl Asked {
+impl Question {
     /// Returns the question's key in the saved progress.
     fn id(&self) -> String {
         format!("{}.{}", self.topic, self.section.id)
@@ -86,15 +86,15 @@ impl Asked {
 
 /// Returns the questions of one topic. Any other `chosen` text, such as the empty one, selects all
 /// topics, interleaved.
-fn questions(chosen: &str) -> Vec<Asked> {
+fn questions(chosen: &str) -> Vec<Question> {
     let of = |topic: &'static str| {
         let all = if topic == designs::TOPIC { designs::questions() } else { closing(topic) };
         let all = all.into_iter().filter(|section| section.kind == "ask");
-        all.map(move |section| Asked { topic, section }).collect::<Vec<_>>()
+        all.map(move |section| Question { topic, section }).collect::<Vec<_>>()
     };
     let topics = entries().into_iter().map(|it| it.pattern).chain([designs::TOPIC]);
     let mut topics: Vec<_> = topics.map(of).collect();
-    let own = |all: &Vec<Asked>| all.first().is_some_and(|first| first.topic == chosen);
+    let own = |all: &Vec<Question>| all.first().is_some_and(|first| first.topic == chosen);
     if let Some(at) = topics.iter().position(own) {
         return topics.swap_remove(at);
     }
@@ -121,7 +121,7 @@ fn patterns_used(catalog: &Catalog, answer: &Section<'static>) -> Html {
     let link = |(at, name): (usize, &str)| {
         html! { <>
             { if at == 0 { "" } else { " · " } }
-            <a href={Place::Lab.pattern(name)}>{ title(catalog, name) }</a>
+            <a href={UrlContext::Lab.pattern(name)}>{ title(catalog, name) }</a>
         </> }
     };
     html! {
@@ -146,7 +146,7 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
     let earlier = earlier.as_ref();
     let topic = use_state(|| earlier.map_or(address, |visit| &visit.topic).clone());
     let all = use_memo((*topic).clone(), |topic| questions(topic));
-    let ids: Vec<String> = all.iter().map(Asked::id).collect();
+    let ids: Vec<String> = all.iter().map(Question::id).collect();
     let now = use_state(|| {
         let asked = earlier.and_then(|visit| ids.iter().position(|id| *id == visit.question));
         asked.or_else(|| progress().next(&ids)).unwrap_or(0)
@@ -161,7 +161,7 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
         question: asked.id(),
         is_open: *is_open,
     }));
-    let went = |well: bool| {
+    let rate = |well: bool| {
         let (id, ids, now, is_open) = (asked.id(), ids.clone(), now.clone(), is_open.clone());
         Callback::from(move |_: MouseEvent| {
             change(|progress| progress.answered(&id, well));
@@ -177,7 +177,7 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
         let (topic, now, is_open) = (topic.clone(), now.clone(), is_open.clone());
         move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
-            let ids: Vec<String> = questions(&chosen).iter().map(Asked::id).collect();
+            let ids: Vec<String> = questions(&chosen).iter().map(Question::id).collect();
             now.set(progress().next(&ids).unwrap_or(0));
             is_open.set(false);
             topic.set(chosen);
@@ -187,10 +187,10 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
     let typed = {
         let id = id.clone();
         move |event: InputEvent| {
-            write(&id, event.target_unchecked_into::<HtmlTextAreaElement>().value());
+            save_answer(&id, event.target_unchecked_into::<HtmlTextAreaElement>().value());
         }
     };
-    let option = |listed: &Listed| {
+    let option = |listed: &CatalogEntry| {
         let name = listed.about.name;
         html! { <option value={name} selected={*topic == name}>{ listed.about.title }</option> }
     };
@@ -216,27 +216,27 @@ pub fn Practice(Props { context: AppContext { catalog }, topic: address }: &Prop
                     <h2 data-test="asked">{ format!("“{}”", asked.section.title) }</h2>
                     <label class="own">
                         { "Say your answer aloud, or write it down. It stays on this page." }
-                        <textarea rows="4" data-test="own-answer" value={written(&id)}
+                        <textarea rows="4" data-test="own-answer" value={saved_answer(&id)}
                             oninput={typed} />
                     </label>
                     if *is_open {
                         <div class="answer" data-test="one-minute">
                             <h3>{ "A one-minute answer" }</h3>
-                            { raw(sentences(Place::Lab, &asked.section).into_string()) }
+                            { raw(sentences(UrlContext::Lab, &asked.section).into_string()) }
                             <p class="hint">{ "▷ shows a run in which this happens." }</p>
                             if asked.topic == designs::TOPIC {
                                 { patterns_used(catalog, &asked.section) }
                             }
                             if let Some(senior) = senior {
                                 <h3>{ "A senior is also asked" }</h3>
-                                { raw(question(Place::Lab, &senior).into_string()) }
+                                { raw(question(UrlContext::Lab, &senior).into_string()) }
                             }
                             <h3>{ "How did your answer go?" }</h3>
                             <div class="verdicts">
                                 <button class="button primary" data-test="went-well"
-                                    onclick={went(true)}>{ "I had the main points" }</button>
+                                    onclick={rate(true)}>{ "I had the main points" }</button>
                                 <button class="button" data-test="went-badly"
-                                    onclick={went(false)}>{ "Ask me again later" }</button>
+                                    onclick={rate(false)}>{ "Ask me again later" }</button>
                             </div>
                         </div>
                     } else {

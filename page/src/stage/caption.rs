@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Length of the caption, in bytes, above which its font shrinks, since there is room for only two
 /// lines.
-const LONG: usize = 130;
+const LONG_CAPTION: usize = 130;
 
 /// The caption of the current event.
 pub fn caption(panel: &Panel) -> Html {
@@ -42,7 +42,7 @@ pub fn caption_with(panel: &Panel, controls: Html) -> Html {
     let notes = if panel.session.has_another_part_here() { &[][..] } else { &record.notes[..] };
     let notes_length = notes.iter().map(|note| note.text.len()).sum::<usize>();
     let tip = tip(&panel.session);
-    let is_long = notes_length + record.text.len() + tip.len() > LONG;
+    let is_long = notes_length + record.text.len() + tip.len() > LONG_CAPTION;
     // List the cut connections as text, because a scene draws only some of the connections.
     let cuts = panel.session.storyboard().map(|_| cuts_in_words(trace, panel.session.cursor));
     let cuts = cuts.unwrap_or_default().join("; ");
@@ -113,6 +113,6 @@ fn screen_reader_text(session: &Session) -> String {
 
 /// Turns a node's announcement into a sentence, with a capital letter and final punctuation.
 fn sentence(text: &str) -> String {
-    let text = text::capital(text);
+    let text = text::capitalize(text);
     if text.ends_with(['.', '?', ':']) { text } else { format!("{text}.") }
 }

@@ -1,6 +1,6 @@
 //! The form that sets a node's clock offset and rate, by dial or by typing.
 
-use crate::stage::dial::{ClockDial, Setting, offset_words};
+use crate::stage::dial::{ClockDial, Setting, format_offset};
 use crate::text;
 use patternscope::session::{Action, LocalTime, NodeId, Session};
 use patternscope::view::diagram::dial::Dial;
@@ -16,7 +16,7 @@ pub struct Props {
 }
 
 /// A clock without offset or drift.
-const TRUE: Setting = (0, 1_000_000);
+const TRUE_CLOCK: Setting = (0, 1_000_000);
 
 /// The editor of a node's clock.
 #[component]
@@ -42,18 +42,18 @@ pub fn Clock(props: &Props) -> Html {
     let set =
         props.send.reform(move |(offset, rate): Setting| Action::SetClock(node, offset, rate));
     let ran = clock.stopwatch(now);
-    let shows = LocalTime(ran.0.saturating_add(turned.0));
+    let reading = LocalTime(ran.0.saturating_add(turned.0));
     let truth = LocalTime(i64::try_from(now.0).unwrap_or(i64::MAX));
     let name = trace.name(node).to_string();
-    let (true_again, is_true) = (set.reform(|_: MouseEvent| TRUE), setting == TRUE);
+    let (true_again, is_true) = (set.reform(|_: MouseEvent| TRUE_CLOCK), setting == TRUE_CLOCK);
     html! {
         <div class="timepiece" data-test="clock">
             <ClockDial {name} dial={Dial::of(trace)} {ran} now={truth} {setting} {turned} {turn}
                 set={set.clone()} />
             <div class="reads">
-                <p>{ "Its clock shows " }<b class="mono">{ text::local_time(shows) }</b>
+                <p>{ "Its clock shows " }<b class="mono">{ text::local_time(reading) }</b>
                     { ", true is " }<span class="mono">{ text::local_time(truth) }</span></p>
-                <Typed key={format!("{turned:?}")} props={props.clone()} {turned} />
+                <ExactFields key={format!("{turned:?}")} props={props.clone()} {turned} />
                 if !is_true {
                     <button class="inline" data-test="clock-true" onclick={true_again}>
                         { "make it true" }</button>
@@ -65,14 +65,14 @@ pub fn Clock(props: &Props) -> Html {
 }
 
 #[derive(Properties, Clone, PartialEq)]
-struct TypedProps {
+struct ExactFieldsProps {
     props: Props,
     turned: Setting,
 }
 
 /// Text fields for the exact offset and rate.
 #[component]
-fn Typed(TypedProps { props, turned }: &TypedProps) -> Html {
+fn ExactFields(ExactFieldsProps { props, turned }: &ExactFieldsProps) -> Html {
     let (offset, rate) = (use_node_ref(), use_node_ref());
     let onsubmit = {
         let (send, offset, rate) = (props.send.clone(), offset.clone(), rate.clone());
@@ -91,7 +91,7 @@ fn Typed(TypedProps { props, turned }: &TypedProps) -> Html {
     html! {
         <form class="row command" {onsubmit} data-test="clock-typed">
             <input ref={offset} class="text mono" aria-label="Offset"
-                title="How far it is off: 5ms, -1.5s" value={offset_words(turned.0)} />
+                title="How far it is off: 5ms, -1.5s" value={format_offset(turned.0)} />
             <input ref={rate} class="text mono" aria-label="Speed"
                 title="How fast it runs: 100%, 120%"
                 value={format!("{}%", f64::from(turned.1) / 10_000.0)} />

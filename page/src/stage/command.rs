@@ -1,7 +1,7 @@
 //! Shows the form in which the user sends a command, such as a write, to a node. Its fields are
 //! generated from the command's declaration (`CommandSpec`).
 
-use crate::widgets::forms::{node_select, nodes};
+use crate::widgets::node_picker::{node_select, nodes};
 use patternscope::lesson::{ArgKind, ArgSpec, CommandSpec, Row};
 use patternscope::run::Trace;
 use patternscope::session::{Action, NodeId, Session};
@@ -60,10 +60,11 @@ pub fn Command(props: &Props) -> Html {
             typed.set(next);
         })
     };
-    let offers: Vec<Vec<Offer>> = spec.args.iter().map(|arg| offers(session, to, arg)).collect();
+    let offers: Vec<Vec<RowOption>> =
+        spec.args.iter().map(|arg| row_options(session, to, arg)).collect();
     // The text to submit for each argument. If the chosen row is no longer on the node's card, fall
     // back to the first row that can be chosen.
-    let said = typed.iter().zip(spec.args).zip(&offers).map(|((text, arg), offers)| {
+    let values = typed.iter().zip(spec.args).zip(&offers).map(|((text, arg), offers)| {
         let text = match (text, arg.kind) {
             (None, ArgKind::Number(least, _, usual)) => {
                 session.suggested_number_at(to, spec.verb, (least, usual)).to_string()
@@ -73,29 +74,29 @@ pub fn Command(props: &Props) -> Html {
         let known = offers.iter().find(|offer| offer.name == text).or(offers.first());
         known.map_or(text, |offer| offer.name.clone())
     });
-    let said: Vec<String> = said.collect();
-    let nothing = (spec.args.iter().zip(&offers))
+    let values: Vec<String> = values.collect();
+    let lacks_option = (spec.args.iter().zip(&offers))
         .any(|(arg, offers)| matches!(arg.kind, ArgKind::Row(..)) && offers.is_empty());
     let onsubmit = {
         let (send, verb, args) = (send.clone(), spec.verb, spec.args);
-        let said = said.clone();
+        let values = values.clone();
         let code = trace.cast[to.index()].code.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let mut text = format!("{verb}.{code}");
-            for (arg, said) in args.iter().zip(&said) {
+            for (arg, values) in args.iter().zip(&values) {
                 text.push('.');
                 match arg.kind {
-                    ArgKind::Row(..) => text.push_str(said),
+                    ArgKind::Row(..) => text.push_str(values),
                     // Replace dots, which separate arguments in a link.
-                    _ => text.push_str(&said.trim().replace('.', " ")),
+                    _ => text.push_str(&values.trim().replace('.', " ")),
                 }
             }
             send.emit(Action::AddAct(text));
         })
     };
     let (is_quick, is_short) = (props.fields != Fields::All, props.fields == Fields::Values);
-    if is_short && nothing {
+    if is_short && lacks_option {
         return html! {};
     }
     let is_value = |arg: &ArgSpec| matches!(arg.kind, ArgKind::Number(..) | ArgKind::Word(_));
@@ -110,21 +111,21 @@ pub fn Command(props: &Props) -> Html {
     let place = format!("{place}-{}", spec.verb);
     html! {
         <form {class} {onsubmit} data-test={format!("{name}-{}", spec.verb)}>
-            <button class="button small" type="submit" disabled={nothing}
+            <button class="button small" type="submit" disabled={lacks_option}
                 data-test={is_quick.then(|| format!("do-{}", spec.verb))}>{ spec.label }</button>
             if props.to.is_none() {
                 { node_select(trace, spec.to, Some(to), &format!("{}: at", spec.label), pick) }
             }
             { for args.map(|(at, arg)| match arg.kind {
-                ArgKind::Row(..) => choice(arg.label, &offers[at], &said[at], set(at)),
-                _ => field(trace, (arg, &place), &said[at], set(at)),
+                ArgKind::Row(..) => choice(arg.label, &offers[at], &values[at], set(at)),
+                _ => field(trace, (arg, &place), &values[at], set(at)),
             }) }
         </form>
     }
 }
 
 /// One option for an argument that names a row of the node's card (its displayed state).
-struct Offer {
+struct RowOption {
     /// The row's name in a link.
     name: String,
     /// The row's value.
@@ -133,23 +134,23 @@ struct Offer {
 
 /// Returns the rows on the card of node `to` that `arg` may name at the current event. Empty unless
 /// `arg` is an `ArgKind::Row`.
-fn offers(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<Offer> {
+fn row_options(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<RowOption> {
     let ArgKind::Row(first, _) = arg.kind else { return Vec::new() };
     let rows = session.trace.stage().card(session.cursor, to).rows.into_iter();
     let offer = |row: Row| {
         let name = row.name.strip_prefix(first)?.trim_start().to_string();
-        Some(Offer { name, value: row.value })
+        Some(RowOption { name, value: row.value })
     };
     rows.filter_map(offer).collect()
 }
 
-fn choice(label: &'static str, offers: &[Offer], said: &str, set: Callback<String>) -> Html {
+fn choice(label: &'static str, offers: &[RowOption], chosen: &str, set: Callback<String>) -> Html {
     let onchange = set.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         select.value()
     });
-    let option = |offer: &Offer| {
-        html! { <option value={offer.name.clone()} selected={offer.name == said}>
+    let option = |offer: &RowOption| {
+        html! { <option value={offer.name.clone()} selected={offer.name == chosen}>
         { format!("{}: {}", offer.name, offer.value) }</option> }
     };
     html! {

@@ -6,7 +6,9 @@
 
 use gloo_timers::callback::Timeout;
 use patternscope::session::{LocalTime, Span};
-use patternscope::view::diagram::dial::{Dial, angle_of, place, rate_angle, rate_at, rate_of, way};
+use patternscope::view::diagram::dial::{
+    Dial, angle_of, point_at, rate_angle, rate_at, rate_of, rotation,
+};
 use patternscope::view::{Point, number};
 use web_sys::Element;
 use yew::prelude::*;
@@ -18,9 +20,9 @@ const RING: f64 = 46.0;
 const HAND: f64 = 29.0;
 const TRUE_HAND: f64 = 34.0;
 /// Radius beyond which a press turns the ring.
-const BETWEEN: f64 = 39.0;
+const RING_INNER: f64 = 39.0;
 /// Time after the last key press until the previewed setting is applied, in ms.
-const REST_MS: u32 = 600;
+const DEBOUNCE_MS: u32 = 600;
 
 /// A clock's offset in microseconds, and its rate in parts per million (1,000,000 is true speed).
 pub type Setting = (i64, u32);
@@ -53,17 +55,17 @@ enum Part {
 
 /// A drag in progress: the part being turned, the pointer's previous angle, and the total rotation
 /// since the press. Angles are in radians.
-type Grip = Option<(Part, f64, f64)>;
+type DragState = Option<(Part, f64, f64)>;
 
 /// The dial of a node's clock.
 #[component]
 pub fn ClockDial(props: &Props) -> Html {
     let root = use_node_ref();
     let grip = use_mut_ref(|| None::<(Part, f64, f64)>);
-    let resting = use_mut_ref(|| None::<Timeout>);
+    let debounce = use_mut_ref(|| None::<Timeout>);
     let place_of = {
         let root = root.clone();
-        move |event: &PointerEvent| crate::widgets::gesture::place_of(event, &root, 2.0 * HALF)
+        move |event: &PointerEvent| crate::widgets::gesture::position_of(event, &root, 2.0 * HALF)
     };
     let from_middle = |at: Point| Point::new(at.x - HALF, at.y - HALF);
     let onpointerdown = {
@@ -74,7 +76,7 @@ pub fn ClockDial(props: &Props) -> Html {
             if event.button() != 0 || far > HALF {
                 return;
             }
-            let part = if far > BETWEEN { Part::Ring } else { Part::Hand };
+            let part = if far > RING_INNER { Part::Ring } else { Part::Hand };
             *grip.borrow_mut() = Some((part, angle_of(at), 0.0));
             if let Some(root) = root.cast::<Element>() {
                 let _ = root.set_pointer_capture(event.pointer_id());
@@ -86,7 +88,7 @@ pub fn ClockDial(props: &Props) -> Html {
         Callback::from(move |event: PointerEvent| {
             let Some((part, last, by)) = *grip.borrow() else { return };
             let angle = angle_of(from_middle(place_of(&event)));
-            let by = by + way(last, angle);
+            let by = by + rotation(last, angle);
             *grip.borrow_mut() = Some((part, angle, by));
             props.turn.emit(match part {
                 Part::Hand => (props.dial.turned(props.setting.0, by), props.turned.1),
@@ -105,28 +107,28 @@ pub fn ClockDial(props: &Props) -> Html {
     let onpointercancel = {
         let (turn, setting) = (props.turn.clone(), props.setting);
         Callback::from(move |_: PointerEvent| {
-            let held: Grip = grip.borrow_mut().take();
+            let held: DragState = grip.borrow_mut().take();
             if held.is_some() {
                 turn.emit(setting);
             }
         })
     };
     let key = |part: Part| {
-        let (props, resting) = (props.clone(), resting.clone());
+        let (props, debounce) = (props.clone(), debounce.clone());
         Callback::from(move |event: KeyboardEvent| {
-            let Some(next) = keyed(&props, part, &event.key()) else { return };
+            let Some(next) = after_key(&props, part, &event.key()) else { return };
             event.prevent_default();
             props.turn.emit(next);
             let set = props.set.clone();
-            let rest = if event.key() == "Enter" { 0 } else { REST_MS };
-            *resting.borrow_mut() = Some(Timeout::new(rest, move || set.emit(next)));
+            let rest = if event.key() == "Enter" { 0 } else { DEBOUNCE_MS };
+            *debounce.borrow_mut() = Some(Timeout::new(rest, move || set.emit(next)));
         })
     };
     let (offset, rate) = props.turned;
-    let shows = LocalTime(props.ran.0.saturating_add(offset));
-    let (hand, truth) = (props.dial.angle(shows), props.dial.angle(props.now));
-    let [hand_end, true_end] = [place(hand, HAND), place(truth, TRUE_HAND)];
-    let knob = place(rate_angle(rate), RING);
+    let reading = LocalTime(props.ran.0.saturating_add(offset));
+    let (hand, truth) = (props.dial.angle(reading), props.dial.angle(props.now));
+    let [hand_end, true_end] = [point_at(hand, HAND), point_at(truth, TRUE_HAND)];
+    let knob = point_at(rate_angle(rate), RING);
     let percent = f64::from(rate) / 10_000.0;
     let middle = format!("{} {} {} {}", -HALF, -HALF, 2.0 * HALF, 2.0 * HALF);
     html! {
@@ -138,12 +140,12 @@ pub fn ClockDial(props: &Props) -> Html {
             <circle class="dial-face" r="36" />
             <path class="dial-marks" d={marks()} />
             if offset != 0 {
-                <path class="dial-off" d={arc(20.0, truth, truth + way(truth, hand))} />
+                <path class="dial-off" d={arc(20.0, truth, truth + rotation(truth, hand))} />
             }
             <line class="dial-true" x2={svg(true_end.x)} y2={svg(true_end.y)} />
             <g class="dial-hand" role="slider" tabindex="0" aria-label="Offset"
                 data-test="dial-hand" aria-valuenow={(offset / 1_000).to_string()}
-                aria-valuetext={offset_words(offset)} onkeydown={key(Part::Hand)}>
+                aria-valuetext={format_offset(offset)} onkeydown={key(Part::Hand)}>
                 <title>{ format!("Turn the hand to set the clock; once round is {}",
                     props.dial.turn()) }</title>
                 <line x2={svg(hand_end.x)} y2={svg(hand_end.y)} />
@@ -163,7 +165,7 @@ pub fn ClockDial(props: &Props) -> Html {
 }
 
 /// Returns the setting after a key press.
-fn keyed(props: &Props, part: Part, key: &str) -> Option<Setting> {
+fn after_key(props: &Props, part: Part, key: &str) -> Option<Setting> {
     let (offset, rate) = props.turned;
     let steps = match key {
         "ArrowRight" | "ArrowUp" => 1,
@@ -186,7 +188,7 @@ fn keyed(props: &Props, part: Part, key: &str) -> Option<Setting> {
 }
 
 /// Formats an offset as "+2s", "−1.5s" or "0".
-pub fn offset_words(offset_us: i64) -> String {
+pub fn format_offset(offset_us: i64) -> String {
     let size = Span(offset_us.unsigned_abs()).exact();
     match offset_us {
         0 => "0".to_string(),
@@ -202,7 +204,7 @@ fn svg(x: f64) -> AttrValue {
 /// Returns the SVG path of an arc with radius `r` around the center. The angles are in radians,
 /// clockwise from the top.
 fn arc(r: f64, from: f64, to: f64) -> String {
-    let (start, end) = (place(from, r), place(to, r));
+    let (start, end) = (point_at(from, r), point_at(to, r));
     let large = u8::from((to - from).abs() > std::f64::consts::PI);
     let sweep = u8::from(to > from);
     let [x, y, to_x, to_y] = [start.x, start.y, end.x, end.y].map(number);
@@ -214,7 +216,7 @@ fn arc(r: f64, from: f64, to: f64) -> String {
 fn marks() -> String {
     let stroke = |tenth: i32| {
         let angle = f64::from(tenth) * std::f64::consts::TAU / 10.0;
-        let (outer, inner) = (place(angle, 34.0), place(angle, 31.0));
+        let (outer, inner) = (point_at(angle, 34.0), point_at(angle, 31.0));
         let [x, y, to_x, to_y] = [outer.x, outer.y, inner.x, inner.y].map(number);
         format!("M{x} {y}L{to_x} {to_y}")
     };

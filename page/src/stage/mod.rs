@@ -15,7 +15,7 @@ mod scene;
 pub mod toolbar;
 mod verdict;
 
-use crate::lazy::{Lazy, Part};
+use crate::lazy::{Lazy, LazyView};
 use crate::panel::Panel;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::gesture::{Drag, Gestures, Phase, Pick};
@@ -23,7 +23,7 @@ use crate::widgets::player::{Layer, Player};
 use crate::widgets::size::use_size;
 use crate::widgets::svg::Drawing;
 use key_settings::key_settings;
-use partition_gesture::{CutLine, choice, drawn};
+use partition_gesture::{CutLine, cut_menu, draw_line};
 use patternscope::draw::Room;
 use patternscope::session::{Action, NodeId, Session};
 use patternscope::view::ring::overlay::Side;
@@ -40,7 +40,7 @@ const TOOLBAR: (f64, f64) = (470.0, 44.0);
 /// The default minimum size of a scene's text on the screen, in CSS pixels.
 pub const TEXT_PX: f64 = 13.0;
 /// Maximum zoom factor of the ring of cards, which is shown when there is no scene.
-const LARGEST: f64 = 1.5;
+const RING_ZOOM_MAX: f64 = 1.5;
 
 /// The properties that the stage and the diagram share.
 #[derive(Properties, Clone, PartialEq)]
@@ -61,7 +61,7 @@ pub struct Props {
 
 impl Props {
     /// Returns the callback that dispatches hover changes.
-    pub fn pointing(&self) -> Callback<Option<Target>> {
+    pub fn on_hover(&self) -> Callback<Option<Target>> {
         let (send, hovered) = (self.send.clone(), self.session.hovered);
         Callback::from(move |target| {
             if target != hovered {
@@ -96,7 +96,7 @@ pub fn Stage(props: &Props) -> Html {
     let redraw = use_force_update();
     let on_ring_loaded = use_callback((), move |(), ()| redraw.force_update());
     let ring_zoom = use_memo((Rc::as_ptr(&session.trace), [width, height], ring.is_some()), |_| {
-        ring.map_or(1.0, |ring| (ring.enlarged)(&session.trace, (width, height), LARGEST))
+        ring.map_or(1.0, |ring| (ring.max_zoom)(&session.trace, (width, height), RING_ZOOM_MAX))
     });
     let zoom = fitted.as_ref().map_or(*ring_zoom, |fitted| fitted.scale);
     let options = TopologyOptions {
@@ -110,7 +110,7 @@ pub fn Stage(props: &Props) -> Html {
     };
     let pick = {
         let (selected, send, line) = (session.selected, props.send.clone(), line.setter());
-        Callback::from(move |Pick { target, more, .. }: Pick| {
+        Callback::from(move |Pick { target, extends: more, .. }: Pick| {
             line.set(None);
             if let (true, Some(Target::Node(node)), Some(Target::Node(other))) =
                 (more, selected, target)
@@ -140,7 +140,7 @@ pub fn Stage(props: &Props) -> Html {
             line.set((parts || !done).then_some(CutLine { from, to, sides, done }));
         })
     };
-    let gestures = Gestures { pick, point: props.pointing(), drag, pinch: Callback::from(|_| ()) };
+    let gestures = Gestures { pick, hover: props.on_hover(), drag, pinch: Callback::from(|_| ()) };
     let panel = props.panel();
     let menu = toolbar::size(session).unwrap_or(TOOLBAR);
     let size = (menu.0 / zoom, menu.1 / zoom);
@@ -153,7 +153,7 @@ pub fn Stage(props: &Props) -> Html {
         }),
         _ => None,
     };
-    let side = ring.map_or(Side::Top, |ring| (ring.aside)(&session.trace, &options, size));
+    let side = ring.map_or(Side::Top, |ring| (ring.best_side)(&session.trace, &options, size));
     let verdict = (*scene).as_ref().and_then(|scene| scene.verdict.as_ref());
     html! {
         <>
@@ -167,18 +167,18 @@ pub fn Stage(props: &Props) -> Html {
                     {zoom} layer={Layer::Stage} player={props.player.clone()} {gestures}
                     reachable={true} />
             } else if measured {
-                <Lazy part={Part::Ring(on_ring_loaded)} />
+                <Lazy part={LazyView::Ring(on_ring_loaded)} />
             }
             if let Some(line) = &*line {
-                { drawn(line, (options.width, options.height)) }
+                { draw_line(line, (options.width, options.height)) }
             }
         </section>
         if let Some(cut_line) = &*line {
             if cut_line.done {
-                { choice(&panel, cut_line, side, line.setter()) }
+                { cut_menu(&panel, cut_line, side, line.setter()) }
             }
         } else if session.selected.is_some() {
-            <Lazy part={Part::Toolbar(panel, side, place, props.inspect.clone())} />
+            <Lazy part={LazyView::Toolbar(panel, side, place, props.inspect.clone())} />
         }
         </>
     }
@@ -186,12 +186,12 @@ pub fn Stage(props: &Props) -> Html {
 
 /// Returns the CSS class `no-mechanism` if the current chapter hides the caption and the diagram's
 /// labels. A chapter hides them if they would reveal a mechanism before the story introduces it.
-pub fn hides_mechanism(session: &Session) -> Option<&'static str> {
+pub fn mechanism_class(session: &Session) -> Option<&'static str> {
     let chapter = session.part().and(session.chapter());
     chapter.is_some_and(|(_, chapter)| chapter.hides_mechanism).then_some("no-mechanism")
 }
 
 /// Returns the CSS variable that sizes the diagram by its number of lanes.
-pub fn lanes(session: &Session) -> String {
+pub fn lanes_style(session: &Session) -> String {
     format!("--lanes:{}", session.trace.cast.len())
 }

@@ -20,7 +20,7 @@ pub struct CutLine {
 }
 
 /// Draws the partition line on top of the stage.
-pub fn drawn(line: &CutLine, (width, height): (f64, f64)) -> Html {
+pub fn draw_line(line: &CutLine, (width, height): (f64, f64)) -> Html {
     let (from, to) = (line.from, line.to);
     html! {
         <svg class="knife" aria-hidden="true"
@@ -31,7 +31,7 @@ pub fn drawn(line: &CutLine, (width, height): (f64, f64)) -> Html {
 }
 
 /// The menu that chooses which directions to cut.
-pub fn choice(
+pub fn cut_menu(
     panel: &Panel,
     line: &CutLine,
     at: Side,

@@ -61,7 +61,7 @@ pub struct Group {
     key: String,
     /// The subject, opacity and handle from which the attributes of the `<g>` were last written, or
     /// `None` before the first write.
-    look: Option<(Option<Subject>, f64, Option<Handle>)>,
+    written: Option<(Option<Subject>, f64, Option<Handle>)>,
     /// The tooltip, the halo, and the bounds that the halo surrounds.
     handle: Option<(Tag, Tag, Option<Rect>)>,
     shapes: Vec<(Shape, Tag)>,
@@ -97,7 +97,7 @@ pub fn sync(parent: &Element, groups: &mut Vec<Group>, items: &[&Item], handles:
 impl Group {
     fn new(key: &str) -> Group {
         let (tag, shapes, children) = (Tag::new("g"), Vec::new(), Vec::new());
-        Group { tag, key: key.to_string(), look: None, handle: None, shapes, children }
+        Group { tag, key: key.to_string(), written: None, handle: None, shapes, children }
     }
 
     fn show(&mut self, item: &Item, handles: &[Handle]) {
@@ -108,10 +108,10 @@ impl Group {
         };
         let handle = target.and_then(|target| handles.iter().find(|it| it.target == target));
         let old =
-            self.look.as_ref().map(|(subject, opacity, it)| (*subject, *opacity, it.as_ref()));
+            self.written.as_ref().map(|(subject, opacity, it)| (*subject, *opacity, it.as_ref()));
         if old != Some((item.subject, item.opacity, handle)) {
             self.tag.set(group_attributes(item, handle), None);
-            self.look = Some((item.subject, item.opacity, handle.cloned()));
+            self.written = Some((item.subject, item.opacity, handle.cloned()));
         }
         self.show_handle(item.bounds, handle);
         self.show_shapes(&item.shapes);

@@ -9,8 +9,8 @@ use crate::lazy::RING;
 use patternscope::run::Trace;
 use patternscope::session::NodeId;
 use patternscope::split_point;
-use patternscope::view::ring::overlay::{Side, aside, beside};
-use patternscope::view::{Point, Scene, TopologyOptions, enlarged, sides_of_line, topology};
+use patternscope::view::ring::overlay::{Side, beside, best_side};
+use patternscope::view::{Point, Scene, TopologyOptions, max_zoom, sides_of_line, topology};
 use yew::prelude::*;
 
 /// A width and a height.
@@ -23,10 +23,10 @@ type Sides = (Vec<NodeId>, Vec<NodeId>);
 #[derive(Copy, Clone)]
 pub struct Ring {
     pub topology: fn(&Trace, u32, &TopologyOptions) -> Scene,
-    pub enlarged: fn(&Trace, Size, f64) -> f64,
+    pub max_zoom: fn(&Trace, Size, f64) -> f64,
     pub sides_of_line: fn(&Trace, &TopologyOptions, Point, Point) -> Sides,
     pub beside: fn(&Trace, &TopologyOptions, NodeId, Size) -> Point,
-    pub aside: fn(&Trace, &TopologyOptions, Size) -> Side,
+    pub best_side: fn(&Trace, &TopologyOptions, Size) -> Side,
 }
 
 impl Ring {
@@ -37,7 +37,7 @@ impl Ring {
 }
 
 fn functions() -> Ring {
-    Ring { topology, enlarged, sides_of_line, beside, aside }
+    Ring { topology, max_zoom, sides_of_line, beside, best_side }
 }
 
 split_point!("ring", fn enter() -> Ring = functions);

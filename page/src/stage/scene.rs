@@ -9,7 +9,7 @@ use super::patch::Handle;
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use patternscope::draw::text::MIN_SIZE;
 use patternscope::draw::{Point, Progress, Rect, Scene};
-use patternscope::session::{Lit, NodeId, Session, Status};
+use patternscope::session::{Emphasis, NodeId, Session, Status};
 use patternscope::view::stage::{menu_position, sides_of_line};
 use patternscope::view::{Target, labels, number};
 use std::rc::Rc;
@@ -92,8 +92,8 @@ fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
     let (trace, cursor) = (&session.trace, session.cursor);
     let handle = |target: Target, kind: &str, label: String| {
         let mark = match session.lit(target) {
-            Some(Lit::Selected) => " selected",
-            Some(Lit::Hovered) => " hovered",
+            Some(Emphasis::Selected) => " selected",
+            Some(Emphasis::Hovered) => " hovered",
             None => "",
         };
         Handle { target, class: format!("{kind}{mark}"), label }
@@ -111,10 +111,10 @@ fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
     let messages = scene.visible_capsules().map(|capsule| {
         let (flight, now) = (capsule.flight, trace.record(cursor).time);
         let message = &trace.letters[flight.id as usize];
-        let label = if flight.is_under_way() {
-            labels::letter_so_far(trace, message, now, flight.progress == Progress::Waiting)
+        let label = if flight.is_in_transit() {
+            labels::message_label_so_far(trace, message, now, flight.progress == Progress::Waiting)
         } else {
-            labels::letter(trace, message)
+            labels::message_label(trace, message)
         };
         let kind = if flight.progress == Progress::Held { "letter held" } else { "letter" };
         handle(Target::Letter(flight.id), kind, label)

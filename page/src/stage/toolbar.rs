@@ -7,14 +7,14 @@ use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use patternscope::lesson::CommandSpec;
 use patternscope::run::trace::{Actor, Message};
-use patternscope::session::pointer::message_name;
+use patternscope::session::target_text::message_name;
 use patternscope::session::{Action, NodeId, Session, Status};
 use patternscope::view::Target;
 use patternscope::view::ring::overlay::Side;
 use yew::prelude::*;
 
 /// Number of commands that the menu shows without opening "More". Each is shown as a compact form.
-const QUICK: usize = 2;
+const QUICK_COMMANDS: usize = 2;
 
 /// The menu for the selected node or message. `place` is its position on the stage, in CSS pixels.
 /// Without a position, the menu is put at the edge `side`.
@@ -34,8 +34,8 @@ pub fn toolbar(
         // The diagram handles selected events.
         Target::Event(_) => return html! {},
         Target::Letter(at) => match trace.letters.get(at as usize) {
-            Some(letter) => {
-                (trace.message_title(letter).to_string(), message_buttons(panel, at, letter))
+            Some(message) => {
+                (trace.message_title(message).to_string(), message_buttons(panel, at, message))
             }
             None => return html! {},
         },
@@ -78,7 +78,7 @@ fn node_body(panel: &Panel, node: NodeId) -> Html {
     // An exercise allows few commands, so they all fit into the menu with all of their arguments.
     let (quick, fields, folded) = match session.exercise {
         Some(_) => (commands.len(), Fields::Inline, &[][..]),
-        None => (QUICK, Fields::Values, &commands[..]),
+        None => (QUICK_COMMANDS, Fields::Values, &commands[..]),
     };
     // Disk speed is irrelevant in a run without an fsync.
     let writes = session.trace.costs.forced_writes > 0 && accepts("disk");
@@ -176,28 +176,28 @@ fn cut_off(session: &Session, node: NodeId) -> Option<Fault> {
 
 /// The fault buttons for the message with index `at`. If the message is in flight, a fault is added
 /// at the current event. Otherwise it is added at the moment when the message is sent.
-pub fn message_buttons(panel: &Panel, at: u32, letter: &Message) -> Html {
+pub fn message_buttons(panel: &Panel, at: u32, message: &Message) -> Html {
     let session = &panel.session;
     let trace = &session.trace;
-    let flying = trace.in_flight(session.cursor).any(|(other, _)| other == at);
-    let name = message_name(trace, letter);
+    let is_in_flight = trace.in_flight(session.cursor).any(|(other, _)| other == at);
+    let name = message_name(trace, message);
     let accepts = |verb: &str| session.accepts(&format!("{verb}.{name}"));
     let delayed = session.exercise.is_some() && accepts("delay");
     let has_buttons = ["hold", "drop", "dup"].into_iter().any(accepts);
-    if !(has_buttons || delayed || flying && accepts("deliver")) {
+    if !(has_buttons || delayed || is_in_flight && accepts("deliver")) {
         return nothing_allowed(session);
     }
     let button = |label: &'static str, verb: &'static str| {
         let text = format!("{verb}.{name}");
-        let action = match flying {
+        let action = match is_in_flight {
             true => Action::AddAct(text),
-            false => Action::Insert(format!("{}.{text}", letter.sent.exact())),
+            false => Action::Insert(format!("{}.{text}", message.sent.exact())),
         };
         // Dropping or delivering a message closes its menu.
-        let (send, over) = (panel.send.clone(), matches!(verb, "drop" | "deliver"));
+        let (send, closes_menu) = (panel.send.clone(), matches!(verb, "drop" | "deliver"));
         let onclick = move |_: MouseEvent| {
             send.emit(action.clone());
-            if over {
+            if closes_menu {
                 send.emit(Action::Select(None));
             }
         };
@@ -210,7 +210,7 @@ pub fn message_buttons(panel: &Panel, at: u32, letter: &Message) -> Html {
     };
     html! {
         <>
-            if flying {
+            if is_in_flight {
                 { button("Deliver now", "deliver") }
             } else if has_buttons {
                 <span class="soft">{ "When it is sent:" }</span>

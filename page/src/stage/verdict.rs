@@ -1,8 +1,8 @@
 //! The banner that reports a broken guarantee. It appears above the picture of the nodes.
 
-use crate::algorithm::off;
-use crate::panel::{Panel, go_to};
-use crate::text::{capital, prose};
+use crate::algorithm::disabled_lines;
+use crate::panel::{Panel, event_button};
+use crate::text::{capitalize, prose};
 use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
 use patternscope::link::Link;
@@ -31,12 +31,12 @@ impl Component for VerdictBanner {
 
     fn create(ctx: &Context<Self>) -> VerdictBanner {
         let mut banner = VerdictBanner::default();
-        banner.follow(ctx);
+        banner.start_blame(ctx);
         banner
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
-        self.follow(ctx);
+        self.start_blame(ctx);
         true
     }
 
@@ -56,9 +56,9 @@ impl Component for VerdictBanner {
                 <span class="verdict-sign">{ icon("cross") }</span>
                 <p class="verdict-headline">
                     <strong>{ prose(&violation.headline) }</strong>{ " " }
-                    { go_to(panel, violation.event) }
+                    { event_button(panel, violation.event) }
                     if let Some(why) = &violation.unpromised {
-                        <span class="tag" title={capital(why)}>{ "not guaranteed here" }</span>
+                        <span class="tag" title={capitalize(why)}>{ "not guaranteed here" }</span>
                     }
                 </p>
                 <p class="verdict-reason" title={violation.reason.clone()}>
@@ -79,7 +79,7 @@ impl VerdictBanner {
     ///
     /// They start before the cursor reaches the violation, so that the button "Switch the rule back
     /// on" appears together with the banner.
-    fn follow(&mut self, ctx: &Context<Self>) {
+    fn start_blame(&mut self, ctx: &Context<Self>) {
         let session = &ctx.props().session;
         if self.blamed.as_ref().is_some_and(|link| link.same_experiment(&session.link)) {
             return;
@@ -90,7 +90,7 @@ impl VerdictBanner {
         }
         self.blamed = Some(session.link.experiment());
         if let Some(lesson) = catalog().get(session.trace.pattern) {
-            self.blame = Blame::new(lesson, session, &off(session));
+            self.blame = Blame::new(lesson, session, &disabled_lines(session));
             self.jobs = workers::outcomes(self.blame.open(), &ctx.link().callback(|tried| tried));
         }
     }

@@ -5,7 +5,7 @@
 
 use crate::browser::href;
 use crate::panel::Panel;
-use crate::progress::kept;
+use crate::progress::saved_text;
 use patternscope::lesson::storyboard::{Chapter, Part};
 use patternscope::link::Link;
 use patternscope::session::Session;
@@ -55,7 +55,7 @@ struct OtherBarsProps {
 /// to its end.
 #[component]
 fn OtherBars(props: &OtherBarsProps) -> Html {
-    let saved = kept().unwrap_or_default();
+    let saved = saved_text().unwrap_or_default();
     let is_read = Progress::lists_chapter(&saved, props.pattern, props.index);
     let class = if is_read { "bar done" } else { "bar" };
     html! {

@@ -2,40 +2,43 @@
 //! steps.
 
 use crate::context::AppContext;
-use crate::exercise::list::next;
+use crate::exercise::list::next_exercise;
 use crate::panel::{Memo, Panel};
-use crate::practice::folds::use_open_answers;
+use crate::practice::open_answers::use_open_answers;
 use crate::story::{about, experiments};
 use crate::text::raw;
-use patternscope::guide::closing::{Seen, asked, more, onward, seen_parts, when};
-use patternscope::guide::write::Place;
+use patternscope::guide::closing::{
+    KeyMoment, interview_questions, key_moments, misconceptions_and_figures, next_pattern_link,
+    when_to_use,
+};
+use patternscope::guide::write::UrlContext;
 use patternscope::guide::{pictures, recap};
-use patternscope::lesson::many;
+use patternscope::lesson::pluralize;
 use patternscope::session::{Action, Session};
 use yew::prelude::*;
 
 /// Number of story parts in the recap.
-const SEEN: usize = 3;
+const RECAP_PARTS: usize = 3;
 
 /// Returns the story parts to recap after a run that is not a chapter. If all of the pattern's key
 /// parts occurred in this run, those are returned. Otherwise the run's last few parts are. Their
 /// texts are worded as in this run.
-fn seen(session: &Session) -> Vec<Seen> {
-    let parts = seen_parts(session.declared.about.name);
-    let told = |part: &patternscope::run::trace::NarratedPart| {
+fn recap_parts(session: &Session) -> Vec<KeyMoment> {
+    let parts = key_moments(session.declared.about.name);
+    let to_seen = |part: &patternscope::run::trace::NarratedPart| {
         let (title, text) = (part.title.to_string(), part.text.clone());
-        Some(Seen { title, text, at: part.at? })
+        Some(KeyMoment { title, text, at: part.at? })
     };
     let beats = || session.trace.beats.iter();
-    let same: Vec<Seen> = parts
+    let same: Vec<KeyMoment> = parts
         .iter()
-        .filter_map(|(_, name)| told(beats().find(|beat| beat.name == *name)?))
+        .filter_map(|(_, name)| to_seen(beats().find(|beat| beat.name == *name)?))
         .collect();
-    if same.len() == SEEN {
+    if same.len() == RECAP_PARTS {
         return same;
     }
-    let all: Vec<Seen> = beats().filter_map(told).collect();
-    all[all.len().saturating_sub(SEEN)..].to_vec()
+    let all: Vec<KeyMoment> = beats().filter_map(to_seen).collect();
+    all[all.len().saturating_sub(RECAP_PARTS)..].to_vec()
 }
 
 /// The closing page.
@@ -46,7 +49,9 @@ pub fn Closing(panel: &Panel) -> Html {
     let pattern = session.declared.about.name;
     let page = session.page();
     let (extent, judged) = match session.chapter().and(session.storyboard()) {
-        Some(story) => (many(story.chapters.len() as u64, "chapter"), session.chapter_answers()),
+        Some(story) => {
+            (pluralize(story.chapters.len() as u64, "chapter"), session.chapter_answers())
+        }
         None => {
             let all = page.earlier.iter().chain(&page.judged);
             let judged = all.map(|one| one.question.verdict() == Some(true)).collect();
@@ -54,7 +59,7 @@ pub fn Closing(panel: &Panel) -> Html {
         }
     };
     let right = judged.iter().filter(|is_right| **is_right).count();
-    let card = |seen: Seen| {
+    let card = |seen: KeyMoment| {
         let direction = session.direction_at(seen.at, "");
         html! {
             <button class="card seen" data-test="seen" onclick={panel.on(Action::Go(seen.at))}>
@@ -67,10 +72,10 @@ pub fn Closing(panel: &Panel) -> Html {
         }
     };
     let chapters = use_memo((pattern, session.chapter().is_some()), |(pattern, is_chapter)| {
-        is_chapter.then(|| raw(recap::cards(&catalog, pattern, Place::Lab).into_string()))
+        is_chapter.then(|| raw(recap::cards(&catalog, pattern, UrlContext::Lab).into_string()))
     });
     let cards =
-        (*chapters).clone().unwrap_or_else(|| seen(session).into_iter().map(card).collect());
+        (*chapters).clone().unwrap_or_else(|| recap_parts(session).into_iter().map(card).collect());
     let root = use_node_ref();
     let onclick = use_open_answers(&root);
     html! {
@@ -88,19 +93,19 @@ pub fn Closing(panel: &Panel) -> Html {
             </div>
             <div class="seen-parts">{ cards }</div>
             <div class="after">
-                <div>{ raw(asked(pattern, Place::Lab).into_string()) }</div>
-                <div>{ raw(when(&catalog, pattern, Place::Lab).into_string()) }</div>
+                <div>{ raw(interview_questions(pattern, UrlContext::Lab).into_string()) }</div>
+                <div>{ raw(when_to_use(&catalog, pattern, UrlContext::Lab).into_string()) }</div>
                 <div>
-                    { next(pattern) }
+                    { next_exercise(pattern) }
                     <section class="card try">
                         <h2>{ "Experiments" }</h2>
                         <Memo panel={panel.clone()}
-                            part={experiments::best as fn(&Panel) -> Html} />
+                            part={experiments::suggestions as fn(&Panel) -> Html} />
                     </section>
-                    { raw(onward(&catalog, pattern, Place::Lab).into_string()) }
+                    { raw(next_pattern_link(&catalog, pattern, UrlContext::Lab).into_string()) }
                 </div>
             </div>
-            <div class="further">{ raw(more(pattern, Place::Lab).into_string()) }</div>
+            <div class="further">{ raw(misconceptions_and_figures(pattern, UrlContext::Lab).into_string()) }</div>
             <Memo panel={panel.clone()} part={about::about as fn(&Panel) -> Html} />
         </main>
     }

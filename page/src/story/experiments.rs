@@ -58,7 +58,7 @@ fn ranked(panel: &Panel) -> Vec<&'static Preset> {
 }
 
 /// The experiments to try next, for the end of a story.
-pub fn best(panel: &Panel) -> Html {
+pub fn suggestions(panel: &Panel) -> Html {
     let others = ranked(panel).into_iter().filter(|preset| !is_current(panel, preset));
     list(panel, others.take(SUGGESTED))
 }

@@ -11,15 +11,15 @@ mod paragraph;
 pub mod question;
 
 use crate::deferred::{Region, use_deferred};
-use crate::keys::listen_first;
-use crate::lazy::{Part, lazy};
+use crate::lazy::{LazyView, lazy};
 use crate::panel::{Highlight, Memo, Panel};
-use crate::practice::way_back;
+use crate::practice::back_link;
+use crate::shortcuts::intercept;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::icon::icon;
-use crate::widgets::scroll::show;
+use crate::widgets::scroll::scroll_into_view;
 use paragraph::Paragraph;
-use patternscope::lesson::many;
+use patternscope::lesson::pluralize;
 use patternscope::run::trace::NarratedPart;
 use patternscope::run::trace::Source;
 use patternscope::session::tour::{Page, Stop};
@@ -33,7 +33,7 @@ pub use notes::{announcement, notes};
 
 /// Height of the story's progress bars on a phone, in pixels. They are above the current part's
 /// text.
-const PROGRESS: f64 = 64.0;
+const PROGRESS_HEIGHT: f64 = 64.0;
 
 /// The story column. In free play it offers a way back to the story.
 #[component]
@@ -54,55 +54,55 @@ fn Story(panel: &Panel) -> Html {
         // Scroll the story text and the graded answer into view, since a short screen can hide
         // them.
         if part > 1 || asks {
-            show(".column > .telling", (PROGRESS, 0.0));
+            scroll_into_view(".column > .telling", (PROGRESS_HEIGHT, 0.0));
         }
-        show(".progress", (0.0, 0.0));
+        scroll_into_view(".progress", (0.0, 0.0));
         if verdicts > 0 {
-            show(".verdict", (0.0, 12.0));
+            scroll_into_view(".verdict", (0.0, 12.0));
         }
     });
     let note = session.notes_now().first().map(|note| note.at);
-    use_effect_with(note, |_| show(".column .own-note", (0.0, 12.0)));
+    use_effect_with(note, |_| scroll_into_view(".column .own-note", (0.0, 12.0)));
     // When the run changes, scroll to the notice about the change, which is above the story. The
     // notice for teachers below an exercise is permanent, so it does not count.
     let experiment = use_experiment(&session.link);
-    use_effect_with(experiment, |_| show(".notice:not(.assign > *)", (0.0, 0.0)));
+    use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
     html! {
         <>
             <div class="column" data-test="story">
-                { way_back() }
+                { back_link() }
                 { notices::notices(panel) }
                 if session.exercise.is_none() && !session.hides_story() {
                     <Memo panel={panel.clone()}
                         part={experiments::current_experiment as fn(&Panel) -> Html} />
                 }
                 if session.story.is_some() {
-                    { free(panel, &page) }
+                    { free_play(panel, &page) }
                     { notes(panel) }
                 } else if session.exercise.is_some() {
                     { announcement(panel) }
                     { notes(panel) }
-                    { lazy(Part::Solve, panel) }
+                    { lazy(LazyView::Solve, panel) }
                 } else if session.hides_story() {
                     { current_part(panel, &page) }
                 } else {
                     { progress(panel, &page) }
                     { current_part(panel, &page) }
-                    { question::earlier(panel, &page.earlier) }
+                    { question::earlier_answers(panel, &page.earlier) }
                     if session.cursor == session.trace.last() && session.chapter().is_none() {
-                        { lazy(Part::End, panel) }
+                        { lazy(LazyView::End, panel) }
                     }
                 }
             </div>
             if session.story.is_none() && session.exercise.is_none() {
-                { steps(panel) }
+                { step_buttons(panel) }
             }
         </>
     }
 }
 
 /// The column in free play, with buttons that return to the story.
-fn free(panel: &Panel, page: &Page) -> Html {
+fn free_play(panel: &Panel, page: &Page) -> Html {
     let mut acts = panel.session.trace.acts.iter();
     let is_scripted = acts.any(|act| matches!(act.source, Source::Script(_)) && !act.skipped);
     html! {
@@ -123,8 +123,8 @@ fn free(panel: &Panel, page: &Page) -> Html {
                         onclick={panel.on(Action::SkipScript)}>{ "Remove them" }</button>
                 </p>
             }
-            { for page.judged.iter().map(|one| question::judged(panel, one)) }
-            { question::earlier(panel, &page.earlier) }
+            { for page.judged.iter().map(|one| question::graded_answer(panel, one)) }
+            { question::earlier_answers(panel, &page.earlier) }
             if panel.session.is_own_run() {
                 <button class="button primary" data-test="tell"
                     onclick={panel.on(Action::Tell)}>{ "Tell the story of this run" }</button>
@@ -147,7 +147,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                 { announcement(panel) }
                 <h2>{ if exercise.is_own() { "Your task" } else { &exercise.title } }</h2>
                 <p>{ &exercise.task }</p>
-                if exercise.is_own() { { lazy(Part::Goals, panel) } }
+                if exercise.is_own() { { lazy(LazyView::Goals, panel) } }
                 { notes(panel) }
             </section>
         };
@@ -183,7 +183,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                 }
             }
             { for page.parts.iter().map(part) }
-            { for page.judged.iter().map(|one| question::judged(panel, one)) }
+            { for page.judged.iter().map(|one| question::graded_answer(panel, one)) }
             if let Some(result) = panel.session.experiment_result() {
                 <p class="experiment-result" data-test="experiment-result">
                     <b>{ "Result: " }</b>{ result }</p>
@@ -249,25 +249,25 @@ fn Parts(panel: &Panel) -> Html {
         let list = list.clone();
         use_effect_with((), move |()| {
             // Intercept Escape, so that it does not also clear the selection or end a presentation.
-            let handler = move |action: Action| action == Action::Escape && fold(&list);
-            let listener = listen_first(Callback::from(handler));
+            let handler = move |action: Action| action == Action::Escape && collapse(&list);
+            let listener = intercept(Callback::from(handler));
             move || drop(listener)
         });
     }
     let session = &panel.session;
     let stops = session.stops();
-    let come: Vec<&Stop> = stops.iter().take(session.page().number).collect();
+    let reached: Vec<&Stop> = stops.iter().take(session.page().number).collect();
     let item = |(stop, part): (&Stop, &&NarratedPart)| {
         let (list, send, action) = (list.clone(), panel.send.clone(), go_to_stop(panel, stop));
         let onclick = move |_: MouseEvent| {
-            fold(&list);
+            collapse(&list);
             send.emit(action.clone());
         };
         html! { <li><button class="plain" {onclick}>{ part.title }</button></li> }
     };
-    let items = come.iter().flat_map(|stop| stop.parts.iter().map(|part| (*stop, part)));
-    let count = match come.len() {
-        0 => many(stops.len() as u64, "part"),
+    let items = reached.iter().flat_map(|stop| stop.parts.iter().map(|part| (*stop, part)));
+    let count = match reached.len() {
+        0 => pluralize(stops.len() as u64, "part"),
         number => format!("Part {number} of {}", stops.len()),
     };
     html! {
@@ -280,7 +280,7 @@ fn Parts(panel: &Panel) -> Html {
 
 /// Closes the `<details>` element `list` and moves the focus to its summary. Returns `false` if it
 /// was not open.
-fn fold(list: &NodeRef) -> bool {
+fn collapse(list: &NodeRef) -> bool {
     let Some(list) = list.cast::<Element>().filter(|list| list.has_attribute("open")) else {
         return false;
     };
@@ -293,27 +293,27 @@ fn fold(list: &NodeRef) -> bool {
 }
 
 /// The Back and Next buttons, which always stay in the same place.
-pub fn steps(panel: &Panel) -> Html {
+pub fn step_buttons(panel: &Panel) -> Html {
     let session = &panel.session;
     let is_first = session.cursor <= if session.hides_story() { 0 } else { session.trace.opening };
     html! {
         <div class="steps">
             <button class="button" data-test="beat-back" disabled={is_first}
                 onclick={panel.on(Action::Beat(-1))}>{ "Back" }</button>
-            { onward(panel, "beat-next") }
+            { next_button(panel, "beat-next") }
         </div>
     }
 }
 
 /// The button that advances the story. It is not the primary button while a question is open.
-pub fn onward(panel: &Panel, test: &'static str) -> Html {
+pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let session = &panel.session;
     let last = session.trace.last();
     let (asks, over) = (session.question(), session.cursor == last);
     let next = session.next_stop();
     let is_note = session.notes().iter().any(|note| note.at == next && note.stops);
     let more = !session.hides_story() && session.stops().iter().any(|stop| stop.at == next);
-    let words = match asks {
+    let label = match asks {
         Some(_) => "Skip question",
         None if session.playing => "Skip the wait",
         None if session.next_chapter().is_some() => "Next chapter",
@@ -334,7 +334,7 @@ pub fn onward(panel: &Panel, test: &'static str) -> Html {
     let class = classes!("button", "next", asks.is_none().then_some("primary"));
     html! {
         <button {class} data-test={test} onclick={panel.on(action)}>
-            { words }{ if asks.is_none() { icon("right") } else { html! {} } }</button>
+            { label }{ if asks.is_none() { icon("right") } else { html! {} } }</button>
     }
 }
 
@@ -351,7 +351,7 @@ pub fn end(panel: &Panel) -> Html {
     html! {
         <section class="end" aria-labelledby="end-title" data-test="end">
             <h2 id="end-title">{ "Try it yourself" }</h2>
-            <Memo panel={panel.clone()} part={experiments::best as fn(&Panel) -> Html} />
+            <Memo panel={panel.clone()} part={experiments::suggestions as fn(&Panel) -> Html} />
             <p><button class="inline" data-test="again" onclick={panel.on(Action::Home)}>
                 { "Play the story again" }</button></p>
             if !missed.is_empty() {

@@ -2,7 +2,7 @@
 //! text, with a label that says they come from that author.
 
 use crate::panel::Panel;
-use patternscope::lesson::text::many;
+use patternscope::lesson::text::pluralize;
 use patternscope::session::Action;
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ pub fn announcement(panel: &Panel) -> Html {
     let Some(first) = session.notes().first().filter(|first| first.at > session.cursor) else {
         return html! {};
     };
-    let count = many(session.notes().len() as u64, "note");
+    let count = pluralize(session.notes().len() as u64, "note");
     html! {
         <div class="notice info has-notes" data-test="has-notes">
             <span>{ format!("This link comes with {count}. ") }

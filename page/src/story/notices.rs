@@ -5,10 +5,10 @@
 //! says why a run ended early.
 
 use crate::browser::href;
-use crate::panel::{Panel, go_to};
+use crate::panel::{Panel, event_button};
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
-use patternscope::run::digest::Reproduced;
+use patternscope::run::digest::DigestMatch;
 use patternscope::session::{Action, End};
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub fn notices(panel: &Panel) -> Html {
     let complaints: Vec<_> = session.complaints().collect();
     // Omit the divergence notice during an exercise, which gives its own verdict on every change.
     let tells = |notice: Option<Html>| notice.filter(|_| session.exercise.is_none());
-    let notes = [shared(panel), tells(differs(panel)), ended(panel)];
+    let notes = [shared(panel), tells(divergence(panel)), end_reason(panel)];
     html! {
         <div class="notices" role="status">
             if !complaints.is_empty() {
@@ -53,15 +53,15 @@ fn notice(panel: &Panel, class: &'static str, test: &'static str, body: Html) ->
 /// A notice that says whether the shared run was reproduced.
 fn shared(panel: &Panel) -> Option<Html> {
     let (class, body) = match panel.session.shared? {
-        Reproduced::Yes => {
+        DigestMatch::Yes => {
             ("good", html! { "Reproduced: this is exactly the run that was shared." })
         }
-        Reproduced::Differs(first, last) => {
+        DigestMatch::Differs(first, last) => {
             let place = if first == last {
-                html! { <>{ "first differs at " }{ go_to(panel, first) }</> }
+                html! { <>{ "first differs at " }{ event_button(panel, first) }</> }
             } else {
-                html! { <>{ "first differs between " }{ go_to(panel, first) }{ " and " }
-                { go_to(panel, last) }</> }
+                html! { <>{ "first differs between " }{ event_button(panel, first) }{ " and " }
+                { event_button(panel, last) }</> }
             };
             let body = html! { <>
                 { "This run is not the one that was shared: it " }{ place }
@@ -69,7 +69,7 @@ fn shared(panel: &Panel) -> Option<Html> {
             </> };
             ("warn", body)
         }
-        Reproduced::Earlier(events) => {
+        DigestMatch::Earlier(events) => {
             let now = match panel.session.trace.last() + 1 {
                 now if now == events => String::new(),
                 now => format!(" It has {now} now."),
@@ -77,7 +77,7 @@ fn shared(panel: &Panel) -> Option<Html> {
             let then = format!("Shared from an earlier version, with {events} events.{now}");
             ("info", html! { then })
         }
-        Reproduced::Unreadable => (
+        DigestMatch::Unreadable => (
             "info",
             html! { "The end of the link did not arrive, so this run cannot be compared with the \
             one that was shared." },
@@ -87,7 +87,7 @@ fn shared(panel: &Panel) -> Option<Html> {
 }
 
 /// Says where the run diverges from the one before the last change.
-fn differs(panel: &Panel) -> Option<Html> {
+fn divergence(panel: &Panel) -> Option<Html> {
     let (_, differs) = panel.session.previous.as_ref()?;
     let link = &panel.session.link;
     if link.same_experiment(&Link::of(&link.pattern)) {
@@ -100,7 +100,7 @@ fn differs(panel: &Panel) -> Option<Html> {
     }
     let body = match differs {
         Some(event) if *event <= panel.session.trace.last() => html! { <>
-            { "This run differs from the one before from " }{ go_to(panel, *event) }{ " on." }
+            { "This run differs from the one before from " }{ event_button(panel, *event) }{ " on." }
         </> },
         Some(_) => html! { "This run ends sooner than the one before." },
         None => html! { "The run is the same as before the change." },
@@ -117,7 +117,7 @@ fn differs(panel: &Panel) -> Option<Html> {
 }
 
 /// A notice that says why the run ended, unless it simply ran to completion.
-fn ended(panel: &Panel) -> Option<Html> {
+fn end_reason(panel: &Panel) -> Option<Html> {
     let session = &panel.session;
     if session.cursor < session.trace.last() {
         return None;

@@ -4,7 +4,7 @@
 use crate::panel::{Highlight, Panel};
 use patternscope::draw::Color;
 use patternscope::guide::terms::{Piece, Term, pieces};
-use patternscope::guide::write::Place;
+use patternscope::guide::write::UrlContext;
 use patternscope::lesson::storyboard::Word;
 use patternscope::view::Target;
 use yew::prelude::*;
@@ -53,7 +53,7 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
                 <p class="meaning" role="status" data-test="meaning">
                     <b>{ term.name }</b>{ ": " }{ term.meaning }
                     if !term.link.is_empty() {
-                        { " " }<a href={Place::Lab.run(term.link)}>{ "See it happen" }</a>
+                        { " " }<a href={UrlContext::Lab.run(term.link)}>{ "See it happen" }</a>
                     }
                 </p>
             }

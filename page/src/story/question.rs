@@ -2,11 +2,11 @@
 //! reveals the outcome, it also shows whether the reader was right.
 
 use crate::browser::href;
-use crate::panel::{Panel, go_to};
+use crate::panel::{Panel, event_button};
 use crate::widgets::icon::icon;
 use patternscope::link::Link;
 use patternscope::session::predictions::Question;
-use patternscope::session::tour::Judged;
+use patternscope::session::tour::GradedAnswer;
 use patternscope::session::{Action, Guess};
 use yew::prelude::*;
 
@@ -14,11 +14,11 @@ use yew::prelude::*;
 /// the run reveals the right answer.
 pub fn question(panel: &Panel, question: &Question) -> Html {
     let (name, order) = (question.told.name, panel.session.option_order(question.puzzle));
-    let option = |(place, at): (usize, usize)| {
+    let option = |(index, at): (usize, usize)| {
         html! {
             <button class="option" data-test="option"
                 onclick={panel.on(Action::Guess(name, Guess::Chose(at)))}>
-                <kbd aria-hidden="true">{ place + 1 }</kbd>
+                <kbd aria-hidden="true">{ index + 1 }</kbd>
                 <span>{ question.puzzle.options[at] }</span>
             </button>
         }
@@ -37,31 +37,31 @@ pub fn question(panel: &Panel, question: &Question) -> Html {
 }
 
 /// A graded answer: the right option, the reader's choice if it was wrong, and the reason.
-pub fn judged(panel: &Panel, judged: &Judged) -> Html {
+pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
     let Question { puzzle, guess, answer, .. } = judged.question;
     let Some((right, event)) = answer else { return html! {} };
-    let said = match guess {
+    let chosen = match guess {
         Some(Guess::Chose(at)) => Some(at),
         _ => None,
     };
-    let class = said.map(|said| if said == right { "as-said" } else { "not-said" });
-    let run = judged.elsewhere().zip(said).map(|(run, said)| {
+    let class = chosen.map(|chosen| if chosen == right { "as-said" } else { "not-said" });
+    let run = judged.elsewhere().zip(chosen).map(|(run, chosen)| {
         let link = Link::parse(&format!("{}?{run}", panel.session.trace.pattern));
         html! {
             <a class="button" data-test="elsewhere" href={href(&link)}>
-                { format!("See a run with “{}”", puzzle.options[said]) }</a>
+                { format!("See a run with “{}”", puzzle.options[chosen]) }</a>
         }
     });
     html! {
         <section class={classes!("verdict", class)}
             aria-label="Your prediction" data-test="answer">
             <h3>{ puzzle.question }</h3>
-            if let Some(said) = said.filter(|said| *said != right) {
-                <p class="was-wrong">{ icon("cross") }<span>{ puzzle.options[said] }
+            if let Some(chosen) = chosen.filter(|chosen| *chosen != right) {
+                <p class="was-wrong">{ icon("cross") }<span>{ puzzle.options[chosen] }
                     <small>{ " (your answer)" }</small></span></p>
             }
             <p class="was-right">{ icon("check") }<span>{ puzzle.options[right] }
-                if said == Some(right) {
+                if chosen == Some(right) {
                     <small>{ " (your answer)" }</small>
                 }</span></p>
             <p class="reason">
@@ -69,7 +69,7 @@ pub fn judged(panel: &Panel, judged: &Judged) -> Html {
                     { crate::text::prose(reason) }{ " " }
                 }
                 if event != panel.session.cursor {
-                    { "Look at " }{ go_to(panel, event) }{ "." }
+                    { "Look at " }{ event_button(panel, event) }{ "." }
                 }
             </p>
             { run.unwrap_or_default() }
@@ -78,12 +78,12 @@ pub fn judged(panel: &Panel, judged: &Judged) -> Html {
 }
 
 /// A collapsed list of the graded answers to earlier questions.
-pub fn earlier(panel: &Panel, all: &[Judged]) -> Html {
+pub fn earlier_answers(panel: &Panel, all: &[GradedAnswer]) -> Html {
     html! {
         if !all.is_empty() {
             <details class="earlier" data-test="earlier">
                 <summary>{ format!("Earlier answers: {}", all.len()) }</summary>
-                { for all.iter().map(|one| judged(panel, one)) }
+                { for all.iter().map(|one| graded_answer(panel, one)) }
             </details>
         }
     }

@@ -6,7 +6,7 @@
 
 use crate::text::prose;
 use crate::widgets::size::use_size;
-use patternscope::lesson::inspect::{Beside, beside, grouped, mark_names};
+use patternscope::lesson::inspect::{CellDiff, diff_cells, has_groups, mark_names};
 use patternscope::lesson::{Durability, Mark, Row, Tone};
 use patternscope::session::{Column, NodeId};
 use patternscope::view::group_class;
@@ -15,7 +15,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// A row with at least this many cells may need scrolling, so it can take the keyboard focus.
-const MANY: usize = 24;
+const SCROLLING_CELLS: usize = 24;
 
 #[derive(Properties)]
 pub struct Props {
@@ -27,7 +27,7 @@ pub struct Props {
     /// The row before this step, if it existed.
     pub old: Option<Row>,
     /// Receives the label of a clicked cell, to look up where its value came from.
-    pub asked: Callback<String>,
+    pub on_click: Callback<String>,
 }
 
 /// Compares all properties except the callback, which is new on every render.
@@ -46,26 +46,26 @@ pub fn Cells(props: &Props) -> Html {
     // At the start of the run, or if the row is new, there is no old row. Compare the row with
     // itself, so that nothing is marked as changed.
     let old = props.old.as_ref().unwrap_or(row);
-    let all = beside(&old.cells, &row.cells);
-    let first = all.iter().position(Beside::changed);
+    let all = diff_cells(&old.cells, &row.cells);
+    let first = all.iter().position(CellDiff::changed);
     // Scroll again when the row becomes visible, because it has no size in a hidden tab.
-    let seen = use_size(&list).0 > 0.0;
+    let is_visible = use_size(&list).0 > 0.0;
     {
-        let (list, log) = (list.clone(), grouped(&row.cells));
-        use_effect_with((first, all.len(), seen), move |_| show_changed(&list, log));
+        let (list, log) = (list.clone(), has_groups(&row.cells));
+        use_effect_with((first, all.len(), is_visible), move |_| show_changed(&list, log));
     }
-    let tab = (all.len() >= MANY).then_some("0");
+    let tab = (all.len() >= SCROLLING_CELLS).then_some("0");
     let mut items = Vec::with_capacity(all.len());
     for (at, one) in (1..).zip(&all) {
         if at == 1 {
-            items.extend(post(&row.marks, &old.marks, 0));
+            items.extend(markers(&row.marks, &old.marks, 0));
         }
-        items.push(cell(one, &props.asked));
+        items.push(cell(one, &props.on_click));
         if at <= row.cells.len() as u32 {
-            items.extend(post(&row.marks, &old.marks, at));
+            items.extend(markers(&row.marks, &old.marks, at));
         }
         if at == row.cells.len() as u32 {
-            items.extend(post(&row.marks, &old.marks, at + 1));
+            items.extend(markers(&row.marks, &old.marks, at + 1));
         }
     }
     html! {
@@ -78,20 +78,20 @@ pub fn Cells(props: &Props) -> Html {
 
 /// The position markers at cell `at` (1-based), or `None` if there are none. Markers with the same
 /// name are merged: "match B C" stands for the match indexes of nodes B and C.
-fn post(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
+fn markers(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
     let here: Vec<&Mark> = marks.iter().filter(|mark| mark.at == at).collect();
     let names = mark_names(here.iter().copied());
     let one = |name: &&str| {
-        let mine: Vec<&Mark> = here.iter().filter(|mark| mark.name == *name).copied().collect();
-        let whose: Vec<&str> = mine.iter().map(|mark| mark.whose.as_str()).collect();
+        let named: Vec<&Mark> = here.iter().filter(|mark| mark.name == *name).copied().collect();
+        let whose: Vec<&str> = named.iter().map(|mark| mark.whose.as_str()).collect();
         html! { <span>{ name.to_string() }{ " " }<b>{ whose.join(" ") }</b></span> }
     };
     let moved = here.iter().any(|mark| mark.moved(old));
-    let said: Vec<String> =
+    let titles: Vec<String> =
         here.iter().map(|mark| format!("{} {}", mark.title(), mark.value)).collect();
     (!here.is_empty()).then(|| {
         html! {
-            <li class={classes!("post", moved.then_some("changed"))} title={said.join(", ")}
+            <li class={classes!("post", moved.then_some("changed"))} title={titles.join(", ")}
                 data-test="post">
                 { for names.iter().map(one) }
                 if moved {
@@ -117,7 +117,7 @@ fn show_changed(list: &NodeRef, log: bool) {
     }
 }
 
-fn cell(one: &Beside<'_>, asked: &Callback<String>) -> Html {
+fn cell(one: &CellDiff<'_>, on_click: &Callback<String>) -> Html {
     let Some(shown) = one.is.or(one.was) else { return html! {} };
     let keep = match shown.keep {
         Durability::Durable => "durable",
@@ -126,14 +126,14 @@ fn cell(one: &Beside<'_>, asked: &Callback<String>) -> Html {
     let changed = one.changed().then_some("changed");
     let gone = one.is.is_none().then_some("gone");
     let old = one.was.filter(|was| one.is.is_none_or(|is| is.value != was.value));
-    let said = match (one.changed(), one.is) {
+    let change = match (one.changed(), one.is) {
         (false, _) => "",
         (true, Some(_)) => " (changed in this step)",
         (true, None) => " (gone in this step)",
     };
     let onclick = {
         let label = shown.label.clone();
-        asked.reform(move |_: MouseEvent| label.clone())
+        on_click.reform(move |_: MouseEvent| label.clone())
     };
     let title = match shown.about.is_empty() {
         true => "Where does it come from?".to_string(),
@@ -153,8 +153,8 @@ fn cell(one: &Beside<'_>, asked: &Callback<String>) -> Html {
                     }
                     { prose(one.is.map_or("", |is| &is.value)) }
                 </span>
-                if !said.is_empty() || !shown.about.is_empty() {
-                    <span class="hidden">{ format!("{said} {}", shown.about) }</span>
+                if !change.is_empty() || !shown.about.is_empty() {
+                    <span class="hidden">{ format!("{change} {}", shown.about) }</span>
                 }
             </button>
         </li>

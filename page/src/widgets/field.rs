@@ -105,8 +105,8 @@ fn reset(session: &Session, param: &Param) -> Option<(String, Option<String>)> {
 /// Renders a label with its leading symbol in bold, as in "**N** replicas".
 fn label(text: &'static str) -> Html {
     match text.split_once(' ') {
-        Some((letter, rest)) if letter.len() == 1 => {
-            html! { <><b>{ letter }</b>{ " " }{ rest }</> }
+        Some((symbol, rest)) if symbol.len() == 1 => {
+            html! { <><b>{ symbol }</b>{ " " }{ rest }</> }
         }
         _ => html! { text },
     }
@@ -178,13 +178,13 @@ fn amount(editor: &Editor, value: Value, id: &str) -> Html {
                 }
                 if !off {
                     if !slides {
-                        { nudge(editor, value, false) }
+                        { step_button(editor, value, false) }
                     }
                     <input type="text" class="text mono" id={id.to_string()} autocomplete="off"
                         aria-describedby={format!("{id}-hint")} value={param.text(value)}
                         {onchange} />
                     if !slides {
-                        { nudge(editor, value, true) }
+                        { step_button(editor, value, true) }
                     }
                 }
             </div>
@@ -205,7 +205,7 @@ pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
         let (least, most) = param.range_for(editor.values());
         let middle = ((least.max(1) as f64) * (most.max(1) as f64)).sqrt() as i64;
         let on = match param.default_for(editor.values()) {
-            Value::Off => param.of(nice(middle).clamp(least, most)),
+            Value::Off => param.of(round_down(middle).clamp(least, most)),
             default => default,
         };
         editor.set(if off { on } else { Value::Off });
@@ -240,7 +240,7 @@ pub fn slider(editor: Editor, value: Value, (least, most): (i64, i64)) -> Html {
 
 /// A plus or minus button. It moves a duration to the next round value, and changes a number, such
 /// as a seed, by one.
-fn nudge(editor: &Editor, value: Value, up: bool) -> Html {
+fn step_button(editor: &Editor, value: Value, up: bool) -> Html {
     let param = &editor.param;
     let (least, most) = param.range_for(editor.values());
     let now = match value {
@@ -249,32 +249,32 @@ fn nudge(editor: &Editor, value: Value, up: bool) -> Html {
         _ => return html! {},
     };
     let next = match (param.kind, up) {
-        (Kind::Span, true) => nicer(now),
-        (Kind::Span, false) => nice(now - 1),
+        (Kind::Span, true) => next_round(now),
+        (Kind::Span, false) => round_down(now - 1),
         (_, true) => now.saturating_add(1),
         (_, false) => now.saturating_sub(1),
     };
     let next = next.clamp(least, most);
-    let (sign, word) = if up { ("plus", "more") } else { ("bar", "less") };
+    let (icon_name, word) = if up { ("plus", "more") } else { ("bar", "less") };
     let label = format!("{}: {word}", param.label);
     let editor = editor.clone();
     let onclick = Callback::from(move |_: MouseEvent| editor.set(editor.param.of(next)));
     html! {
         <button class="button square small" aria-label={label} disabled={next == now} {onclick}>
-            { icon(sign) }
+            { icon(icon_name) }
         </button>
     }
 }
 
 /// The smallest of 1, 2, 5, 10, 20, 50, … that is above `amount`.
-fn nicer(amount: i64) -> i64 {
-    let below = nice(amount).max(1);
+fn next_round(amount: i64) -> i64 {
+    let below = round_down(amount).max(1);
     let all = [1, 2, 5, 10].map(|step| below.saturating_mul(step));
-    all.into_iter().find(|next| *next > amount && nice(*next) == *next).unwrap_or(amount)
+    all.into_iter().find(|next| *next > amount && round_down(*next) == *next).unwrap_or(amount)
 }
 
 /// The largest of 1, 2, 5, 10, 20, 50, … that is not above `amount`, or 0 if `amount` is below 1.
-fn nice(amount: i64) -> i64 {
+fn round_down(amount: i64) -> i64 {
     let mut ten = 1_i64;
     while ten.checked_mul(10).is_some_and(|next| next <= amount) {
         ten *= 10;

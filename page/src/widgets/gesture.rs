@@ -14,7 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// A press that moves less than this distance, in drawing units, is a click.
-const SLACK: f64 = 4.0;
+const CLICK_TOLERANCE: f64 = 4.0;
 
 /// A click, or its keyboard equivalent.
 #[derive(Copy, Clone, Debug, PartialEq)]
@@ -24,7 +24,7 @@ pub struct Pick {
     /// The position in drawing units.
     pub at: Point,
     /// Whether Shift was held, which extends the selection.
-    pub more: bool,
+    pub extends: bool,
 }
 
 /// The phase of a drag.
@@ -60,7 +60,7 @@ pub struct Pinch {
 #[derive(Clone, PartialEq)]
 pub struct Gestures {
     pub pick: Callback<Pick>,
-    pub point: Callback<Option<Target>>,
+    pub hover: Callback<Option<Target>>,
     pub drag: Callback<Drag>,
     pub pinch: Callback<Pinch>,
 }
@@ -98,10 +98,10 @@ impl Handlers {
             if event.button() != 0 {
                 return;
             }
-            let at = me.place(&event);
+            let at = me.position(&event);
             state.fingers.retain(|(id, _)| *id != event.pointer_id());
             state.fingers.push((event.pointer_id(), at));
-            let (grip, target) = (grip_of(&event), target_of(&event));
+            let (grip, target) = (read_grip(&event), read_target(&event));
             let drag = Drag { phase: Phase::Moving, grip, target, from: at, last: at, to: at };
             state.drag = (state.fingers.len() == 1).then_some((drag, false));
         })
@@ -110,7 +110,7 @@ impl Handlers {
     pub fn moved(&self) -> Callback<PointerEvent> {
         let me = self.clone();
         Callback::from(move |event: PointerEvent| {
-            let at = me.place(&event);
+            let at = me.position(&event);
             let mut state = me.state.borrow_mut();
             if state.fingers.len() == 2 {
                 let pinch = pinch(&mut state.fingers, event.pointer_id(), at);
@@ -124,14 +124,14 @@ impl Handlers {
             if !state.fingers.iter().any(|(id, _)| *id == event.pointer_id()) {
                 return;
             }
-            let Some((drag, going)) = &mut state.drag else {
+            let Some((drag, is_dragging)) = &mut state.drag else {
                 return;
             };
-            if !*going && drag.from.distance(at) < SLACK {
+            if !*is_dragging && drag.from.distance(at) < CLICK_TOLERANCE {
                 return;
             }
-            if !*going {
-                *going = true;
+            if !*is_dragging {
+                *is_dragging = true;
                 me.capture(event.pointer_id());
             }
             (drag.last, drag.to) = (drag.to, at);
@@ -163,8 +163,8 @@ impl Handlers {
             if std::mem::take(&mut me.state.borrow_mut().ignore_click) {
                 return;
             }
-            let (target, at) = (target_of(&event), me.place(&event));
-            me.gestures.pick.emit(Pick { target, at, more: event.shift_key() });
+            let (target, at) = (read_target(&event), me.position(&event));
+            me.gestures.pick.emit(Pick { target, at, extends: event.shift_key() });
         })
     }
 
@@ -173,22 +173,22 @@ impl Handlers {
         Callback::from(move |event: PointerEvent| {
             let dragging = matches!(me.state.borrow().drag, Some((_, true)));
             if event.pointer_type() == "mouse" && !dragging {
-                me.gestures.point.emit(target_of(&event));
+                me.gestures.hover.emit(read_target(&event));
             }
         })
     }
 
     pub fn leave(&self) -> Callback<PointerEvent> {
-        self.gestures.point.reform(|_| None)
+        self.gestures.hover.reform(|_| None)
     }
 
     pub fn key(&self) -> Callback<KeyboardEvent> {
         let pick = self.gestures.pick.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let (target, more) = (target_of(&event), event.shift_key());
+            let (target, more) = (read_target(&event), event.shift_key());
             if let (" " | "Enter", Some(_)) = (event.key().as_str(), target) {
                 event.prevent_default();
-                pick.emit(Pick { target, at: Point::default(), more });
+                pick.emit(Pick { target, at: Point::default(), extends: more });
             }
         })
     }
@@ -200,8 +200,8 @@ impl Handlers {
         }
     }
 
-    fn place(&self, event: &MouseEvent) -> Point {
-        place_of(event, &self.root, self.width)
+    fn position(&self, event: &MouseEvent) -> Point {
+        position_of(event, &self.root, self.width)
     }
 }
 
@@ -216,7 +216,7 @@ fn pinch(fingers: &mut [(i32, Point)], pointer: i32, at: Point) -> Option<Pinch>
 }
 
 /// Returns an event's position in the units of a drawing that is `width` units wide.
-pub fn place_of(event: &MouseEvent, root: &NodeRef, width: f64) -> Point {
+pub fn position_of(event: &MouseEvent, root: &NodeRef, width: f64) -> Point {
     let Some(root) = root.cast::<Element>() else {
         return Point::default();
     };
@@ -230,7 +230,7 @@ pub fn place_of(event: &MouseEvent, root: &NodeRef, width: f64) -> Point {
 
 /// Returns an event's position relative to `element`, in the element's own CSS pixels. These differ
 /// from the viewport's pixels in presentation mode, which scales the page.
-pub fn within(element: &Element, event: &MouseEvent) -> Point {
+pub fn position_in(element: &Element, event: &MouseEvent) -> Point {
     let bounds = element.get_bounding_client_rect();
     let own = f64::from(element.client_width()) / bounds.width().max(1.0);
     Point {
@@ -244,14 +244,14 @@ pub fn write_target(target: Target) -> String {
     match target {
         Target::Node(node) => format!("n{}", node.0),
         Target::Event(event) => format!("e{event}"),
-        Target::Letter(letter) => format!("l{letter}"),
+        Target::Letter(message) => format!("l{message}"),
     }
 }
 
 /// Encodes a handle for the `data-grip` attribute.
 pub fn write_grip(grip: Grip) -> String {
     match grip {
-        Grip::Head(letter) => format!("h{letter}"),
+        Grip::Head(message) => format!("h{message}"),
         Grip::Cut(node) => format!("c{}", node.0),
         Grip::Line => "c".to_string(),
         Grip::Playhead => "p".to_string(),
@@ -259,14 +259,14 @@ pub fn write_grip(grip: Grip) -> String {
 }
 
 /// Returns the attribute `name` of the event's target or of its nearest ancestor that has it.
-fn written(event: &web_sys::Event, name: &str) -> Option<String> {
+fn closest_attribute(event: &web_sys::Event, name: &str) -> Option<String> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
     let element = element.closest(&format!("[{name}]")).ok()??;
     element.get_attribute(name)
 }
 
-fn target_of(event: &web_sys::Event) -> Option<Target> {
-    let text = written(event, "data-target")?;
+fn read_target(event: &web_sys::Event) -> Option<Target> {
+    let text = closest_attribute(event, "data-target")?;
     let (kind, number) = text.split_at_checked(1)?;
     let number: u32 = number.parse().ok()?;
     match kind {
@@ -277,13 +277,13 @@ fn target_of(event: &web_sys::Event) -> Option<Target> {
     }
 }
 
-fn grip_of(event: &web_sys::Event) -> Option<Grip> {
-    let text = written(event, "data-grip")?;
+fn read_grip(event: &web_sys::Event) -> Option<Grip> {
+    let text = closest_attribute(event, "data-grip")?;
     match text.split_at_checked(1)? {
         ("c", "") => Some(Grip::Line),
         ("p", "") => Some(Grip::Playhead),
         ("c", node) => node.parse().ok().map(|id| Grip::Cut(NodeId(id))),
-        ("h", letter) => letter.parse().ok().map(Grip::Head),
+        ("h", message) => message.parse().ok().map(Grip::Head),
         _ => None,
     }
 }

@@ -42,7 +42,7 @@ impl Value<'_> {
 
 /// The way in which the nodes of a drawing can be selected.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Reach {
+pub enum InputMode {
     Pointer,
     PointerAndKeyboard,
 }
@@ -62,7 +62,7 @@ pub struct Markup<'s> {
 }
 
 impl<'s> Markup<'s> {
-    pub fn of(shape: &'s Shape, reach: Reach) -> Markup<'s> {
+    pub fn of(shape: &'s Shape, reach: InputMode) -> Markup<'s> {
         match shape {
             Shape::Line { from, to, class } => {
                 let ends = [("x1", from.x), ("y1", from.y), ("x2", to.x), ("y2", to.y)];
@@ -101,12 +101,12 @@ impl<'s> Markup<'s> {
         self
     }
 
-    fn group(group: &'s Group, reach: Reach) -> Markup<'s> {
+    fn group(group: &'s Group, reach: InputMode) -> Markup<'s> {
         let is_placed = group.motion.is_some() || group.at != Point::default();
         // A node without a label, as in a large cluster, is not a tab stop. The N key still cycles
         // through all nodes.
         let is_named_node = group.label.is_some() && matches!(group.target, Some(Target::Node(_)));
-        let is_button = reach == Reach::PointerAndKeyboard && is_named_node;
+        let is_button = reach == InputMode::PointerAndKeyboard && is_named_node;
         let for_button = |word| if is_button { Value::Word(word) } else { Value::Absent };
         let markup = Markup::new("g", &group.class, &[])
             .with("transform", if is_placed { Value::Translate(group.at) } else { Value::Absent })

@@ -4,7 +4,7 @@ pub mod cells;
 pub mod dom;
 pub mod experiment;
 pub mod field;
-pub mod forms;
+pub mod node_picker;
 pub mod gesture;
 pub mod icon;
 mod markup;

@@ -4,7 +4,7 @@
 //! each shape keeps its element, and only the attributes that differ are written.
 
 use crate::widgets::dom;
-use crate::widgets::markup::{Markup, Reach, Value};
+use crate::widgets::markup::{InputMode, Markup, Value};
 use crate::widgets::player::{Animation, Mover};
 use patternscope::view::Shape;
 use patternscope::view::diff::{Origin, origins};
@@ -19,7 +19,13 @@ pub struct Node {
 
 /// Patches `nodes` from the shapes `old` to the shapes `new`. Their elements must be the last
 /// children of `parent`.
-pub fn sync(parent: &Element, nodes: &mut Vec<Node>, old: &[Shape], new: &[Shape], reach: Reach) {
+pub fn sync(
+    parent: &Element,
+    nodes: &mut Vec<Node>,
+    old: &[Shape],
+    new: &[Shape],
+    reach: InputMode,
+) {
     let origins = origins(old, new);
     let mut unused: Vec<Option<Node>> = nodes.drain(..).map(Some).collect();
     // Go backward. An element is inserted before its next sibling, so that sibling must already be
@@ -57,7 +63,7 @@ pub fn collect_movers(nodes: &[Node], shapes: &[Shape], movers: &mut Vec<Mover>)
                 if let Some(motion) = group.motion {
                     let trail = group.shapes.iter().position(is_trail);
                     let trail = trail.map(|index| node.children[index].element.clone());
-                    movers.push(Mover::new(node.element.clone(), Animation::Way(motion, trail)));
+                    movers.push(Mover::new(node.element.clone(), Animation::Motion(motion, trail)));
                 }
                 collect_movers(&node.children, &group.shapes, movers);
             }
@@ -70,7 +76,7 @@ pub fn collect_movers(nodes: &[Node], shapes: &[Shape], movers: &mut Vec<Mover>)
 }
 
 impl Node {
-    fn new(shape: &Shape, reach: Reach) -> Node {
+    fn new(shape: &Shape, reach: InputMode) -> Node {
         let markup = Markup::of(shape, reach);
         let mut node = Node { element: dom::create(markup.tag), title: None, children: Vec::new() };
         node.write(None, &markup, reach);
@@ -78,7 +84,7 @@ impl Node {
     }
 
     /// Writes the differences between two shapes of one kind, or all of `new` if there is no `old`.
-    fn write(&mut self, old: Option<&Markup>, new: &Markup, reach: Reach) {
+    fn write(&mut self, old: Option<&Markup>, new: &Markup, reach: InputMode) {
         for (index, (name, value)) in new.attributes.iter().enumerate() {
             if value != old.map_or(&Value::Absent, |old| &old.attributes[index].1) {
                 set(&self.element, name, value);

@@ -34,7 +34,7 @@ pub enum Layer {
 pub enum Animation {
     /// Movement between two points, with an optional trail: a line from the starting point to the
     /// current position.
-    Way(Motion, Option<Element>),
+    Motion(Motion, Option<Element>),
     /// A shrinking arc.
     Dial(Dial),
 }
@@ -42,19 +42,19 @@ pub enum Animation {
 /// An animated element.
 pub struct Mover {
     element: Element,
-    moves: Animation,
+    animation: Animation,
     /// The attribute value that was last written. Writing it again would make the browser repaint.
     written: String,
 }
 
 impl Mover {
     pub fn new(element: Element, moves: Animation) -> Mover {
-        Mover { element, moves, written: String::new() }
+        Mover { element, animation: moves, written: String::new() }
     }
 
     fn place(&mut self, now: Time) {
-        let (name, value) = match &self.moves {
-            Animation::Way(motion, _) => {
+        let (name, value) = match &self.animation {
+            Animation::Motion(motion, _) => {
                 let at = motion.at(now);
                 ("transform", format!("translate({} {})", number(at.x), number(at.y)))
             }
@@ -65,7 +65,7 @@ impl Mover {
         }
         dom::set_text(&self.element, name, &value);
         self.written = value;
-        if let Animation::Way(motion, Some(trail)) = &self.moves {
+        if let Animation::Motion(motion, Some(trail)) = &self.animation {
             let (from, at) = (motion.from, motion.at(now));
             dom::set_length(trail, "x1", from.x - at.x);
             dom::set_length(trail, "y1", from.y - at.y);
@@ -81,9 +81,9 @@ struct Tween {
     length_ms: f64,
     /// Whether this is playback, so that reaching the end calls `tick` to advance to the next
     /// event.
-    ticks: bool,
+    is_playback: bool,
     /// Whether the elements stay in place until the end, because the user prefers reduced motion.
-    still: bool,
+    is_frozen: bool,
 }
 
 #[derive(Default)]
@@ -138,7 +138,7 @@ impl Player {
     }
 
     /// Stops all animation.
-    pub fn rest(&self) {
+    pub fn stop(&self) {
         *self.0.state.borrow_mut() = State::default();
     }
 
@@ -154,7 +154,7 @@ impl Player {
         let same = came_from == Some(cursor);
         state.seen = Some((trace.clone(), cursor));
         if session.playing && cursor < trace.last() {
-            if same && state.tween.as_ref().is_some_and(|tween| tween.ticks) {
+            if same && state.tween.as_ref().is_some_and(|tween| tween.is_playback) {
                 return;
             }
             let from_us = if same { state.now_us } else { here_us };
@@ -165,7 +165,7 @@ impl Player {
         } else if same {
             // If playback was just paused, freeze the picture where it is between two events, as a
             // video player does.
-            if state.tween.as_ref().is_some_and(|tween| tween.ticks) {
+            if state.tween.as_ref().is_some_and(|tween| tween.is_playback) {
                 state.tween = None;
             }
             state.place();
@@ -201,18 +201,18 @@ impl Inner {
         if tween.begin_ms < 0.0 {
             tween.begin_ms = now_ms;
         }
-        let share = (now_ms - tween.begin_ms) / tween.length_ms;
-        if share < 1.0 {
-            let now_us = tween.from_us + (tween.to_us - tween.from_us) * share.max(0.0);
-            if !tween.still {
+        let fraction = (now_ms - tween.begin_ms) / tween.length_ms;
+        if fraction < 1.0 {
+            let now_us = tween.from_us + (tween.to_us - tween.from_us) * fraction.max(0.0);
+            if !tween.is_frozen {
                 state.now_us = now_us;
                 state.place();
             }
             drop(state);
             self.request();
-            return deferred::spend_frame();
+            return deferred::redraw_next();
         }
-        let ticks = tween.ticks;
+        let ticks = tween.is_playback;
         state.now_us = tween.to_us;
         state.tween = None;
         state.place();
@@ -228,7 +228,14 @@ impl State {
     fn start(&mut self, from_us: f64, to_us: f64, length_ms: f64, ticks: bool) {
         self.now_us = from_us;
         let (length_ms, still) = (length_ms.max(1.0), ticks && reduced_motion());
-        self.tween = Some(Tween { from_us, to_us, begin_ms: -1.0, length_ms, ticks, still });
+        self.tween = Some(Tween {
+            from_us,
+            to_us,
+            begin_ms: -1.0,
+            length_ms,
+            is_playback: ticks,
+            is_frozen: still,
+        });
     }
 
     /// Positions every element at the current time.

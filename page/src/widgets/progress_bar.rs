@@ -9,12 +9,12 @@ pub struct Props {
     /// The accessible name of the task.
     pub label: &'static str,
     /// The fraction that is done, from 0 to 1.
-    pub share: f64,
+    pub fraction: f64,
 }
 
 /// A progress bar with the remaining time, estimated from the rate since it was mounted.
 #[component]
-pub fn ProgressBar(Props { label, share }: &Props) -> Html {
+pub fn ProgressBar(Props { label, fraction: share }: &Props) -> Html {
     let (first, begun_ms) = *use_memo((), |()| (*share, Date::now()));
     let left = time_left(first, *share, (Date::now() - begun_ms) / 1e3);
     html! {

@@ -7,20 +7,21 @@ use crate::browser::window;
 ///
 /// This avoids `scrollIntoView`. In Chromium 148 and later, that method also moves the starting
 /// point of Tab navigation, so Tab would skip everything before the element.
-pub fn show(what: &str, (above, below): (f64, f64)) {
+pub fn scroll_into_view(selector: &str, (above, below): (f64, f64)) {
     let document = window().document();
-    let Some(element) = document.and_then(|document| document.query_selector(what).ok().flatten())
+    let Some(element) =
+        document.and_then(|document| document.query_selector(selector).ok().flatten())
     else {
         return;
     };
-    let mut around = element.parent_element();
-    while let Some(one) = around.take_if(|one| one.scroll_height() <= one.client_height()) {
-        around = one.parent_element();
+    let mut container = element.parent_element();
+    while let Some(one) = container.take_if(|one| one.scroll_height() <= one.client_height()) {
+        container = one.parent_element();
     }
-    let Some(around) = around else { return };
-    let (inner, outer) = (element.get_bounding_client_rect(), around.get_bounding_client_rect());
+    let Some(container) = container else { return };
+    let (inner, outer) = (element.get_bounding_client_rect(), container.get_bounding_client_rect());
     let hidden_above = inner.top() - above - outer.top();
     let hidden_below = inner.bottom() + below - outer.bottom();
     let by = if hidden_above < 0.0 { hidden_above } else { hidden_below.clamp(0.0, hidden_above) };
-    around.set_scroll_top(around.scroll_top() + by.round() as i32);
+    container.set_scroll_top(container.scroll_top() + by.round() as i32);
 }

@@ -1,7 +1,7 @@
 //! Renders shapes as SVG: interactive, animated drawings, and static pictures.
 
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
-use crate::widgets::markup::{Markup, Reach};
+use crate::widgets::markup::{InputMode, Markup};
 use crate::widgets::patch::{Node, collect_movers, sync};
 use crate::widgets::player::{Layer, Player};
 use patternscope::view::{Scene, Shape};
@@ -33,9 +33,9 @@ pub fn Drawing(props: &Props) -> Html {
     let root = use_node_ref();
     let shown = use_mut_ref(<(Rc<Scene>, Vec<Node>)>::default);
     let (role, reach) = if props.reachable {
-        ("group", Reach::PointerAndKeyboard)
+        ("group", InputMode::PointerAndKeyboard)
     } else {
-        ("img", Reach::Pointer)
+        ("img", InputMode::Pointer)
     };
     {
         let (root, player, layer) = (root.clone(), props.player.clone(), props.layer);
@@ -85,7 +85,7 @@ fn still(scene: &Scene, role: &'static str, over: Html) -> Html {
 }
 
 fn draw(shape: &Shape) -> Html {
-    let Markup { tag, attributes, text, title, children } = Markup::of(shape, Reach::Pointer);
+    let Markup { tag, attributes, text, title, children } = Markup::of(shape, InputMode::Pointer);
     let mut element = VTag::new(tag);
     for (name, value) in &attributes {
         if let Some(value) = value.text() {

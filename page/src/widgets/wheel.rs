@@ -3,7 +3,7 @@
 //! The wheel zooms while Ctrl or ⌘ is held, or if there is nothing to scroll. It pans while Shift
 //! is held, or when it is moved sideways.
 
-use super::gesture::within;
+use super::gesture::position_in;
 use std::f64::consts::LN_2;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -11,12 +11,12 @@ use web_sys::{AddEventListenerOptions, Element, WheelEvent};
 use yew::prelude::*;
 
 /// Wheel distance, in pixels, that doubles the visible time range.
-const DOUBLE: f64 = 320.0;
-const LINE: f64 = 30.0;
+const DOUBLING_PX: f64 = 320.0;
+const LINE_PX: f64 = 30.0;
 
 /// A wheel gesture.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub enum Turn {
+pub enum WheelGesture {
     /// Zoom: the factor by which the visible range is scaled, and the x position in pixels that
     /// stays fixed.
     Zoom(f64, f64),
@@ -26,16 +26,16 @@ pub enum Turn {
 
 /// Handles wheel events over `node`. The page does not scroll if `on_wheel` returns `true`.
 #[hook]
-pub fn use_wheel(node: &NodeRef, turned: Callback<Turn, bool>) {
-    let latest = use_mut_ref(|| turned.clone());
-    *latest.borrow_mut() = turned;
+pub fn use_wheel(node: &NodeRef, on_wheel: Callback<WheelGesture, bool>) {
+    let latest = use_mut_ref(|| on_wheel.clone());
+    *latest.borrow_mut() = on_wheel;
     let node = node.clone();
     use_effect_with((), move |()| {
         let handler = node.cast::<Element>().map(|element| {
             let over = element.clone();
             let closure = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
-                let turned = latest.borrow().clone();
-                if meaning(&over, &event).is_some_and(|turn| turned.emit(turn)) {
+                let on_wheel = latest.borrow().clone();
+                if gesture_for(&over, &event).is_some_and(|turn| on_wheel.emit(turn)) {
                     event.prevent_default();
                 }
             });
@@ -57,15 +57,15 @@ pub fn use_wheel(node: &NodeRef, turned: Callback<Turn, bool>) {
     });
 }
 
-fn meaning(over: &Element, event: &WheelEvent) -> Option<Turn> {
-    let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { LINE };
+fn gesture_for(over: &Element, event: &WheelEvent) -> Option<WheelGesture> {
+    let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { LINE_PX };
     let (dx, dy) = (event.delta_x() * unit, event.delta_y() * unit);
     if event.shift_key() || dx.abs() > dy.abs() {
-        return Some(Turn::Pan(if dx == 0.0 { dy } else { dx }));
+        return Some(WheelGesture::Pan(if dx == 0.0 { dy } else { dx }));
     }
     let scrolls = over.scroll_height() > over.client_height();
     if scrolls && !event.ctrl_key() && !event.meta_key() {
         return None;
     }
-    Some(Turn::Zoom(libm::exp(dy / DOUBLE * LN_2), within(over, event).x))
+    Some(WheelGesture::Zoom(libm::exp(dy / DOUBLING_PX * LN_2), position_in(over, event).x))
 }

@@ -16,7 +16,7 @@ use crate::browser::window;
 use crate::chunks::{is_loaded, when_loaded};
 use js_sys::Function;
 use patternscope::link::Link;
-use patternscope::session::jobs::{News, Order};
+use patternscope::session::jobs::{Report, Request};
 use patternscope::session::variants::{Outcome, Variants};
 use patternscope::split_point;
 use std::rc::Rc;
@@ -25,7 +25,7 @@ use wasm_bindgen::prelude::*;
 use yew::Callback;
 
 /// The chunk's name in static/boot.js.
-const NAME: &str = "search";
+const CHUNK: &str = "search";
 
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
@@ -41,27 +41,27 @@ extern "C" {
 }
 
 /// Receives each progress report of a job, and whether it is the last.
-type OnProgress = Callback<(News, bool)>;
+type OnProgress = Callback<(Report, bool)>;
 
 /// A handle to a running job. Dropping it cancels the job.
 pub struct Job(Rc<u32>);
 
 impl Drop for Job {
     fn drop(&mut self) {
-        if is_loaded(NAME) {
+        if is_loaded(CHUNK) {
             call(&Call::Cancel(*self.0));
         }
     }
 }
 
 /// Starts a job.
-pub fn begin(order: Order, notify: OnProgress) -> Job {
+pub fn begin(request: Request, notify: OnProgress) -> Job {
     static NEXT: AtomicU32 = AtomicU32::new(1);
     let job = Job(Rc::new(NEXT.fetch_add(1, Ordering::Relaxed)));
     let wanted = Rc::downgrade(&job.0);
-    when_loaded(NAME, move |loaded| match wanted.upgrade() {
-        Some(number) if loaded => call(&Call::Begin(*number, &order, &notify)),
-        Some(_) => notify.emit((News::Unknown, true)),
+    when_loaded(CHUNK, move |loaded| match wanted.upgrade() {
+        Some(number) if loaded => call(&Call::Begin(*number, &request, &notify)),
+        Some(_) => notify.emit((Report::Unknown, true)),
         None => {}
     });
     job
@@ -77,12 +77,12 @@ pub fn compare(variants: &Variants, notify: &Callback<(usize, Outcome)>) -> Vec<
 pub fn outcomes(runs: Vec<(usize, Link)>, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
     let job = |(at, link): (usize, Link)| {
         let notify = notify.clone();
-        let news = Callback::from(move |(news, _)| {
-            if let News::Compared(outcome) = news {
+        let on_report = Callback::from(move |(on_report, _)| {
+            if let Report::Compared(outcome) = on_report {
                 notify.emit((at, outcome));
             }
         });
-        begin(Order::Compare(link), news)
+        begin(Request::Compare(link), on_report)
     };
     runs.into_iter().map(job).collect()
 }
@@ -94,24 +94,27 @@ pub fn max_workers() -> usize {
 
 /// The entry point of a worker.
 pub fn serve_jobs() {
-    let take = Closure::<dyn FnMut(JsValue)>::new(|message: JsValue| call(&Call::Take(&message)));
+    let take =
+        Closure::<dyn FnMut(JsValue)>::new(|message: JsValue| call(&Call::Receive(&message)));
     serve(&take.into_js_value());
 }
 
 /// A call into the lazily loaded chunk. All calls go through the single split point below.
 #[derive(Copy, Clone)]
 enum Call<'c> {
-    Begin(u32, &'c Order, &'c OnProgress),
+    Begin(u32, &'c Request, &'c OnProgress),
     Cancel(u32),
-    Take(&'c JsValue),
+    Receive(&'c JsValue),
 }
 
-fn inside(call: &Call<'_>) {
+fn dispatch(call: &Call<'_>) {
     match *call {
-        Call::Begin(number, order, notify) => pool::begin(number, order.clone(), notify.clone()),
+        Call::Begin(number, request, notify) => {
+            pool::begin(number, request.clone(), notify.clone())
+        }
         Call::Cancel(number) => pool::cancel(number),
-        Call::Take(message) => worker::take(message),
+        Call::Receive(message) => worker::on_message(message),
     }
 }
 
-split_point!("search", fn call(what: &Call<'_>) -> () = inside);
+split_point!("search", fn call(what: &Call<'_>) -> () = dispatch);

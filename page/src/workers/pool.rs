@@ -6,18 +6,18 @@ use crate::chunks::when_loaded;
 use gloo_timers::callback::Timeout;
 use js_sys::Function;
 use patternscope::lesson::Catalog;
-use patternscope::session::jobs::{Desk, News, Order};
+use patternscope::session::jobs::{Report, Request, Scheduler};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 
 /// Main-thread time slice, in ms.
-const PAGE_MS: f64 = 10.0;
+const SLICE_MS: f64 = 10.0;
 
 /// Starts `request` as job `number`.
-pub fn begin(number: u32, order: Order, notify: OnProgress) {
+pub fn begin(number: u32, request: Request, notify: OnProgress) {
     POOL.with_borrow_mut(|pool| {
         let worker = pool.least_busy();
-        pool.tasks.push(Task { number, order, notify, worker });
+        pool.tasks.push(Task { number, request, notify, worker });
         pool.dispatch(number);
     });
 }
@@ -31,7 +31,7 @@ struct Task {
     number: u32,
     /// The request, reduced to the work that remains, so that the job can be resumed if its worker
     /// fails.
-    order: Order,
+    request: Request,
     notify: OnProgress,
     /// Index of the worker, or `None` for the main thread.
     worker: Option<usize>,
@@ -45,7 +45,7 @@ struct Pool {
     /// failed.
     is_main_thread_only: bool,
     /// The scheduler for jobs on the main thread.
-    desk: Desk,
+    scheduler: Scheduler,
     catalog: Catalog,
     timer: Option<Timeout>,
 }
@@ -55,7 +55,7 @@ thread_local! {
         tasks: Vec::new(),
         workers: Vec::new(),
         is_main_thread_only: false,
-        desk: Desk::default(),
+        scheduler: Scheduler::default(),
         catalog: patternscope::patterns::catalog(),
         timer: None,
     });
@@ -74,8 +74,8 @@ impl Pool {
             return least.filter(|_| !self.is_main_thread_only);
         }
         let at = self.workers.len();
-        let handler = Closure::<dyn FnMut(String)>::new(|text: String| handler(&text));
-        match hire(&handler.into_js_value(), &Closure::once_into_js(lost)) {
+        let handler = Closure::<dyn FnMut(String)>::new(|text: String| on_reply(&text));
+        match hire(&handler.into_js_value(), &Closure::once_into_js(on_worker_failure)) {
             Ok(worker) => self.workers.push(worker),
             // Keep using the existing workers, if there are any: they still hold jobs.
             Err(_) => {
@@ -90,19 +90,21 @@ impl Pool {
     fn dispatch(&mut self, number: u32) {
         let Some(task) = self.tasks.iter().find(|task| task.number == number) else { return };
         match task.worker {
-            Some(at) => self.send(at, task.order.pattern(), &(number, Some(&task.order))),
+            Some(at) => self.send(at, task.request.pattern(), &(number, Some(&task.request))),
             None => {
                 // Defer with a timeout. If the chunk is already loaded, `when_loaded` calls back at
                 // once, which would borrow the pool while it is still borrowed.
-                let checks = format!("{}-checks", task.order.pattern());
-                let ask = move || when_loaded(&checks, move |loaded| begin_here(number, loaded));
+                let checks = format!("{}-checks", task.request.pattern());
+                let ask = move || {
+                    when_loaded(&checks, move |loaded| begin_on_main_thread(number, loaded))
+                };
                 Timeout::new(0, ask).forget();
             }
         }
     }
 
-    fn send(&self, worker: usize, pattern: &str, what: &(u32, Option<&Order>)) {
-        let text = serde_json::to_string(what).unwrap_or_default();
+    fn send(&self, worker: usize, pattern: &str, message: &(u32, Option<&Request>)) {
+        let text = serde_json::to_string(message).unwrap_or_default();
         let _ = self.workers[worker].call2(&JsValue::NULL, &pattern.into(), &text.into());
     }
 
@@ -110,43 +112,43 @@ impl Pool {
         let Some(at) = self.tasks.iter().position(|task| task.number == number) else { return };
         match self.tasks.remove(at).worker {
             Some(worker) => self.send(worker, "", &(number, None)),
-            None => self.desk.stop(number),
+            None => self.scheduler.stop(number),
         }
     }
 
     /// Records a job's progress and returns its callback.
-    fn note(&mut self, (number, news, is_over): &(u32, News, bool)) -> Option<OnProgress> {
+    fn record(&mut self, (number, report, is_over): &(u32, Report, bool)) -> Option<OnProgress> {
         let at = self.tasks.iter().position(|task| task.number == *number)?;
         if *is_over {
             return Some(self.tasks.remove(at).notify);
         }
-        self.tasks[at].order.go_on_after(news);
+        self.tasks[at].request.go_on_after(report);
         Some(self.tasks[at].notify.clone())
     }
 
     /// Schedules the next main-thread slice, if there is work left.
     fn schedule(&mut self) {
-        self.timer = (!self.desk.is_empty()).then(|| Timeout::new(0, slice));
+        self.timer = (!self.scheduler.is_empty()).then(|| Timeout::new(0, slice));
     }
 }
 
-fn pass_on(notify: (u32, News, bool)) {
-    if let Some(callback) = POOL.with_borrow_mut(|pool| pool.note(&notify)) {
+fn deliver_report(notify: (u32, Report, bool)) {
+    if let Some(callback) = POOL.with_borrow_mut(|pool| pool.record(&notify)) {
         callback.emit((notify.1, notify.2));
     }
 }
 
 /// Handles a worker's reply. Once any worker has failed, all replies are ignored, because the main
 /// thread has taken over the remaining work.
-fn handler(text: &str) {
+fn on_reply(text: &str) {
     let is_main_thread_only = POOL.with_borrow(|pool| pool.is_main_thread_only);
     if let (false, Ok(report)) = (is_main_thread_only, serde_json::from_str(text)) {
-        pass_on(report);
+        deliver_report(report);
     }
 }
 
 /// Handles a worker's failure by moving all jobs to the main thread for good.
-fn lost() {
+fn on_worker_failure() {
     POOL.with_borrow_mut(|pool| {
         pool.is_main_thread_only = true;
         let theirs = pool.tasks.iter_mut();
@@ -157,14 +159,14 @@ fn lost() {
 }
 
 /// Starts a job on the main thread. If the chunk with the job's code failed to load, the job ends
-/// with `News::Unknown`.
-fn begin_here(number: u32, can: bool) {
-    if !can {
-        return pass_on((number, News::Unknown, true));
+/// with `Report::Unknown`.
+fn begin_on_main_thread(number: u32, is_loaded: bool) {
+    if !is_loaded {
+        return deliver_report((number, Report::Unknown, true));
     }
     POOL.with_borrow_mut(|pool| {
         if let Some(task) = pool.tasks.iter().find(|task| task.number == number) {
-            pool.desk.begin(number, task.order.clone(), &pool.catalog);
+            pool.scheduler.begin(number, task.request.clone(), &pool.catalog);
             pool.schedule();
         }
     });
@@ -172,13 +174,13 @@ fn begin_here(number: u32, can: bool) {
 
 /// Runs one time slice on the main thread.
 fn slice() {
-    let until = js_sys::Date::now() + PAGE_MS;
+    let until = js_sys::Date::now() + SLICE_MS;
     let report = POOL.with_borrow_mut(|pool| {
-        let report = pool.desk.turn(&|| js_sys::Date::now() < until);
+        let report = pool.scheduler.turn(&|| js_sys::Date::now() < until);
         pool.schedule();
         report
     });
     if let Some(report) = report {
-        pass_on(report);
+        deliver_report(report);
     }
 }

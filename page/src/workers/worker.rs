@@ -5,12 +5,12 @@ use crate::film::encoder::Encoder;
 use gloo_timers::callback::Timeout;
 use js_sys::{Date, Uint8Array};
 use patternscope::lesson::Catalog;
-use patternscope::session::jobs::{Desk, Order};
+use patternscope::session::jobs::{Request, Scheduler};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 
 /// Interval at which a worker reports progress and checks for cancellation, in ms.
-const TURN_MS: f64 = 60.0;
+const SLICE_MS: f64 = 60.0;
 
 #[wasm_bindgen(js_namespace = patternscope)]
 extern "C" {
@@ -20,41 +20,45 @@ extern "C" {
 
 thread_local! {
     static CATALOG: Catalog = patternscope::patterns::catalog();
-    static DESK: RefCell<Desk> = RefCell::default();
+    static DESK: RefCell<Scheduler> = RefCell::default();
     static ENCODER: RefCell<Encoder> = RefCell::default();
 }
 
 /// Handles a message from the page.
-pub fn take(message: &JsValue) {
+pub fn on_message(message: &JsValue) {
     if let Some(text) = message.as_string() {
-        take_order(&text);
+        on_request(&text);
     } else if let Some(step) = message.dyn_ref::<Uint8Array>() {
-        let answer = ENCODER.with_borrow_mut(|encoder| encoder.take(&step.to_vec()));
+        let answer = ENCODER.with_borrow_mut(|encoder| encoder.execute(&step.to_vec()));
         tell(&answer.map_or(JsValue::NULL, |bytes| Uint8Array::from(&bytes[..]).into()));
     }
 }
 
 /// Starts the job with the given number, or cancels it if the message has no request.
-fn take_order(text: &str) {
-    let Ok((number, order)) = serde_json::from_str::<(u32, Option<Order>)>(text) else { return };
-    DESK.with_borrow_mut(|desk| {
-        if desk.is_empty() {
-            work_soon();
+fn on_request(text: &str) {
+    let Ok((number, request)) = serde_json::from_str::<(u32, Option<Request>)>(text) else {
+        return;
+    };
+    DESK.with_borrow_mut(|scheduler| {
+        if scheduler.is_empty() {
+            schedule_slice();
         }
-        match order {
-            Some(order) => CATALOG.with(|catalog| desk.begin(number, order, catalog)),
-            None => desk.stop(number),
+        match request {
+            Some(request) => CATALOG.with(|catalog| scheduler.begin(number, request, catalog)),
+            None => scheduler.stop(number),
         }
     });
 }
 
 /// Runs time slices while there is work, yielding between them to receive messages.
-fn work_soon() {
+fn schedule_slice() {
     let turn = || {
-        let until = Date::now() + TURN_MS;
-        if let Some(report) = DESK.with_borrow_mut(|desk| desk.turn(&|| Date::now() < until)) {
+        let until = Date::now() + SLICE_MS;
+        if let Some(report) =
+            DESK.with_borrow_mut(|scheduler| scheduler.turn(&|| Date::now() < until))
+        {
             tell(&serde_json::to_string(&report).unwrap_or_default().into());
-            work_soon();
+            schedule_slice();
         }
     };
     Timeout::new(0, turn).forget();

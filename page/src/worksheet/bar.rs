@@ -22,8 +22,8 @@ pub struct Props {
 pub struct Bar {
     sheet: Option<Worksheet>,
     /// The worksheet's `href`.
-    home: String,
-    work: Submission,
+    worksheet_href: String,
+    submission: Submission,
     /// The index of the item that the student opened last.
     opened: Option<usize>,
     /// The index of the item that the current run belongs to, if any.
@@ -51,7 +51,8 @@ impl Component for Bar {
         let sheet = fingerprint.and_then(|it| storage::sheet(&it));
         let home = sheet.as_ref().map_or_else(String::new, |it| format!("#{}", it.to_link()));
         let work = Submission::default();
-        let mut bar = Bar { sheet, home, work, opened, shown: None, is_own_tab };
+        let mut bar =
+            Bar { sheet, worksheet_href: home, submission: work, opened, shown: None, is_own_tab };
         bar.locate(ctx);
         bar.record(ctx);
         bar
@@ -68,7 +69,7 @@ impl Component for Bar {
         // If only the cursor has moved, the student may have reached the end of a chapter or run,
         // but cannot have solved an exercise. So only an unseen chapter or run needs another check.
         let is_unread = |(sheet, at): (&Worksheet, usize)| {
-            !sheet.items[at].kind.is_graded() && self.work.answers[at].is_blank()
+            !sheet.items[at].kind.is_graded() && self.submission.answers[at].is_blank()
         };
         let may_finish = is_new_run || self.sheet.as_ref().zip(self.shown).is_some_and(is_unread);
         let is_recorded = may_finish && self.record(ctx);
@@ -96,13 +97,13 @@ impl Component for Bar {
         let Some(sheet) = self.sheet.as_ref().filter(|_| self.is_own_tab) else { return html! {} };
         let at = self.shown.or(self.opened).filter(|at| *at < sheet.items.len());
         let go = |item: Option<usize>| ctx.link().callback(move |_: MouseEvent| Msg::Go(item));
-        let is_done = self.shown.is_some_and(|at| self.work.has_answered(sheet, at));
+        let is_done = self.shown.is_some_and(|at| self.submission.has_answered(sheet, at));
         let class = classes!("worksheet-bar", self.shown.map(|_| "on-item"));
         html! {
             <nav {class} aria-label="Worksheet" data-test="worksheet-bar">
-                <a class="button back" href={self.home.clone()} onclick={go(at)}
+                <a class="button back" href={self.worksheet_href.clone()} onclick={go(at)}
                     data-test="to-worksheet">{ icon("right") }{ "Worksheet" }</a>
-                <p role="status" data-test="item-state">{ self.state(sheet, at) }</p>
+                <p role="status" data-test="item-state">{ self.status(sheet, at) }</p>
                 if let Some(next) = at.map(|at| at + 1) {
                     <a class={classes!("button", is_done.then_some("primary"))}
                         href={self.target(sheet, next)} onclick={go(Some(next))}
@@ -123,8 +124,9 @@ impl Bar {
     /// Finds the item that the current run belongs to, and makes it this tab's current item.
     fn locate(&mut self, ctx: &Context<Self>) {
         let Some(sheet) = &self.sheet else { return };
-        self.work = storage::work(sheet);
-        let found = ctx.props().session.worksheet_item(sheet, &self.work.student, self.opened);
+        self.submission = storage::submission(sheet);
+        let found =
+            ctx.props().session.worksheet_item(sheet, &self.submission.student, self.opened);
         // A student may open an item in a new tab, so items count there too. Chapters are the
         // exception: in a tab that did not come from the worksheet, a chapter is more likely an
         // ordinary visit to the lab.
@@ -143,21 +145,22 @@ impl Bar {
         let (Some(sheet), Some(at)) = (&self.sheet, self.shown) else { return false };
         let Props { context, session } = ctx.props();
         let answer =
-            session.worksheet_answer(&context.catalog, &sheet.items[at], &self.work.student);
+            session.worksheet_answer(&context.catalog, &sheet.items[at], &self.submission.student);
         let Some(answer) = answer else { return false };
-        storage::change_work(sheet, |work| work.answers[at] = answer);
-        self.work = storage::work(sheet);
+        storage::edit_submission(sheet, |work| work.answers[at] = answer);
+        self.submission = storage::submission(sheet);
         true
     }
 
     /// Returns the `href` for the item at index `at`. It leads to the worksheet if the item has no
     /// link into the lab, or if it has instructions, which only the worksheet displays.
     fn target(&self, sheet: &Worksheet, at: usize) -> String {
-        let link = lab_link(sheet, &self.work, at).filter(|_| sheet.items[at].text.is_empty());
-        link.map_or_else(|| self.home.clone(), |link| href(&link))
+        let link =
+            lab_link(sheet, &self.submission, at).filter(|_| sheet.items[at].text.is_empty());
+        link.map_or_else(|| self.worksheet_href.clone(), |link| href(&link))
     }
 
-    fn state(&self, sheet: &Worksheet, at: Option<usize>) -> Html {
+    fn status(&self, sheet: &Worksheet, at: Option<usize>) -> Html {
         let Some(at) = at else { return html! { <bdi class="name">{ &sheet.title }</bdi> } };
         let item = &sheet.items[at];
         if self.shown.is_none() {
@@ -171,7 +174,7 @@ impl Bar {
             <>
                 <b>{ format!("{} of {}", at + 1, sheet.items.len()) }</b>
                 <bdi class="name wide">{ &item.title }</bdi>
-                if self.work.has_answered(sheet, at) {
+                if self.submission.has_answered(sheet, at) {
                     <span class="state" data-test="recorded">{ icon("check") }
                         if item.kind.is_graded() {
                             <span class="wide">{ "Solution saved" }</span>

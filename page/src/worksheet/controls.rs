@@ -3,7 +3,7 @@
 use super::storage;
 use crate::browser::window;
 use crate::save::copy;
-use patternscope::lesson::text::capital;
+use patternscope::lesson::text::capitalize;
 use patternscope::worksheet::Worksheet;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Turns an error message from the library into a sentence, with a capital letter and a period.
 pub fn sentence(why: &str) -> String {
-    format!("{}.", capital(why))
+    format!("{}.", capitalize(why))
 }
 
 /// Rewrites a message about the student ID to use the lecturer's label for it, if there is one.
@@ -23,7 +23,7 @@ pub fn with_id_label(sheet: &Worksheet, message: &str) -> String {
 }
 
 /// Formats a count with its noun: "1 point", "2 points".
-pub fn counted(count: usize, noun: &str) -> String {
+pub fn pluralize(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
@@ -34,10 +34,10 @@ pub fn url(link: &str) -> String {
 }
 
 /// Returns a `.txt` file name made of the letters and digits in `parts`, joined by hyphens.
-pub fn file_name(words: &str) -> String {
-    let words = words.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+pub fn file_name(parts: &str) -> String {
+    let parts = parts.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     let name: String =
-        words.collect::<Vec<_>>().join("-").to_lowercase().chars().take(80).collect();
+        parts.collect::<Vec<_>>().join("-").to_lowercase().chars().take(80).collect();
     format!("{name}.txt")
 }
 
@@ -50,38 +50,43 @@ pub fn focus(css: &str) {
 }
 
 /// Turns a callback that takes text into an `oninput` handler for an `<input>`.
-pub fn on_line(set: &Callback<String>) -> Callback<InputEvent> {
+pub fn on_input(set: &Callback<String>) -> Callback<InputEvent> {
     set.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value())
 }
 
 /// Turns a callback that takes text into an `oninput` handler for a `<textarea>`.
-pub fn on_lines(set: &Callback<String>) -> Callback<InputEvent> {
+pub fn on_text_area(set: &Callback<String>) -> Callback<InputEvent> {
     set.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value())
 }
 
 /// A labeled single-line text field. It has no `maxlength`, because that would silently truncate
 /// pasted text.
-pub fn line(label: &str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
+pub fn text_field(label: &str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
     html! {
         <label class="labeled">{ label }
             <input class="text" type="text" autocomplete="off" data-test={name}
-                value={value.to_string()} oninput={on_line(set)} />
+                value={value.to_string()} oninput={on_input(set)} />
         </label>
     }
 }
 
 /// A labeled field for several lines.
-pub fn lines(label: &'static str, name: &'static str, value: &str, set: &Callback<String>) -> Html {
+pub fn text_area(
+    label: &'static str,
+    name: &'static str,
+    value: &str,
+    set: &Callback<String>,
+) -> Html {
     html! {
         <label class="labeled">{ label }
             <textarea class="text" rows="2" data-test={name} value={value.to_string()}
-                oninput={on_lines(set)} />
+                oninput={on_text_area(set)} />
         </label>
     }
 }
 
 /// A paragraph that a user wrote, with its line breaks. Renders nothing for an empty text.
-pub fn written(text: &str) -> Html {
+pub fn user_text(text: &str) -> Html {
     html! { if !text.is_empty() { <p class="written" dir="auto">{ text }</p> } }
 }
 

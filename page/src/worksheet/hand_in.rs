@@ -3,7 +3,7 @@
 //! as a file.
 
 use super::controls::{CopyLink, file_name, focus, sentence, url, with_id_label};
-use super::student::card;
+use super::student::card_selector;
 use crate::save::save_text;
 use patternscope::exercise::assignment::normalize_id;
 use patternscope::worksheet::{Submission, Worksheet};
@@ -31,7 +31,7 @@ pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
         let item = problems.first().and_then(|problem| problem.item);
         Callback::from(move |()| match item {
             _ if lacks_id => need_id.emit(()),
-            Some(at) => focus(&card(at)),
+            Some(at) => focus(&card_selector(at)),
             None => {}
         })
     };
@@ -46,7 +46,7 @@ pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
     html! {
         <section class="card hand-in" tabindex="-1" aria-labelledby="hand-in">
             <h2 id="hand-in">{ "Hand in" }</h2>
-            { open_items(sheet, work) }
+            { unanswered_items(sheet, work) }
             <>{ for problems.iter().map(|problem| html! {
                 <p class="notice warn" data-test="problem">{ sentence(&with_id_label(sheet,
                     &format!("you cannot hand in yet: {problem}"))) }</p>
@@ -68,7 +68,7 @@ pub fn HandIn(Props { sheet, work, need_id, clear }: &Props) -> Html {
     }
 }
 
-fn open_items(sheet: &Worksheet, work: &Submission) -> Html {
+fn unanswered_items(sheet: &Worksheet, work: &Submission) -> Html {
     let open: Vec<usize> =
         (0..sheet.items.len()).filter(|at| !work.has_answered(sheet, *at)).collect();
     if open.is_empty() {
@@ -77,7 +77,7 @@ fn open_items(sheet: &Worksheet, work: &Submission) -> Html {
     let button = |at: usize| {
         html! {
             <button class="chip" aria-label={format!("Go to item {}", at + 1)}
-                onclick={move |_: MouseEvent| focus(&card(at))}>{ at + 1 }</button>
+                onclick={move |_: MouseEvent| focus(&card_selector(at))}>{ at + 1 }</button>
         }
     };
     html! {

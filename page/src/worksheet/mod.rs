@@ -25,7 +25,7 @@ mod student;
 
 use crate::browser::hash;
 use crate::context::AppContext;
-use crate::lazy::{Lazy, Part};
+use crate::lazy::{Lazy, LazyView};
 use js_sys::{Array, Reflect};
 use patternscope::link::Link;
 use patternscope::session::Session;
@@ -45,9 +45,9 @@ pub enum View {
     Bar(Rc<Session>),
 }
 
-split_point!("worksheet", pub fn draw(context: &AppContext, view: &View) -> Html = inside);
+split_point!("worksheet", pub fn draw(context: &AppContext, view: &View) -> Html = render_view);
 
-fn inside(context: &AppContext, view: &View) -> Html {
+fn render_view(context: &AppContext, view: &View) -> Html {
     static STYLES: Once = Once::new();
     STYLES.call_once(adopt_styles);
     match view {
@@ -109,7 +109,7 @@ fn unreadable(why: &str) -> Html {
 /// Opens the builder, which then adds the run or exercise at `address` to its draft. This only
 /// stores the address, so that the caller's chunk does not include the worksheet code.
 pub fn add_to_draft(address: &str) {
-    storage::Slot::Offered.set(address);
+    storage::Slot::PendingLink.set(address);
     let _ = crate::browser::window().location().set_hash(&format!("/{NAME}"));
 }
 
@@ -124,5 +124,5 @@ pub struct Props {
 pub fn BarIfActive(Props { session }: &Props) -> Html {
     let is_active = *use_state(storage::has_active);
     let Some(context) = use_context::<AppContext>().filter(|_| is_active) else { return html! {} };
-    html! { <Lazy part={Part::Worksheet(context, View::Bar(session.clone()))} /> }
+    html! { <Lazy part={LazyView::Worksheet(context, View::Bar(session.clone()))} /> }
 }

@@ -1,7 +1,7 @@
 //! The read-only view of a hand-in, which is a link with one student's answers to a worksheet. If
 //! the worksheet is stored in this browser, the view also shows the questions.
 
-use super::controls::written;
+use super::controls::user_text;
 use super::storage;
 use super::student::describe;
 use crate::browser::{href, set_title};
@@ -63,7 +63,7 @@ fn show(answer: &Answer, item: Option<&Item>, student: &str) -> Html {
         (Answer::Seen, _) => html! { <p>{ "Seen" }</p> },
         (Answer::Choice(at), Some(Kind::Choice { options, key })) if *at < options.len() => html! {
             <>
-                { written(&options[*at]) }
+                { user_text(&options[*at]) }
                 if let Some(key) = key {
                     <p class="hint">{ if key == at { "This is the right option." }
                         else { "This is not the right option." } }</p>
@@ -72,9 +72,9 @@ fn show(answer: &Answer, item: Option<&Item>, student: &str) -> Html {
         },
         (Answer::Choice(at), _) => html! { <p>{ format!("Option {}", at + 1) }</p> },
         (Answer::Text(text), Some(Kind::Text { key })) if !key.is_empty() => html! {
-            <>{ written(text) }<p class="hint written">{ "Model answer: " }{ key }</p></>
+            <>{ user_text(text) }<p class="hint written">{ "Model answer: " }{ key }</p></>
         },
-        (Answer::Text(text), _) => written(text),
+        (Answer::Text(text), _) => user_text(text),
         (Answer::Solution(link), _) => html! {
             <>
                 if item.is_some_and(|item| !item.is_attempted_by(link, student)) {

@@ -37,7 +37,7 @@ pub enum Slot<'s> {
     Tab,
     /// A link that the builder has yet to add as an item. It comes from the editor of notes and
     /// exercises. This slot is also in `sessionStorage`.
-    Offered,
+    PendingLink,
 }
 
 impl Slot<'_> {
@@ -50,14 +50,14 @@ impl Slot<'_> {
             Slot::Answers(fingerprint) => ("answers-", fingerprint),
             Slot::Latest => ("latest", ""),
             Slot::Tab => ("tab", ""),
-            Slot::Offered => ("offered", ""),
+            Slot::PendingLink => ("offered", ""),
         };
         format!("patternscope-worksheet-{name}{fingerprint}")
     }
 
     fn storage(self) -> Option<Storage> {
         let storage = match self {
-            Slot::Tab | Slot::Offered => window().session_storage(),
+            Slot::Tab | Slot::PendingLink => window().session_storage(),
             _ => window().local_storage(),
         };
         storage.ok().flatten()
@@ -105,7 +105,7 @@ pub fn sheet(fingerprint: &str) -> Option<Worksheet> {
 }
 
 /// Returns the student's saved work on `sheet`.
-pub fn work(sheet: &Worksheet) -> Submission {
+pub fn submission(sheet: &Worksheet) -> Submission {
     let saved = Slot::Answers(&sheet.fingerprint()).get();
     let saved = saved.and_then(|link| Submission::from_draft(&link).ok());
     saved.filter(|work| work.is_for(sheet)).unwrap_or_else(|| Submission::new(sheet))
@@ -113,8 +113,8 @@ pub fn work(sheet: &Worksheet) -> Submission {
 
 /// Applies `change` to the saved work. The work is reloaded from storage first, because another tab
 /// may have added answers.
-pub fn change_work(sheet: &Worksheet, change: impl FnOnce(&mut Submission)) {
-    let mut work = work(sheet);
+pub fn edit_submission(sheet: &Worksheet, change: impl FnOnce(&mut Submission)) {
+    let mut work = submission(sheet);
     change(&mut work);
     Slot::Answers(&work.worksheet).set(&work.to_link());
 }

@@ -2,7 +2,7 @@
 //! the student's progress, and a section for handing in the answers.
 
 use super::controls::{
-    counted, focus, line, on_lines, sentence, storage_warning, with_id_label, written,
+    focus, on_text_area, pluralize, sentence, storage_warning, text_field, user_text, with_id_label,
 };
 use super::hand_in::HandIn;
 use super::storage::{self, Slot, Watcher};
@@ -64,12 +64,12 @@ pub fn lab_link(sheet: &Worksheet, work: &Submission, at: usize) -> Option<Link>
 }
 
 /// Returns the number of items that have an answer.
-pub fn done(sheet: &Worksheet, work: &Submission) -> usize {
+pub fn answered_count(sheet: &Worksheet, work: &Submission) -> usize {
     (0..sheet.items.len()).filter(|at| work.has_answered(sheet, *at)).count()
 }
 
 /// Returns the CSS selector of the card of the item at index `at`.
-pub fn card(at: usize) -> String {
+pub fn card_selector(at: usize) -> String {
     format!("[data-item='{}']", at + 1)
 }
 
@@ -80,7 +80,7 @@ impl Component for Student {
     fn create(ctx: &Context<Self>) -> Student {
         let (sheet, catalog) = (&ctx.props().sheet, catalog_with_exercises());
         Student {
-            work: storage::work(sheet),
+            work: storage::submission(sheet),
             unknown: sheet.items.iter().map(|item| item.unknown_target(&catalog)).collect(),
             needs_id: false,
             is_preview: storage::draft().to_link() == sheet.to_link(),
@@ -92,7 +92,7 @@ impl Component for Student {
         let sheet = &ctx.props().sheet;
         let mut edit = |change: &dyn Fn(&mut Submission)| {
             change(&mut self.work);
-            storage::change_work(sheet, change);
+            storage::edit_submission(sheet, change);
         };
         match msg {
             Msg::Id(text) => edit(&|work| work.student.clone_from(&text)),
@@ -109,7 +109,7 @@ impl Component for Student {
                 focus(ID_FIELD);
             }
             Msg::Reload => {
-                let saved = storage::work(sheet);
+                let saved = storage::submission(sheet);
                 if saved.to_link() != self.work.to_link() {
                     self.work = saved;
                 }
@@ -126,7 +126,7 @@ impl Component for Student {
         set_title(&format!("{} · patternscope", sheet.title));
         let tab = storage::tab().filter(|(fingerprint, _)| *fingerprint == self.work.worksheet);
         match tab.and_then(|(_, item)| item) {
-            Some(at) if at < sheet.items.len() => focus(&card(at)),
+            Some(at) if at < sheet.items.len() => focus(&card_selector(at)),
             Some(_) => focus(".hand-in"),
             None => window().scroll_to_with_x_and_y(0.0, 0.0),
         }
@@ -135,7 +135,7 @@ impl Component for Student {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (sheet, link) = (&ctx.props().sheet, ctx.link());
-        let (done, count) = (done(sheet, &self.work), sheet.items.len());
+        let (done, count) = (answered_count(sheet, &self.work), sheet.items.len());
         html! {
             <article class="guide worksheet" data-test="worksheet">
                 if self.is_preview {
@@ -144,7 +144,7 @@ impl Component for Student {
                         </a></p>
                 }
                 <h1 dir="auto">{ &sheet.title }</h1>
-                { written(&sheet.intro) }
+                { user_text(&sheet.intro) }
                 { storage_warning("Hand in before you close this tab.") }
                 { self.identity(ctx) }
                 <p class="tally">
@@ -173,8 +173,8 @@ impl Student {
         html! {
             <section class="card" aria-label="About you">
                 <div class="identity">
-                    { line(label, "student-id", &work.student, &link.callback(Msg::Id)) }
-                    { line("Name", "student-name", &work.name, &link.callback(Msg::Name)) }
+                    { text_field(label, "student-id", &work.student, &link.callback(Msg::Id)) }
+                    { text_field("Name", "student-name", &work.name, &link.callback(Msg::Name)) }
                 </div>
                 <p class="status error" role="alert" data-test="id-error">
                     { error.map(|why| sentence(&with_id_label(sheet, &why))) }</p>
@@ -209,7 +209,7 @@ impl Student {
                         if is_done { <span class="state" data-test="state">{ state }</span> }
                     </p>
                     <h2 id={heading.clone()} class="written" dir="auto">{ &item.title }</h2>
-                    { written(&item.text) }
+                    { user_text(&item.text) }
                     { match &item.kind {
                         Kind::Choice { options, .. } => choice(&heading, options, given, &answer),
                         Kind::Text { .. } => free_text(&heading, given, &answer),
@@ -277,7 +277,7 @@ impl Student {
 pub fn describe(item: &Item) -> String {
     match item.points {
         0 => item.kind.label().to_string(),
-        points => format!("{} · {}", item.kind.label(), counted(points as usize, "point")),
+        points => format!("{} · {}", item.kind.label(), pluralize(points as usize, "point")),
     }
 }
 
@@ -307,7 +307,7 @@ fn free_text(heading: &str, given: &Answer, set: &Callback<Answer>) -> Html {
         <>
             <textarea class="text" rows="4" dir="auto" aria-labelledby={heading.to_string()}
                 aria-invalid={is_over.then_some("true")} value={text.to_string()}
-                oninput={on_lines(&set.reform(Answer::Text))} />
+                oninput={on_text_area(&set.reform(Answer::Text))} />
             <p class={if is_over { "error" } else { "hint" }}>
                 { format!("{count} of {TEXT_MAX} characters") }</p>
         </>

@@ -28,7 +28,7 @@ pub(super) struct Round {
     /// The ids of the states to expand.
     states: Range<u32>,
     /// The number of states in the tree when the round began.
-    known: u32,
+    states_at_start: u32,
     /// The states that are left, by worker.
     queues: Vec<Queue>,
     /// The lowest id of a state whose expansion has found a violation. States with higher ids need
@@ -44,7 +44,7 @@ impl Round {
     /// Creates an empty round that precedes the first.
     pub(super) fn new(tree: Tree, states_max: u32) -> Round {
         let cutoff = AtomicU32::new(u32::MAX);
-        Round { tree, states_max, states: 0..0, known: 0, queues: Vec::new(), cutoff }
+        Round { tree, states_max, states: 0..0, states_at_start: 0, queues: Vec::new(), cutoff }
     }
 
     pub(super) fn tree(&self) -> &Tree {
@@ -57,11 +57,12 @@ impl Round {
     /// expanded to reach that limit. It estimates that number from the last round's growth.
     pub(super) fn advance(&mut self) -> usize {
         let known = self.tree.states();
-        let (room, found) = (self.states_max.saturating_sub(known), known - self.known);
-        let enough = u64::from(room) * self.states.len() as u64 / u64::from(found.max(1));
-        let enough = u32::try_from(enough).unwrap_or(u32::MAX).max(ROUND_MIN);
-        self.states = self.states.end..known.min(self.states.end.saturating_add(enough));
-        self.known = known;
+        let (remaining, found) =
+            (self.states_max.saturating_sub(known), known - self.states_at_start);
+        let needed = u64::from(remaining) * self.states.len() as u64 / u64::from(found.max(1));
+        let needed = u32::try_from(needed).unwrap_or(u32::MAX).max(ROUND_MIN);
+        self.states = self.states.end..known.min(self.states.end.saturating_add(needed));
+        self.states_at_start = known;
         self.states.len()
     }
 
@@ -72,14 +73,14 @@ impl Round {
     }
 
     /// Expands states as worker number `worker_index`, until none is left.
-    pub(super) fn work(&self, worker: &mut dyn AnyWorker, own: usize, batch: &mut Batch) {
+    pub(super) fn work(&self, worker: &mut dyn AnyWorker, worker_index: usize, batch: &mut Batch) {
         worker.begin_round(&self.tree, batch);
         loop {
-            let mut queue = self.queue(own);
+            let mut queue = self.queue(worker_index);
             let chunk = queue.start..queue.end.min(queue.start.saturating_add(CHUNK));
             queue.start = chunk.end;
             drop(queue);
-            if chunk.is_empty() && !self.steal(own) {
+            if chunk.is_empty() && !self.steal(worker_index) {
                 return;
             }
             chunk.for_each(|id| worker.expand(&self.tree, id, batch));
@@ -91,14 +92,14 @@ impl Round {
 
     /// Moves the later half of the longest queue to the empty queue of worker `worker_index`.
     /// Returns false if all queues are empty.
-    fn steal(&self, own: usize) -> bool {
+    fn steal(&self, worker_index: usize) -> bool {
         let lengths = (0..self.queues.len()).map(|worker| (self.queue(worker).len(), worker));
         let Some((1.., victim)) = lengths.max() else { return false };
         let mut queue = self.queue(victim);
         let stolen = queue.start.midpoint(queue.end)..queue.end;
         queue.end = stolen.start;
         drop(queue);
-        *self.queue(own) = stolen;
+        *self.queue(worker_index) = stolen;
         true
     }
 

@@ -50,7 +50,7 @@ fn range(text: &str) -> Option<Vec<String>> {
 
 impl<'d> Variants<'d> {
     pub(super) fn of(section: &'d Section<'d>) -> Variants<'d> {
-        Variants { section, choices: section.every("vary").map(Choice::parse).collect() }
+        Variants { section, choices: section.values("vary").map(Choice::parse).collect() }
     }
 
     /// Returns the number of variants, which is 0 for an exercise without `vary` lines.
@@ -68,9 +68,11 @@ impl<'d> Variants<'d> {
         };
         // Drop the lines that `assign` replaces. Also drop `least`, because the fewest
         // interventions that solve the original exercise may not apply to a variant.
-        let is_kept = |word: &str| word != "least" && assigned.iter().all(|(it, _)| *it != word);
-        let kept = lines.iter().copied().filter(|(word, _)| is_kept(word));
-        let lines = kept.chain(assigned.iter().map(|(word, text)| (*word, &**text))).collect();
+        let is_kept =
+            |keyword: &str| keyword != "least" && assigned.iter().all(|(it, _)| *it != keyword);
+        let kept = lines.iter().copied().filter(|(keyword, _)| is_kept(keyword));
+        let lines =
+            kept.chain(assigned.iter().map(|(keyword, text)| (*keyword, &**text))).collect();
         let mut exercise = Section { id, title, lines }.exercise(pattern, None);
         exercise.wrong.extend(error);
         exercise
@@ -91,13 +93,13 @@ impl<'d> Variants<'d> {
                 scope.set(name, value.to_string());
             }
         }
-        for line in self.section.every("let") {
+        for line in self.section.values("let") {
             scope.define(line)?;
         }
         let mut lines = Vec::new();
-        for line in self.section.every("assign") {
-            let (word, template) = line.split_once(' ').unwrap_or((line, ""));
-            lines.push((word, scope.expand(template)?));
+        for line in self.section.values("assign") {
+            let (keyword, template) = line.split_once(' ').unwrap_or((line, ""));
+            lines.push((keyword, scope.expand(template)?));
         }
         Ok(lines)
     }

@@ -34,7 +34,7 @@ const NEIGHBORS: usize = 3;
 /// obvious if it is common and contains no arbitrary number (`Origin::Arbitrary`). Common means
 /// that at least `OBVIOUS_MIN` students hand it in, and that they make up at least 1/`OBVIOUS_MIN`
 /// of the class.
-const NATURAL: usize = 5;
+const OBVIOUS_MIN: usize = 5;
 
 /// The reason that a hand-in is flagged.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -143,11 +143,13 @@ impl<'c> Class<'c> {
     /// `group`. The other is the first hand-in of `other`.
     fn is_unlikely(&self, at: usize, group: &Group, other: &Group) -> bool {
         let first = other.members[0];
-        let is_natural = |it: &Group| {
+        let is_obvious = |it: &Group| {
             let count = it.students.len();
-            count >= NATURAL && count * NATURAL >= self.size && !self.has_arbitrary(it.members[0])
+            count >= OBVIOUS_MIN
+                && count * OBVIOUS_MIN >= self.size
+                && !self.has_arbitrary(it.members[0])
         };
-        if is_natural(group) || is_natural(other) {
+        if is_obvious(group) || is_obvious(other) {
             return false;
         }
         let is_one_group = first == group.members[0];
@@ -164,7 +166,7 @@ impl<'c> Class<'c> {
             } else {
                 own.origin.max(theirs.origin)
             };
-            Some(surprise(origin, self.frequency[*feature] - suspects, self.size - suspects))
+            Some(evidence_bits(origin, self.frequency[*feature] - suspects, self.size - suspects))
         });
         bits.sum::<f64>() >= BITS_MIN.max(libm::log2(self.size as f64) + BITS_MARGIN)
     }
@@ -173,15 +175,16 @@ impl<'c> Class<'c> {
     /// is in the same group and has no arbitrary number.
     fn is_nudged(&self, at: usize, plain: usize) -> bool {
         let pairs = || self.choices[at].iter().zip(&self.choices[plain]).map(|(a, b)| (a.1, b.1));
-        let is_hair = |own: u64, theirs: u64| own.abs_diff(theirs) <= (theirs / 5_000).max(10);
-        pairs().all(|(own, theirs)| is_hair(own.value, theirs.value))
+        let is_tiny_change =
+            |own: u64, theirs: u64| own.abs_diff(theirs) <= (theirs / 5_000).max(10);
+        pairs().all(|(own, theirs)| is_tiny_change(own.value, theirs.value))
             && pairs().any(|(own, it)| own.origin == Origin::Arbitrary && own.value != it.value)
     }
 }
 
 /// Returns the bits of evidence that a shared choice is worth. `others` is the number of students
 /// outside the compared groups, and `count` is how many of them made the same choice.
-fn surprise(origin: Origin, count: usize, others: usize) -> f64 {
+fn evidence_bits(origin: Origin, count: usize, others: usize) -> f64 {
     let prior: f64 = match origin {
         Origin::Implied => return 0.0,
         Origin::Picked => 1.0,

@@ -3,13 +3,13 @@
 //! An entry can contain two kinds of link. One kind solves a single exercise, and the other holds
 //! the answers to a whole worksheet.
 
-use super::owners::Standing;
+use super::owners::Ownership;
 use super::{Grade, Grader, Ids, Status};
 use crate::exercise::assignment::normalize_id;
 use crate::exercise::hand_in::identity::Identity;
 use crate::exercise::hand_in::{HandIn, Judge, Judgment, claimed_id};
 use crate::lesson::Catalog;
-use crate::lesson::text::capital;
+use crate::lesson::text::capitalize;
 use crate::link::Link;
 use crate::worksheet::{self, Answer, Item, Kind, Submission};
 
@@ -50,7 +50,7 @@ pub(super) struct Entry {
 }
 
 /// Returns the normalized student ID in a worksheet hand-in, or in a link to a variant.
-pub(super) fn claimed(text: &str) -> Option<String> {
+pub(super) fn claimed_student_id(text: &str) -> Option<String> {
     if Submission::is_link(text) {
         return normalize_id(&Submission::from_link(text).ok()?.student).ok();
     }
@@ -61,7 +61,7 @@ impl Grader {
     /// Grades the next entry of the list of hand-ins.
     pub(super) fn judge(&mut self, catalog: &Catalog) {
         let hand_in = self.list.hand_ins[self.entries.len()].clone();
-        let identity = hand_in.identity(&claimed);
+        let identity = hand_in.identity(&claimed_student_id);
         let count = self.students.len();
         let mut entry = Entry {
             student: *self.students.entry(identity.key.clone()).or_insert(count),
@@ -107,7 +107,7 @@ impl Grader {
             // Reversed so that the first task wins a tie, because `max_by_key` returns the last
             // maximum.
             let fitting = judges.rev().filter(|(_, judge)| judge.accepts(&link));
-            match fitting.max_by_key(|(_, judge)| judge.likeness(&link)) {
+            match fitting.max_by_key(|(_, judge)| judge.similarity(&link)) {
                 Some((at, _)) => by_task[at].push(link),
                 None => {
                     entry.remarks.extend(stray_remark(catalog, &link, hand_in.line));
@@ -124,9 +124,9 @@ impl Grader {
                 task.judge.iter().any(|judge| links.iter().any(|it| judge.accepts(it)));
             if is_handed_in || is_single {
                 let (mut grade, judgment) =
-                    task.solve(catalog, hand_in, links, entry.identity.id.as_deref());
+                    task.grade_solution(catalog, hand_in, links, entry.identity.id.as_deref());
                 if !is_handed_in {
-                    grade = task.missing();
+                    grade = task.missing_grade();
                 }
                 entry.attempts.push(Attempt { task: at, submission: None, grade, judgment });
             }
@@ -150,18 +150,18 @@ impl Grader {
             return Err("it answers another worksheet, or another version of this one".to_string());
         }
         let claim = normalize_id(&submission.student)?;
-        let standing = if self.checks_ids {
-            self.owners.standing(&claim, &entry.identity.key)
+        let ownership = if self.checks_ids {
+            self.owners.ownership(&claim, &entry.identity.key)
         } else {
-            Standing::Own
+            Ownership::Own
         };
         // A hand-in may state an ID that is not in the list. That is suspicious if only one
         // student's work is graded: the ID may belong to a classmate, and there are no other rows
         // that could rule this out.
-        let may_be_copy = match standing {
-            Standing::Own => false,
-            Standing::Unlisted => matches!(self.ids, Ids::Student(_)),
-            Standing::Foreign(_) | Standing::Contested(_) => true,
+        let may_be_copy = match ownership {
+            Ownership::Own => false,
+            Ownership::Unlisted => matches!(self.ids, Ids::Student(_)),
+            Ownership::Foreign(_) | Ownership::Contested(_) => true,
         };
         let refusal = match &entry.identity.id {
             Some(id) => {
@@ -176,11 +176,11 @@ impl Grader {
             let (mut grade, mut judgment) = match &submission.answers[task.number - 1] {
                 Answer::Solution(link) => {
                     let link = catalog.called_by_name((**link).clone());
-                    task.solve(catalog, hand_in, vec![link], Some(&claim))
+                    task.grade_solution(catalog, hand_in, vec![link], Some(&claim))
                 }
-                answer => (task.answer(answer, hand_in.line), None),
+                answer => (task.grade_answer(answer, hand_in.line), None),
             };
-            let is_other_variant = standing == Standing::Unlisted && task.item.is_per_student();
+            let is_other_variant = ownership == Ownership::Unlisted && task.item.is_per_student();
             if may_be_copy {
                 (grade, judgment) = (task.refuse(grade, hand_in.line, &refusal), None);
             } else if is_other_variant && grade.status == Status::Right {
@@ -196,7 +196,7 @@ impl Grader {
 
 impl Task {
     /// Returns the grade of a student who has not answered.
-    pub(super) fn missing(&self) -> Grade {
+    pub(super) fn missing_grade(&self) -> Grade {
         Grade::new(Status::Missing, &self.item, 0, "Nothing was handed in.")
     }
 
@@ -208,14 +208,14 @@ impl Task {
     }
 
     /// Grades a solution to an exercise.
-    fn solve(
+    fn grade_solution(
         &mut self,
         catalog: &Catalog,
         hand_in: &HandIn,
         links: Vec<Link>,
         student: Option<&str>,
     ) -> (Grade, Option<Judgment>) {
-        let Some(judge) = &mut self.judge else { return (self.missing(), None) };
+        let Some(judge) = &mut self.judge else { return (self.missing_grade(), None) };
         let judgment = judge.grade(catalog, hand_in, links, student);
         let row = &judgment.row;
         let (status, verdict) = match row.interventions.filter(|_| row.solved) {
@@ -223,7 +223,7 @@ impl Task {
             Some(count) => (Status::Right, format!("Solved with {count} interventions.")),
             None => (
                 Status::Wrong,
-                format!("Not solved. {}.", capital(row.reason.trim_end_matches('.'))),
+                format!("Not solved. {}.", capitalize(row.reason.trim_end_matches('.'))),
             ),
         };
         let reason = match judgment.altered.parts() {
@@ -238,7 +238,7 @@ impl Task {
     }
 
     /// Grades the answer to a question.
-    fn answer(&self, answer: &Answer, line: u32) -> Grade {
+    fn grade_answer(&self, answer: &Answer, line: u32) -> Grade {
         const BY_HAND: (Status, &str) = (Status::Manual, "This answer is graded by hand.");
         let (text, (status, reason)) = match (&self.item.kind, answer) {
             (Kind::Choice { options, key }, Answer::Choice(at)) if *at < options.len() => {
@@ -250,7 +250,7 @@ impl Task {
                 (&options[*at], result)
             }
             (Kind::Text { .. }, Answer::Text(text)) if !answer.is_blank() => (text, BY_HAND),
-            _ => return self.missing(),
+            _ => return self.missing_grade(),
         };
         Grade { answer: text.clone(), ..Grade::new(status, &self.item, line, reason) }
     }
@@ -259,12 +259,12 @@ impl Task {
 /// Returns a remark about a link that fits no task, or `None` if the link names neither a pattern
 /// nor a worksheet.
 fn stray_remark(catalog: &Catalog, link: &Link, line: u32) -> Option<String> {
-    let what = if link.pattern == worksheet::NAME {
+    let description = if link.pattern == worksheet::NAME {
         "a worksheet's link, not a hand-in".to_string()
     } else {
         let title = catalog.listed().iter().find(|it| it.about.name == link.pattern)?.about.title;
         let id = link.exercise.as_ref().map(|id| id.chars().take(60).collect::<String>());
         format!("a link to “{}”, which is not being graded", id.as_deref().unwrap_or(title))
     };
-    Some(format!("Line {line} has {what}."))
+    Some(format!("Line {line} has {description}."))
 }

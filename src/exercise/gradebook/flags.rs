@@ -5,9 +5,9 @@
 
 use super::copies::{self, Evidence};
 use super::entry::Entry;
-use super::owners::Standing;
+use super::owners::Ownership;
 use super::{Grader, Status};
-use crate::exercise::hand_in::identity::significant;
+use crate::exercise::hand_in::identity::comparable_id;
 use crate::sim::sorted::SortedMap;
 use crate::worksheet::Kind;
 
@@ -23,7 +23,7 @@ impl Grader {
             // hand-in states it.
             let id = if self.checks_ids { &entry.identity.id } else { &entry.claim };
             if let Some(id) = id {
-                owners.entry(significant(id).to_string()).or_insert(at);
+                owners.entry(comparable_id(id).to_string()).or_insert(at);
             }
         }
         for at in 0..self.entries.len() {
@@ -32,30 +32,33 @@ impl Grader {
                 || entry.attempts.iter().filter_map(|it| Some((it.task, it.judgment.as_ref()?)));
             let altered = judgments().filter_map(|(task, judgment)| {
                 let parts = judgment.altered.parts()?;
-                Some(self.about(task, &format!("The hand-in altered the exercise's {parts}.")))
+                Some(self.with_item_number(
+                    task,
+                    &format!("The hand-in altered the exercise's {parts}."),
+                ))
             });
             let mut flags: Vec<String> = altered.collect();
             let mut source = None;
             for id in judgments().filter_map(|(_, it)| it.made_for.as_ref()).chain(&entry.claim) {
-                let standing = match owners.get(significant(id)) {
-                    Some(owner) if self.entries[*owner].student == entry.student => Standing::Own,
-                    Some(owner) => Standing::Foreign(*owner),
-                    None => self.owners.standing(id, &entry.identity.key),
+                let ownership = match owners.get(comparable_id(id)) {
+                    Some(owner) if self.entries[*owner].student == entry.student => Ownership::Own,
+                    Some(owner) => Ownership::Foreign(*owner),
+                    None => self.owners.ownership(id, &entry.identity.key),
                 };
-                match &standing {
-                    Standing::Own => {}
-                    Standing::Contested(other) => flags.push(format!(
+                match &ownership {
+                    Ownership::Own => {}
+                    Ownership::Contested(other) => flags.push(format!(
                         "The hand-in was made for the ID “{id}”, which {} also gave.",
-                        self.whose(*other)
+                        self.student_label(*other)
                     )),
-                    Standing::Foreign(owner) => {
+                    Ownership::Foreign(owner) => {
                         source = Some(self.list.hand_ins[*owner].line);
                         flags.push(format!(
                             "The hand-in was made for the ID of {}.",
-                            self.whose(*owner)
+                            self.student_label(*owner)
                         ));
                     }
-                    Standing::Unlisted => flags.push(format!(
+                    Ownership::Unlisted => flags.push(format!(
                         "The hand-in was made for the ID “{id}”, which is not in the list."
                     )),
                 }
@@ -71,7 +74,10 @@ impl Grader {
             _ => self.similar_solutions(task),
         };
         for (at, source, start) in found {
-            let flag = self.about(task, &format!("{start} that of {}.", self.whose(source)));
+            let flag = self.with_item_number(
+                task,
+                &format!("{start} that of {}.", self.student_label(source)),
+            );
             self.entries[at].flags.push(flag);
             self.entries[at].copy_of.get_or_insert(self.list.hand_ins[source].line);
         }
@@ -80,11 +86,11 @@ impl Grader {
     /// Finds similar solutions to `task`. For each, returns the index of the flagged entry, the
     /// index of the entry that it resembles, and the start of the flag's sentence.
     fn similar_solutions(&self, task: usize) -> Vec<(usize, usize, &'static str)> {
-        let (mut places, mut hand_ins) = (Vec::new(), Vec::new());
+        let (mut entry_indexes, mut hand_ins) = (Vec::new(), Vec::new());
         for (at, entry) in self.entries.iter().enumerate() {
             let attempts = entry.attempts.iter().filter(|it| it.task == task);
             for solution in attempts.filter_map(|it| it.judgment.as_ref()?.solution.as_deref()) {
-                places.push(at);
+                entry_indexes.push(at);
                 hand_ins.push((entry.student, solution));
             }
         }
@@ -94,9 +100,9 @@ impl Grader {
                 Evidence::Shared => "The solution shares unusually many details with",
                 Evidence::Nudged => "Apart from a tiny change of time, the solution is",
             };
-            Some((*at, places[source], start))
+            Some((*at, entry_indexes[source], start))
         };
-        places.iter().zip(copies::find(&hand_ins)).filter_map(flag).collect()
+        entry_indexes.iter().zip(copies::find(&hand_ins)).filter_map(flag).collect()
     }
 
     /// Like `similar_solutions`, for texts that differ only in case, spacing and punctuation.
@@ -121,7 +127,7 @@ impl Grader {
 
     /// Prefixes `sentence` with the item number of `task`, unless a single exercise is being
     /// graded.
-    fn about(&self, task: usize, sentence: &str) -> String {
+    fn with_item_number(&self, task: usize, sentence: &str) -> String {
         if self.plan.is_single() {
             return sentence.to_string();
         }
@@ -129,7 +135,7 @@ impl Grader {
     }
 
     /// Names the student of an entry: "Ada (line 2)".
-    fn whose(&self, at: usize) -> String {
+    fn student_label(&self, at: usize) -> String {
         let (entry, line) = (&self.entries[at], self.list.hand_ins[at].line);
         let name = Some(&entry.name).filter(|it| !it.is_empty()).or(entry.identity.id.as_ref());
         name.map_or_else(|| format!("line {line}"), |name| format!("{name} (line {line})"))

@@ -1,7 +1,7 @@
 //! Defines `Grader`, which grades a list of student submissions (hand-ins). It works in small
 //! steps, so that the page stays responsive.
 
-use super::entry::{Entry, Task, claimed};
+use super::entry::{Entry, Task, claimed_student_id};
 use super::owners::Owners;
 use super::{BYTES_MAX, Plan};
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, practice_reason};
@@ -194,7 +194,7 @@ impl Grader {
     /// Gives each entry its student ID.
     fn identify(&mut self) -> Result<(), String> {
         self.id_column = match &self.ids {
-            Ids::Detect => self.list.id_column(&claimed),
+            Ids::Detect => self.list.id_column(&claimed_student_id),
             Ids::Column(heading) => Some(self.column(heading)?),
             Ids::Student(_) => None,
         };
@@ -203,7 +203,8 @@ impl Grader {
             self.list.assign_to(id);
         }
         let agrees = |hand_in: &HandIn| {
-            let (identity, claim) = (hand_in.identity(&claimed), hand_in.claim(&claimed)?);
+            let (identity, claim) =
+                (hand_in.identity(&claimed_student_id), hand_in.claim(&claimed_student_id)?);
             Some(identity.id.is_some_and(|id| is_same_id(&id, &claim)))
         };
         let sample: Vec<bool> = self.list.hand_ins.iter().take(SAMPLE).filter_map(agrees).collect();

@@ -28,7 +28,7 @@ mod gradescope;
 mod owners;
 mod plan;
 mod students;
-mod table;
+mod csv;
 
 use crate::worksheet::Item;
 use std::str::FromStr;

@@ -5,17 +5,17 @@
 //! number even though that list identifies students by email address. Any cell in a student's row
 //! therefore counts as evidence that an ID is theirs. But students can also type a classmate's ID
 //! into a form. So an ID belongs to a student only if their evidence for it is stronger than
-//! everyone else's (see [`Tie`]).
+//! everyone else's (see [`Strength`]).
 
-use super::entry::claimed;
+use super::entry::claimed_student_id;
 use crate::exercise::assignment::normalize_id;
-use crate::exercise::hand_in::identity::significant;
+use crate::exercise::hand_in::identity::comparable_id;
 use crate::exercise::hand_in::list::List;
 use crate::sim::sorted::SortedMap;
 
 /// The strength of the evidence that an ID is a student's own, from the weakest to the strongest.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Tie {
+enum Strength {
     /// The ID is in the student's hand-in, or in a column such as "Comment".
     Stated,
     /// The ID is in a column of names or IDs.
@@ -25,12 +25,12 @@ enum Tie {
 }
 
 /// A student with some evidence that an ID is theirs.
-struct Holder {
+struct Claimant {
     /// The student's `Identity::key`.
     key: String,
     /// The index of the entry with the student's strongest evidence.
     entry: usize,
-    tie: Tie,
+    strength: Strength,
     /// Whether the ID is in a cell of one of the student's rows. An ID inside a link does not
     /// count.
     is_in_row: bool,
@@ -38,7 +38,7 @@ struct Holder {
 
 /// The relation between a student and the ID in their hand-in.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub(super) enum Standing {
+pub(super) enum Ownership {
     /// The ID is the student's own.
     Own,
     /// The ID is neither in the student's row, nor in any other row or hand-in.
@@ -52,7 +52,7 @@ pub(super) enum Standing {
 /// For each ID that a hand-in states, the students who have evidence that it is theirs.
 #[derive(Default)]
 pub(super) struct Owners {
-    holders: SortedMap<String, Vec<Holder>>,
+    claimants: SortedMap<String, Vec<Claimant>>,
     steps: usize,
 }
 
@@ -68,50 +68,56 @@ impl Owners {
         self.steps += 1;
         let entry = step % count;
         let hand_in = &list.hand_ins[entry];
-        let claims = hand_in.links.iter().filter_map(|link| claimed(link));
+        let claims = hand_in.links.iter().filter_map(|link| claimed_student_id(link));
         if step < count {
             for id in claims {
-                self.holders.entry(significant(&id).to_string()).or_default();
+                self.claimants.entry(comparable_id(&id).to_string()).or_default();
             }
             return true;
         }
-        let identity = hand_in.identity(&claimed);
-        let holder = |tie, is_in_row| Holder { key: identity.key.clone(), entry, tie, is_in_row };
-        claims.for_each(|id| self.add(&id, holder(Tie::Stated, false)));
+        let identity = hand_in.identity(&claimed_student_id);
+        let claimant = |strength, is_in_row| Claimant {
+            key: identity.key.clone(),
+            entry,
+            strength,
+            is_in_row,
+        };
+        claims.for_each(|id| self.add(&id, claimant(Strength::Stated, false)));
         for (cell, column) in hand_in.cells.iter().zip(&list.columns) {
             if let Ok(id) = normalize_id(cell) {
-                let tie = if column.is_identifying() { Tie::Column } else { Tie::Stated };
-                self.add(&id, holder(tie, true));
+                let strength =
+                    if column.is_identifying() { Strength::Column } else { Strength::Stated };
+                self.add(&id, claimant(strength, true));
             }
         }
         if let Some(id) = &identity.id {
-            self.add(id, holder(Tie::Listed, true));
+            self.add(id, claimant(Strength::Listed, true));
         }
         true
     }
 
-    fn add(&mut self, id: &str, new: Holder) {
-        let Some(all) = self.holders.get_mut(significant(id)) else { return };
+    fn add(&mut self, id: &str, new: Claimant) {
+        let Some(all) = self.claimants.get_mut(comparable_id(id)) else { return };
         match all.iter_mut().find(|it| it.key == new.key) {
-            Some(old) if new.tie > old.tie => *old = new,
+            Some(old) if new.strength > old.strength => *old = new,
             Some(old) => old.is_in_row |= new.is_in_row,
             None => all.push(new),
         }
     }
 
     /// Returns whether the normalized `id` belongs to the student with this `Identity::key`.
-    pub(super) fn standing(&self, id: &str, key: &str) -> Standing {
-        let all = self.holders.get(significant(id)).map_or(&[][..], Vec::as_slice);
+    pub(super) fn ownership(&self, id: &str, key: &str) -> Ownership {
+        let all = self.claimants.get(comparable_id(id)).map_or(&[][..], Vec::as_slice);
         let own = all.iter().find(|it| it.key == key);
-        let tie = own.map(|it| it.tie);
+        let strength = own.map(|it| it.strength);
         // Reversed so that the first of equally strong rivals is chosen, because `max_by_key`
         // returns the last maximum.
-        match all.iter().rev().filter(|it| it.key != key).max_by_key(|it| it.tie) {
-            _ if tie == Some(Tie::Listed) => Standing::Own,
-            Some(rival) if Some(rival.tie) > tie => Standing::Foreign(rival.entry),
-            Some(rival) if Some(rival.tie) == tie => Standing::Contested(rival.entry),
-            _ if own.is_some_and(|it| it.is_in_row) => Standing::Own,
-            _ => Standing::Unlisted,
+        match all.iter().rev().filter(|it| it.key != key).max_by_key(|it| it.strength) {
+            _ if strength == Some(Strength::Listed) => Ownership::Own,
+            Some(rival) if Some(rival.strength) > strength => Ownership::Foreign(rival.entry),
+            Some(rival) if Some(rival.strength) == strength => Ownership::Contested(rival.entry),
+            _ if own.is_some_and(|it| it.is_in_row) => Ownership::Own,
+            _ => Ownership::Unlisted,
         }
     }
 }

@@ -112,7 +112,8 @@ impl Grader {
                 hand_ins().filter(counts).flatten().filter(is_answer).collect();
             most = most.max(answers.len());
             let picked = repeats.pick(answers.into_iter(), points);
-            grades.push(picked.map_or_else(|| task.missing(), |attempt| attempt.grade.clone()));
+            grades
+                .push(picked.map_or_else(|| task.missing_grade(), |attempt| attempt.grade.clone()));
         }
         (grades, most)
     }

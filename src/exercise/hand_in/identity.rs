@@ -14,7 +14,7 @@ use crate::exercise::assignment::normalize_id;
 const SAMPLE: usize = 200;
 
 /// A function that returns the normalized student ID that a link claims, if any.
-pub(crate) type Claim<'c> = &'c dyn Fn(&str) -> Option<String>;
+pub(crate) type ClaimFn<'c> = &'c dyn Fn(&str) -> Option<String>;
 
 /// The student to whom an entry belongs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,11 +30,11 @@ pub(crate) struct Identity {
 /// Whether two normalized IDs are the same. Leading zeros of a numeric ID are ignored, because
 /// spreadsheets drop them.
 pub(crate) fn is_same_id(one: &str, other: &str) -> bool {
-    significant(one) == significant(other)
+    comparable_id(one) == comparable_id(other)
 }
 
 /// Returns `id` in the form in which IDs are compared.
-pub(crate) fn significant(id: &str) -> &str {
+pub(crate) fn comparable_id(id: &str) -> &str {
     if id.bytes().all(|byte| byte.is_ascii_digit()) { id.trim_start_matches('0') } else { id }
 }
 
@@ -42,7 +42,7 @@ impl List {
     /// Returns the index of the column of student IDs. Each cell is compared with the ID that the
     /// link in its row claims, and the column with the most matches wins. Ties are broken by the
     /// heading (`id_rank`).
-    pub(crate) fn id_column(&self, claim: Claim<'_>) -> Option<usize> {
+    pub(crate) fn id_column(&self, claim: ClaimFn<'_>) -> Option<usize> {
         let sample = || self.hand_ins.iter().filter(|it| !it.cells.is_empty()).take(SAMPLE);
         let claims: Vec<Option<String>> = sample().map(|it| it.claim(claim)).collect();
         let score = |at: usize| {
@@ -100,21 +100,21 @@ impl List {
 
 impl HandIn {
     /// Returns the first ID that the links claim.
-    pub(crate) fn claim(&self, claim: Claim<'_>) -> Option<String> {
+    pub(crate) fn claim(&self, claim: ClaimFn<'_>) -> Option<String> {
         self.links.iter().find_map(|link| claim(link))
     }
 
     /// Returns the student to whom this entry belongs.
-    pub(crate) fn identity(&self, claim: Claim<'_>) -> Identity {
+    pub(crate) fn identity(&self, claim: ClaimFn<'_>) -> Identity {
         let listed = |key: &str, id| Identity { key: key.to_lowercase(), id, is_claimed: false };
         if let Some(text) = &self.id {
             let id = normalize_id(text).ok();
-            return listed(significant(id.as_ref().unwrap_or(text)), id.clone());
+            return listed(comparable_id(id.as_ref().unwrap_or(text)), id.clone());
         }
         let words: Vec<&str> = self.name.split_whitespace().filter(|it| !is_time(it)).collect();
         let claimed = self.claim(claim);
         if words.is_empty() {
-            let key = claimed.as_deref().map(significant).map(str::to_string);
+            let key = claimed.as_deref().map(comparable_id).map(str::to_string);
             let key = key.unwrap_or_else(|| format!("\n{}", self.line));
             return Identity { key, is_claimed: claimed.is_some(), id: claimed };
         }
@@ -139,8 +139,8 @@ impl HandIn {
 
 /// Whether `word` is part of a timestamp, such as `2026-03-14`, `3/14/26`, `9:05` or `PM`.
 fn is_time(word: &str) -> bool {
-    let is_date = |sign: char| {
-        let lengths: Vec<usize> = word.split(sign).map(str::len).collect();
+    let is_date = |separator: char| {
+        let lengths: Vec<usize> = word.split(separator).map(str::len).collect();
         matches!(lengths[..], [4, 1..=2, 1..=2] | [1..=2, 1..=2, 2 | 4])
     };
     matches!(word, "AM" | "PM" | "UTC" | "GMT")

@@ -5,10 +5,10 @@ use super::identity::is_same_id;
 use super::solution::{Solution, event_times};
 use super::{HandIn, Row};
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, student_of, variant_id};
-use crate::exercise::{Altered, Exercise, Words};
+use crate::exercise::{Altered, Exercise, Vocabulary};
 use crate::lesson::AnyLesson;
 use crate::lesson::Catalog;
-use crate::link::intervention::exactly;
+use crate::link::intervention::canonicalize;
 use crate::link::{LENGTH_MAX, Link, TOO_LONG};
 use crate::run::limits::ACTS_MAX;
 use crate::run::trace::{Actor, Trace};
@@ -35,7 +35,7 @@ pub(crate) struct Judgment {
 struct Outcome {
     count: u32,
     /// The reason that the run is not a solution.
-    missing: Option<String>,
+    failure: Option<String>,
     solution: Option<Rc<Solution>>,
 }
 
@@ -68,7 +68,7 @@ impl Judge {
         let lesson = catalog.get(&link.pattern).ok_or("there is no such pattern")?;
         let link = Link { given: canonical(lesson, &link, &link.given), ..link };
         let exercise = catalog.exercise(&link).ok_or_else(|| match &link.exercise {
-            Some(id) => format!("{} has no exercise “{}”", lesson.about().title, brief(id)),
+            Some(id) => format!("{} has no exercise “{}”", lesson.about().title, truncated(id)),
             None => "the link is not an exercise: it has neither exercise= nor goal=".to_string(),
         })?;
         if let Some(why) = exercise.wrong.first() {
@@ -91,7 +91,7 @@ impl Judge {
         let numbers = (1..=CAST_SAMPLES).filter(|_| !name.is_empty());
         let ids =
             numbers.flat_map(|it| [format!("{name}.{it}"), variant_id(name, &it.to_string())]);
-        let variants = ids.filter_map(|id| self.named(catalog, id));
+        let variants = ids.filter_map(|id| self.exercise_by_id(catalog, id));
         let mut cast = self.lesson.run_within(&self.exercise.start, 1).cast;
         for actor in variants.flat_map(|it| self.lesson.run_within(&it.start, 1).cast) {
             if cast.iter().all(|known| known.code != actor.code) {
@@ -116,10 +116,10 @@ impl Judge {
 
     /// Returns a score for how closely `link` resembles this exercise. It decides which exercise a
     /// link belongs to when several of the same pattern are graded.
-    pub(crate) fn likeness(&self, link: &Link) -> usize {
+    pub(crate) fn similarity(&self, link: &Link) -> usize {
         let Exercise { id, start, .. } = &self.exercise;
         let is_given = |act: &String| link.given.contains(act) || link.acts.contains(act);
-        let signs = [
+        let signals = [
             link.exercise.as_ref() == Some(id),
             link.exercise.as_deref().and_then(student_of).is_some() && is_assignment(id),
             link.exercise.is_some() != self.exercise.is_own(),
@@ -129,7 +129,7 @@ impl Judge {
             start.given.iter().all(is_given),
             start.params.iter().all(|pair| link.params.contains(pair)),
         ];
-        signs.into_iter().filter(|it| *it).count()
+        signals.into_iter().filter(|it| *it).count()
     }
 
     /// Returns a sort key for picking the solution among an entry's links; greater is better. An
@@ -185,7 +185,7 @@ impl Judge {
         judgment
     }
 
-    fn named(&self, catalog: &Catalog, id: String) -> Option<Exercise> {
+    fn exercise_by_id(&self, catalog: &Catalog, id: String) -> Option<Exercise> {
         catalog.exercise(&Link { exercise: Some(id), ..Link::of(&self.exercise.start.pattern) })
     }
 
@@ -208,13 +208,15 @@ impl Judge {
         }
         let (own, named) = (&self.exercise.id, typed.exercise.as_deref());
         let id = match named {
-            Some(id) if !self.covers(id) => return Err(format!("another exercise: {}", brief(id))),
-            _ if is_assignment(own) => assigned(own, named, student)?,
+            Some(id) if !self.covers(id) => {
+                return Err(format!("another exercise: {}", truncated(id)));
+            }
+            _ if is_assignment(own) => assigned_variant_id(own, named, student)?,
             Some(id) if id != own && !is_assignment(id) => id.to_string(),
             _ => return Ok(self.exercise.clone()),
         };
-        let unknown = format!("the exercise has no variant “{}”", brief(&id));
-        self.named(catalog, id).ok_or(unknown)
+        let unknown = format!("the exercise has no variant “{}”", truncated(&id));
+        self.exercise_by_id(catalog, id).ok_or(unknown)
     }
 
     fn judge(&mut self, exercise: &Exercise, mut typed: Link, judgment: &mut Judgment) {
@@ -244,9 +246,9 @@ impl Judge {
         let row = &mut judgment.row;
         let first = self.first_lines.get(&done.to_string()).copied();
         self.first_lines.insert(done.to_string(), first.unwrap_or(row.line));
-        row.solved = outcome.missing.is_none();
+        row.solved = outcome.failure.is_none();
         row.interventions = Some(outcome.count);
-        row.reason = outcome.missing.unwrap_or_default();
+        row.reason = outcome.failure.unwrap_or_default();
         row.same_as = first.filter(|_| outcome.count > 0);
         row.link = exercise.brief(&run).address().trim_start_matches('/').to_string();
         (judgment.altered, judgment.solution) = (altered, outcome.solution);
@@ -257,15 +259,15 @@ impl Judge {
         let start = self.lesson.run_within(link, 1);
         let params = self.lesson.params();
         let commands = self.lesson.commands(&params.resolve(&link.params).0);
-        let words = Words { params: &params, commands: &commands, cast: &start.cast };
-        let spent = exercise.spent(link, &words);
+        let vocabulary = Vocabulary { params: &params, commands: &commands, cast: &start.cast };
+        let spent = exercise.spent(link, &vocabulary);
         let complaint = start.complaints.first().map(|it| format!("not understood: {it}"));
         if let Some(reason) = complaint.or(spent.refused.into_iter().next()) {
-            return Outcome { count: spent.count, missing: Some(reason), solution: None };
+            return Outcome { count: spent.count, failure: Some(reason), solution: None };
         }
-        let baseline = self.baseline(exercise, &words);
+        let baseline = self.baseline(exercise, &vocabulary);
         let trace = self.lesson.run(link);
-        let mut missing = exercise.judge(link, &trace, &words).missing;
+        let mut missing = exercise.judge(link, &trace, &vocabulary).missing;
         // Reject a practice variant that is solved without any intervention. The lab never offers
         // such a variant, so the student must have edited the link.
         if baseline.is_solved
@@ -274,18 +276,18 @@ impl Judge {
         {
             missing = Some("this variant is already solved at its start".to_string());
         }
-        let acts = link.acts.iter().map(|act| exactly(&commands, &trace.cast, act)).collect();
+        let acts = link.acts.iter().map(|act| canonicalize(&commands, &trace.cast, act)).collect();
         let link = Link { acts, ..link.clone() };
         let solution = Solution::new(&link, &trace, &exercise.start, &baseline.event_times);
         let solution = Solution { is_solved: missing.is_none(), ..solution };
-        Outcome { count: spent.count, missing, solution: Some(Rc::new(solution)) }
+        Outcome { count: spent.count, failure: missing, solution: Some(Rc::new(solution)) }
     }
 
-    fn baseline(&mut self, exercise: &Exercise, words: &Words<'_>) -> Rc<Baseline> {
+    fn baseline(&mut self, exercise: &Exercise, vocabulary: &Vocabulary<'_>) -> Rc<Baseline> {
         let lesson = self.lesson;
         let derive = || {
             let trace: Trace = lesson.run(&exercise.start);
-            let is_solved = exercise.judge(&exercise.start, &trace, words).is_solved();
+            let is_solved = exercise.judge(&exercise.start, &trace, vocabulary).is_solved();
             Rc::new(Baseline { event_times: event_times(&trace), is_solved })
         };
         self.baselines.entry(exercise.start.to_string()).or_insert_with(derive).clone()
@@ -295,7 +297,7 @@ impl Judge {
 /// Returns the id of `student`'s variant of `assignment`. `named` is the exercise id in the
 /// hand-in's link. Fails if `student` is `None`. Also fails if `named` is the practice exercise or
 /// another student's variant.
-fn assigned(
+fn assigned_variant_id(
     assignment: &str,
     named: Option<&str>,
     student: Option<&str>,
@@ -313,9 +315,10 @@ fn assigned(
         // Use the ID as the link spells it, because a spreadsheet may have dropped its leading
         // zeros in the list.
         Ok(id) if is_same_id(&id, student) => Ok(variant_id(assignment, &id)),
-        _ => {
-            Err(format!("the hand-in was made for the ID “{}”, not for “{student}”", brief(claim)))
-        }
+        _ => Err(format!(
+            "the hand-in was made for the ID “{}”, not for “{student}”",
+            truncated(claim)
+        )),
     }
 }
 
@@ -327,9 +330,9 @@ fn canonical(lesson: &dyn AnyLesson, link: &Link, acts: &[String]) -> Vec<String
     }
     let cast = lesson.run_within(link, 1).cast;
     let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
-    acts.iter().map(|act| exactly(&commands, &cast, act)).collect()
+    acts.iter().map(|act| canonicalize(&commands, &cast, act)).collect()
 }
 
-fn brief(text: &str) -> String {
+fn truncated(text: &str) -> String {
     text.chars().take(60).collect()
 }

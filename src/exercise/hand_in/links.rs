@@ -46,11 +46,11 @@ pub(crate) fn find_all(text: &str) -> Vec<Range<usize>> {
 fn find(text: &str) -> Option<Range<usize>> {
     let from = |start: usize| start..start + token(&text[start..]).len();
     let starts =
-        |sign: &'static str| text.match_indices(sign).map(|(at, _)| at).take(CANDIDATES_MAX);
+        |marker: &'static str| text.match_indices(marker).map(|(at, _)| at).take(CANDIDATES_MAX);
     let is_address =
         |at: &usize| ["http://", "https://"].iter().any(|it| text[*at..].starts_with(it));
     let is_run = |span: &Range<usize>| {
-        ["#/", "%23", "exercise", "do="].iter().any(|sign| text[span.clone()].contains(sign))
+        ["#/", "%23", "exercise", "do="].iter().any(|marker| text[span.clone()].contains(marker))
     };
     // `quorum?exercise=…`, the form that the command line accepts.
     let bare = |mark: usize| {
@@ -187,7 +187,9 @@ fn fit(link: &str, piece: &str, cast: &[Actor]) -> Fit {
             }
             possible(!list.split(['.', ',']).any(|code| code == piece))
         }
-        ("do" | "given", _) => possible(intervention(piece).is_some() || is_nodes && lists(last)),
+        ("do" | "given", _) => {
+            possible(intervention(piece).is_some() || is_nodes && takes_node_list(last))
+        }
         ("may", _) => possible(is_nodes || last.starts_with("set.") && piece.contains(':')),
         // A decimal comma, as in `deadline=2,95s`.
         _ => possible(is_number && piece.ends_with('s') && value.parse::<u32>().is_ok()),
@@ -196,7 +198,7 @@ fn fit(link: &str, piece: &str, cast: &[Actor]) -> Fit {
 
 /// Whether the last intervention in `acts`, which may be separated by commas or semicolons, takes a
 /// list of nodes. Only `split` and `cut` do.
-fn lists(acts: &str) -> bool {
+fn takes_node_list(acts: &str) -> bool {
     let last = acts.rsplit([',', ';']).find_map(intervention);
     last.is_some_and(|(verb, _)| matches!(verb, "split" | "cut"))
 }

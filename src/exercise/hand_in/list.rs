@@ -3,7 +3,7 @@
 
 use super::header::{DELIMITERS, Header, id_rank, is_name_heading};
 use super::links::{self, LINKS_MAX};
-use crate::export::csv::{Field, Reader, unguard};
+use crate::export::csv::{Field, Reader, unescape_formula};
 use crate::run::trace::Actor;
 use std::slice::from_ref;
 
@@ -66,7 +66,7 @@ pub(crate) struct List {
     pub(crate) preamble: usize,
     header: Option<Header>,
     /// The index in `columns` of each field of `header`.
-    places: Vec<usize>,
+    column_indexes: Vec<usize>,
     bytes_read: usize,
     lines_read: u32,
 }
@@ -114,35 +114,37 @@ impl List {
         if self.is_in_preamble() {
             self.preamble = self.hand_ins.len();
         }
-        self.places.clear();
+        self.column_indexes.clear();
         for field in &header.fields {
-            let heading = unguard(&field.text).trim();
+            let heading = unescape_formula(&field.text).trim();
             let is_same = |at: &usize| {
-                self.columns[*at].heading.eq_ignore_ascii_case(heading) && !self.places.contains(at)
+                self.columns[*at].heading.eq_ignore_ascii_case(heading)
+                    && !self.column_indexes.contains(at)
             };
-            let place = (0..self.columns.len()).find(is_same).unwrap_or(self.columns.len());
-            if place == COLUMNS_MAX {
+            let index = (0..self.columns.len()).find(is_same).unwrap_or(self.columns.len());
+            if index == COLUMNS_MAX {
                 break;
             }
-            if place == self.columns.len() {
+            if index == self.columns.len() {
                 self.columns.push(Column { heading: heading.to_string(), ..Column::default() });
             }
-            self.places.push(place);
+            self.column_indexes.push(index);
         }
         self.header = Some(header);
     }
 
     fn push(&mut self, line: u32, fields: &[Field], cast: &[Actor]) {
-        let (mut hand_in, rest) = hand_in(line, fields, self.header.as_ref(), cast);
+        let (mut hand_in, rest) = parse_record(line, fields, self.header.as_ref(), cast);
         // Fill in the cells only for a row of the table. If the table has several columns, a line
         // without any delimiter was added by hand below it, and gets no cells.
-        if rest.len() > 1 || self.places.len() == 1 {
-            hand_in.cells = vec![String::new(); self.places.iter().max().map_or(0, |it| it + 1)];
-            for (place, (text, has_link)) in self.places.iter().zip(rest) {
-                let column = &mut self.columns[*place];
+        if rest.len() > 1 || self.column_indexes.len() == 1 {
+            hand_in.cells =
+                vec![String::new(); self.column_indexes.iter().max().map_or(0, |it| it + 1)];
+            for (index, (text, has_link)) in self.column_indexes.iter().zip(rest) {
+                let column = &mut self.columns[*index];
                 column.links += usize::from(has_link);
                 column.texts += usize::from(!has_link && !text.trim().is_empty());
-                hand_in.cells[*place] = unguard(&text).trim().to_string();
+                hand_in.cells[*index] = unescape_formula(&text).trim().to_string();
             }
         }
         self.hand_ins.push(hand_in);
@@ -152,7 +154,7 @@ impl List {
 /// Reads `text` as a single hand-in without a header; `None` if it is blank.
 pub(super) fn read_one(line: u32, text: &str, cast: &[Actor]) -> Option<HandIn> {
     let fields = Reader::new(&text.trim().replace(['\r', '\n'], " ")).record(&DELIMITERS)?;
-    (!is_blank(&fields)).then(|| hand_in(line, &fields, None, cast).0)
+    (!is_blank(&fields)).then(|| parse_record(line, &fields, None, cast).0)
 }
 
 /// Whether a record is empty, or only Excel's `sep=;` directive or a Markdown fence.
@@ -164,7 +166,7 @@ fn is_blank(fields: &[Field]) -> bool {
 
 /// Converts a CSV record into a hand-in. Also returns, for each field, its text with the links
 /// removed and whether it had a link.
-fn hand_in(
+fn parse_record(
     line: u32,
     fields: &[Field],
     header: Option<&Header>,
@@ -192,7 +194,7 @@ fn hand_in(
 fn name_by_header(fields: &[Field], header: &Header) -> String {
     let named = header.name_columns().into_iter().filter_map(|at| fields.get(at));
     let is_gap = |c: char| c.is_whitespace() || c.is_control();
-    let words = named.flat_map(|field| unguard(&field.text).split(is_gap));
+    let words = named.flat_map(|field| unescape_formula(&field.text).split(is_gap));
     words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
@@ -218,9 +220,10 @@ fn name_around_link(fields: &[Field], link_column: Option<usize>) -> String {
 
 /// Joins the words of `fields`, without the punctuation between and around them.
 fn plain_words<'f>(fields: impl IntoIterator<Item = &'f Field>) -> String {
-    let parts = |c: char| c.is_whitespace() || c.is_control() || matches!(c, ',' | ';' | '|');
-    let wraps = |c: char| matches!(c, '<' | '>' | '"' | '“' | '”' | ':' | '(' | ')');
-    let words = fields.into_iter().flat_map(|field| field.text.split(parts));
-    let words = words.map(|word| word.trim_matches(wraps)).filter(|word| !word.is_empty());
+    let is_separator =
+        |c: char| c.is_whitespace() || c.is_control() || matches!(c, ',' | ';' | '|');
+    let is_wrapper = |c: char| matches!(c, '<' | '>' | '"' | '“' | '”' | ':' | '(' | ')');
+    let words = fields.into_iter().flat_map(|field| field.text.split(is_separator));
+    let words = words.map(|word| word.trim_matches(is_wrapper)).filter(|word| !word.is_empty());
     words.take(NAME_MAX).collect::<Vec<_>>().join(" ")
 }

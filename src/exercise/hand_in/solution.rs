@@ -67,7 +67,7 @@ impl Solution {
         let own = event_times(trace);
         let is_offered = |us: u64| [offered, &own].iter().any(|all| all.binary_search(&us).is_ok());
         let mut earlier = SortedSet::new();
-        for (us, act) in effective(link, trace) {
+        for (us, act) in effective_acts(link, trace) {
             let verb = act.split('.').next().unwrap_or_default();
             let (subject, amount) = split_amount(&act);
             let mut choose = |suffix: &str, value: u64, origin: Origin| {
@@ -76,7 +76,7 @@ impl Solution {
             let is_repair = matches!(verb, "restart" | "resume" | "heal" | "deliver");
             choose("", 0, if is_repair { Origin::Implied } else { Origin::Picked });
             if let Some(amount) = amount {
-                choose(" by", amount, written(amount));
+                choose(" by", amount, typed_origin(amount));
             }
             // The time of these message faults does not count as a choice. A fault that is
             // scheduled before its message is sent takes effect when the message is sent, so its
@@ -90,7 +90,7 @@ impl Solution {
                 // The page also offers a crash one microsecond before an event.
                 Origin::Event
             } else {
-                written(us)
+                typed_origin(us)
             };
             choose(" at", us, origin);
         }
@@ -110,18 +110,18 @@ pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
 
 /// Returns the student's interventions that had an effect, each as its time in microseconds and its
 /// text, sorted by time.
-fn effective(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
+fn effective_acts(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
     let was_sent = |name: &str| {
         let Some((ends, ordinal)) = name.split_once('.') else { return false };
         let Some((from, to)) = ends.split_once('-') else { return false };
         let wanted = (trace.node(from), trace.node(to), ordinal.parse().ok());
-        let mut names = trace.letters.iter().map(|letter| letter.name);
+        let mut names = trace.letters.iter().map(|sent| sent.name);
         names.any(|it| (Some(it.from), Some(it.to), Some(it.ordinal)) == wanted)
     };
     let applied = trace.acts.iter().filter(|it| it.event.is_some() && it.void.is_none());
     let all = applied.filter_map(|planned| {
-        let Source::Link(place) = planned.source else { return None };
-        let text = link.acts.get(place as usize)?;
+        let Source::Link(index) = planned.source else { return None };
+        let text = link.acts.get(index as usize)?;
         let (time, act) = split_time(text).filter(|_| message(text).is_none_or(was_sent))?;
         // The same partition can be written in many ways in a link. Use its description from the
         // trace, which is the same for all of them.
@@ -143,6 +143,6 @@ fn split_amount(act: &str) -> (&str, Option<u64>) {
 }
 
 /// Returns the origin of a number that the page does not offer.
-fn written(us: u64) -> Origin {
+fn typed_origin(us: u64) -> Origin {
     if us.to_string().trim_end_matches('0').len() <= 3 { Origin::Typed } else { Origin::Arbitrary }
 }

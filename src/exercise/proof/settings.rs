@@ -3,8 +3,8 @@
 //!
 //! The proof grades every combination of the allowed changes.
 
-use crate::check::{Checked, Checking, Counterexample, Found};
-use crate::exercise::{Allowed, Exercise, Words};
+use crate::check::{CheckResult, Checked, Checking, Counterexample};
+use crate::exercise::{Allowed, Exercise, Vocabulary};
 use crate::lesson::AnyLesson;
 use crate::link::Link;
 use crate::link::params::{Kind, Param, Value, Values};
@@ -71,18 +71,22 @@ fn all_values(param: &Param, values: &Values) -> impl Iterator<Item = Value> {
 pub(super) fn grade(lesson: &dyn AnyLesson, exercise: &Exercise, link: Link) -> Box<dyn Checking> {
     let (params, trace) = (lesson.params(), lesson.run(&link));
     let commands = lesson.commands(&params.resolve(&link.params).0);
-    let words = Words { params: &params, commands: &commands, cast: &trace.cast };
-    if !exercise.judge(&link, &trace, &words).is_solved() {
-        return Box::new(Graded(Found::Holds));
+    let vocabulary = Vocabulary { params: &params, commands: &commands, cast: &trace.cast };
+    if !exercise.judge(&link, &trace, &vocabulary).is_solved() {
+        return Box::new(GradedCase(CheckResult::Holds));
     }
     let (why, run) = ("these settings solve the exercise".to_string(), Some((link, trace.last())));
-    Box::new(Graded(Found::Broken(Box::new(Counterexample { why, moves: Vec::new(), run }))))
+    Box::new(GradedCase(CheckResult::Broken(Box::new(Counterexample {
+        why,
+        moves: Vec::new(),
+        run,
+    }))))
 }
 
 /// A case that consists of one graded run.
-struct Graded(Found);
+struct GradedCase(CheckResult);
 
-impl Checking for Graded {
+impl Checking for GradedCase {
     fn go(&mut self, _more: u32) -> Checked {
         Checked { states: 1, depth: 0, found: Some(self.0.clone()) }
     }

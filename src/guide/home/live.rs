@@ -129,7 +129,7 @@ mod tests {
         assert_ne!(transfer.trace.record(transfer.crash - 1).kind, RecordKind::Fault);
         for room in [Room::Wide, Room::Narrow] {
             let waiting = transfer.scene(transfer.crash - 1, room).expect("a scene");
-            assert!(waiting.visible_capsules().any(|capsule| capsule.flight.is_under_way()));
+            assert!(waiting.visible_capsules().any(|capsule| capsule.flight.is_in_transit()));
             assert!(waiting.item("focus-coordinator").is_some());
             let crashed = transfer.scene(transfer.crash, room).expect("a scene");
             assert!(crashed.item("focus-total").is_some());

@@ -24,13 +24,16 @@
 //! | `# id` | when the engine runs the line | if it is a rule |
 //! | `# +id` | with the line | with the line |
 //! | `# ~id` | never, because it runs only sometimes | with the line |
-//! | `# ^id` | in place of the line, when the step also runs [`SECOND_PLACE`] | never |
+//! | `# ^id` | in place of the line, when the step also runs [`SECOND_OCCURRENCE`] | never |
 //! | `# -id` | never | listed only while the line is off, as the code that runs instead |
 //!
 //! Ids may appear in any order, and a listing may omit the ids that the current settings do not
 //! use. Lines are numbered from top to bottom, and blank lines are ignored.
 
-use super::{Algorithm, INSTEAD, Line, NEVER_LIT, Named, Part, Row, Rule, SECOND_PLACE, parts};
+use super::{
+    Algorithm, Line, NEVER_HIGHLIGHTED, Named, Part, REPLACEMENT_COMMENT, Row, Rule,
+    SECOND_OCCURRENCE, parts,
+};
 use crate::sim::lines::Lines;
 use std::marker::PhantomData;
 use std::ops::Range;
@@ -46,7 +49,7 @@ pub(crate) struct Pseudocode<L> {
 
 impl<L: Named> Pseudocode<L> {
     /// Parses `text`. `off` is the set of lines that are switched off.
-    pub(crate) fn read(text: &str, rules: &'static [Rule], off: Lines) -> Self {
+    pub(crate) fn parse(text: &str, rules: &'static [Rule], off: Lines) -> Self {
         let mut code = Pseudocode { rows: Vec::new(), rules, off, ids: PhantomData };
         code.append(text);
         code
@@ -58,14 +61,14 @@ impl<L: Named> Pseudocode<L> {
     }
 
     /// Replaces the text of `line`, and keeps its indentation.
-    pub(crate) fn reword(&mut self, line: L, words: &str) {
-        super::find(&mut self.rows, line.into()).parts = parts(words);
+    pub(crate) fn reword(&mut self, line: L, text: &str) {
+        super::find_line(&mut self.rows, line.into()).parts = parts(text);
     }
 
     /// Puts `text` in place of `line`, and removes the lines tagged `+`, `~` or `-` with its id.
     pub(crate) fn replace(&mut self, line: L, text: &str) {
         let belongs = |row: &Row| match row {
-            Row::Line(it) => it.line.without(NEVER_LIT) == line.into(),
+            Row::Line(it) => it.line.without(NEVER_HIGHLIGHTED) == line.into(),
             Row::Role(..) => false,
         };
         let at = self.rows[..self.position(line)].iter().filter(|row| !belongs(row)).count();
@@ -156,11 +159,11 @@ impl<L: Named> Pseudocode<L> {
         match &tag[..tag.len() - name.len()] {
             "" => (line.id, line.rule) = (id, self.rules.iter().find(|rule| rule.line == id)),
             "+" => {}
-            "~" => line.line = line.line.with(NEVER_LIT),
-            "^" => line.line = line.line.with(SECOND_PLACE),
+            "~" => line.line = line.line.with(NEVER_HIGHLIGHTED),
+            "^" => line.line = line.line.with(SECOND_OCCURRENCE),
             "-" if self.off.meets(line.line) => {
-                line.line = line.line.with(NEVER_LIT);
-                line.parts.push(Part::Text(INSTEAD.to_string()));
+                line.line = line.line.with(NEVER_HIGHLIGHTED);
+                line.parts.push(Part::Text(REPLACEMENT_COMMENT.to_string()));
             }
             "-" => return None,
             _ => panic!("the tag {tag} has more than one sign"),

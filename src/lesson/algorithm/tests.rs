@@ -1,6 +1,6 @@
 //! Tests of parsing pseudocode, editing it by line id, and highlighting it.
 
-use super::{Algorithm, Line, Pseudocode, Row, Rule, SECOND_PLACE, Token};
+use super::{Algorithm, Line, Pseudocode, Row, Rule, SECOND_OCCURRENCE, Token};
 use crate::sim::Lines;
 
 super::lines! {
@@ -31,7 +31,7 @@ on timeout:
   send X again      # ^send";
 
 fn code(off: Lines) -> Pseudocode<Id> {
-    Pseudocode::read(CODE, &RULES, off)
+    Pseudocode::parse(CODE, &RULES, off)
 }
 
 fn numbers<'l>(lines: impl Iterator<Item = &'l Line>) -> Vec<&'l str> {
@@ -74,30 +74,30 @@ fn named_lines_keep_the_order_of_their_declaration() {
 }
 
 #[test]
-fn a_line_without_an_id_is_lit_with_the_line_it_belongs_to() {
+fn a_line_without_an_id_is_highlighted_with_its_owner() {
     let algorithm = code(Lines::NONE).finish(Lines::NONE);
-    let lit = |steps: &[Lines]| {
-        let lit = algorithm.lit(steps.iter().copied());
-        numbers(algorithm.all_lines().filter(|line| lit.contains(line)))
+    let highlighted = |steps: &[Lines]| {
+        let highlighted = algorithm.highlights(steps.iter().copied());
+        numbers(algorithm.all_lines().filter(|line| highlighted.contains(line)))
     };
-    let (send, again) = (Lines::from(Id::Send), SECOND_PLACE.with(Id::Send.into()));
-    assert_eq!(lit(&[Id::Check.into()]), ["4", "5"]);
-    assert_eq!(lit(&[send]), ["7"]);
-    assert_eq!(lit(&[again]), ["9"]);
-    assert_eq!(lit(&[again.with(Id::Start.into())]), ["3", "9"]);
-    assert_eq!(lit(&[send, again]), ["7", "9"]);
+    let (send, again) = (Lines::from(Id::Send), SECOND_OCCURRENCE.with(Id::Send.into()));
+    assert_eq!(highlighted(&[Id::Check.into()]), ["4", "5"]);
+    assert_eq!(highlighted(&[send]), ["7"]);
+    assert_eq!(highlighted(&[again]), ["9"]);
+    assert_eq!(highlighted(&[again.with(Id::Start.into())]), ["3", "9"]);
+    assert_eq!(highlighted(&[send, again]), ["7", "9"]);
     assert_eq!(numbers([send, again].iter().filter_map(|it| algorithm.current(*it))), ["7", "9"]);
 }
 
 #[test]
-fn a_rule_that_is_off_takes_its_lines_along_and_shows_its_replacement() {
+fn a_rule_that_is_off_disables_its_lines_and_shows_its_replacement() {
     let algorithm = code(Lines::from(Id::Check).with(Id::Send.into())).finish(Lines::NONE);
     let off = algorithm.all_lines().filter(|line| algorithm.is_off(line));
     assert_eq!(numbers(off), ["4", "5", "6", "7"]);
     assert_eq!(numbers(algorithm.all_lines().filter(|line| line.is_replacement())), ["4a"]);
     assert_eq!(texts(&algorithm)[4], " [if] true:  <// instead>");
-    let lit = algorithm.lit([Id::Check.into()]);
-    assert!(!algorithm.all_lines().any(|line| lit.contains(line)));
+    let highlighted = algorithm.highlights([Id::Check.into()]);
+    assert!(!algorithm.all_lines().any(|line| highlighted.contains(line)));
 }
 
 #[test]
@@ -148,7 +148,7 @@ fn a_word_is_a_keyword_only_where_a_statement_begins() {
     let text = "if it is on disk: send Ack to n\n\
                 wait until all vote; copy to disk\n\
                 send No and return";
-    let algorithm = Pseudocode::<Id>::read(text, &[], Lines::NONE).finish(Lines::NONE);
+    let algorithm = Pseudocode::<Id>::parse(text, &[], Lines::NONE).finish(Lines::NONE);
     assert_eq!(
         texts(&algorithm),
         [

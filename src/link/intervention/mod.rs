@@ -27,8 +27,8 @@
 mod lenient;
 
 pub use crate::compat::intervention::*;
-pub use lenient::thing;
-pub(crate) use lenient::{VERBS, holds_text, loose_time};
+pub use lenient::normalize_selection;
+pub(crate) use lenient::{VERBS, may_have_free_text, split_leading_time};
 
 use super::spelling::{did_you_mean, is_invisible};
 use crate::link::actor::Actor;
@@ -84,15 +84,15 @@ pub enum Arg {
     Node(NodeId),
 }
 
-const LONGEST_WORD: usize = 40;
+const WORD_LENGTH_MAX: usize = 40;
 
 /// Returns `text` in canonical form. Text that is already canonical or cannot be parsed is
 /// unchanged.
-pub fn exactly(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
+pub fn canonicalize(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
     let Ok(read) = parse_with_fallback(&|| commands.to_vec(), cast, text) else {
         return text.to_string();
     };
-    let text = read.exact.unwrap_or_else(|| text.to_string());
+    let text = read.canonical.unwrap_or_else(|| text.to_string());
     let rest = split_time(&text).map_or(text.as_str(), |(_, rest)| rest);
     // The parser accepts spaces in a time, but the canonical form has none.
     let time = text[..text.len() - rest.len()].split_whitespace().collect::<String>();
@@ -101,10 +101,10 @@ pub fn exactly(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
 
 pub(crate) struct Parsed {
     pub(crate) time: Time,
-    pub(crate) read: Read,
+    pub(crate) raw: RawIntervention,
     /// The canonical text, if the input had to be rewritten.
-    exact: Option<String>,
-    pub(crate) doubt: Option<String>,
+    canonical: Option<String>,
+    pub(crate) warning: Option<String>,
 }
 
 /// Parses `text` strictly, and falls back to lenient parsing only if that fails.
@@ -113,51 +113,55 @@ pub(crate) fn parse_with_fallback(
     cast: &[Actor],
     text: &str,
 ) -> Result<Parsed, String> {
-    let why = match read(specs, cast, text) {
-        Ok((time, read)) => return Ok(Parsed { time, read, exact: None, doubt: None }),
+    let why = match parse_strict(specs, cast, text) {
+        Ok((time, read)) => return Ok(Parsed { time, raw: read, canonical: None, warning: None }),
         Err(why) => why,
     };
     let normalized = lenient::normalize(specs, cast, text).ok_or(why)?;
-    let (time, read) = read(specs, cast, &normalized.text)?;
-    Ok(Parsed { time, read, exact: Some(normalized.text), doubt: normalized.doubt })
+    let (time, read) = parse_strict(specs, cast, &normalized.text)?;
+    Ok(Parsed { time, raw: read, canonical: Some(normalized.text), warning: normalized.warning })
 }
 
 /// A parsed intervention that does not use the pattern's types. A command is still a (target node,
 /// verb, arguments) triple, because only the pattern can turn it into its own command type.
-pub(crate) enum Read {
+pub(crate) enum RawIntervention {
     Command(NodeId, &'static str, Vec<Arg>),
     Fault(Fault),
-    Fate(MessageName, MessageFault),
+    MessageFault(MessageName, MessageFault),
 }
 
 type Specs<'s> = &'s dyn Fn() -> Vec<CommandSpec>;
 
-fn read(specs: Specs<'_>, cast: &[Actor], text: &str) -> Result<(Time, Read), String> {
+fn parse_strict(
+    specs: Specs<'_>,
+    cast: &[Actor],
+    text: &str,
+) -> Result<(Time, RawIntervention), String> {
     let (time, rest) =
         split_time(text).ok_or("it does not start with a time, as in 12ms.crash.A")?;
     let (verb, rest) = rest.split_once('.').unwrap_or((rest, ""));
-    let reader = Reader { cast };
+    let parser = Parser { cast };
     let read = match verb {
-        "crash" => Read::Fault(reader.crash(rest)?),
-        "restart" => Read::Fault(Fault::Restart(reader.node(rest)?)),
-        "pause" => Read::Fault(Fault::Pause(reader.node(rest)?)),
-        "resume" => Read::Fault(Fault::Resume(reader.node(rest)?)),
-        "heal" => Read::Fault(Fault::Heal),
-        "split" => Read::Fault(Fault::Cut(reader.split(rest)?)),
-        "cut" => Read::Fault(Fault::Cut(reader.one_way(rest)?)),
-        "clock" => Read::Fault(reader.clock(rest)?),
-        "disk" => Read::Fault(reader.disk(rest)?),
-        "drop" => reader.fate(rest, MessageFault::Drop)?,
-        "dup" => reader.fate(rest, MessageFault::Duplicate)?,
-        "hold" => reader.fate(rest, MessageFault::Hold)?,
-        "deliver" => reader.fate(rest, MessageFault::Deliver)?,
-        "delay" => reader.delay(rest)?,
+        "crash" => RawIntervention::Fault(parser.crash(rest)?),
+        "restart" => RawIntervention::Fault(Fault::Restart(parser.node(rest)?)),
+        "pause" => RawIntervention::Fault(Fault::Pause(parser.node(rest)?)),
+        "resume" => RawIntervention::Fault(Fault::Resume(parser.node(rest)?)),
+        "heal" => RawIntervention::Fault(Fault::Heal),
+        "split" => RawIntervention::Fault(Fault::Cut(parser.split(rest)?)),
+        "cut" => RawIntervention::Fault(Fault::Cut(parser.one_way(rest)?)),
+        "clock" => RawIntervention::Fault(parser.clock(rest)?),
+        "disk" => RawIntervention::Fault(parser.disk(rest)?),
+        "drop" => parser.message_fault(rest, MessageFault::Drop)?,
+        "dup" => parser.message_fault(rest, MessageFault::Duplicate)?,
+        "hold" => parser.message_fault(rest, MessageFault::Hold)?,
+        "deliver" => parser.message_fault(rest, MessageFault::Deliver)?,
+        "delay" => parser.delay(rest)?,
         _ => {
             let specs = specs();
             let spec = specs.iter().find(|spec| spec.verb == verb);
-            let spec = spec.ok_or_else(|| reader.unknown(verb, &specs))?;
-            let (node, args) = reader.command(spec, rest)?;
-            Read::Command(node, spec.verb, args)
+            let spec = spec.ok_or_else(|| parser.unknown_verb_error(verb, &specs))?;
+            let (node, args) = parser.command(spec, rest)?;
+            RawIntervention::Command(node, spec.verb, args)
         }
     };
     Ok((time, read))
@@ -182,15 +186,15 @@ pub fn message(text: &str) -> Option<&str> {
     let (verb, rest) = split_time(text)?.1.split_once('.')?;
     let (ends, ordinal) = rest.split_once('.')?;
     let ordinal = ordinal.split('.').next().unwrap_or_default();
-    let decides = matches!(verb, "drop" | "dup" | "hold" | "deliver" | "delay");
-    decides.then(|| &rest[..ends.len() + 1 + ordinal.len()])
+    let is_message_fault = matches!(verb, "drop" | "dup" | "hold" | "deliver" | "delay");
+    is_message_fault.then(|| &rest[..ends.len() + 1 + ordinal.len()])
 }
 
-struct Reader<'c> {
+struct Parser<'c> {
     cast: &'c [Actor],
 }
 
-impl Reader<'_> {
+impl Parser<'_> {
     fn node(&self, code: &str) -> Result<NodeId, String> {
         let at = self.cast.iter().position(|actor| actor.code == code);
         let id = at.and_then(|at| u16::try_from(at).ok()).map(NodeId);
@@ -199,7 +203,7 @@ impl Reader<'_> {
             let known = known.collect::<Vec<_>>().join(", ");
             let names = self.cast.iter().map(|actor| actor.name.as_str());
             let suggestion = did_you_mean(code, names);
-            format!("there is no node called “{}”; there are {known}{suggestion}", brief(code))
+            format!("there is no node called “{}”; there are {known}{suggestion}", truncate(code))
         })
     }
 
@@ -236,18 +240,18 @@ impl Reader<'_> {
     }
 
     fn clock(&self, rest: &str) -> Result<Fault, String> {
-        let form = "give a node, an offset and a rate, as in clock.A.-1.5s,120%";
-        let (code, setting) = rest.split_once('.').ok_or(form)?;
-        let (offset, rate) = setting.split_once(',').ok_or(form)?;
+        let usage = "give a node, an offset and a rate, as in clock.A.-1.5s,120%";
+        let (code, setting) = rest.split_once('.').ok_or(usage)?;
+        let (offset, rate) = setting.split_once(',').ok_or(usage)?;
         let (sign, size) = match offset.strip_prefix('-') {
             Some(size) => (-1, size),
             None => (1, offset.trim_start_matches('+')),
         };
-        let us = parse_us(size).and_then(|us| i64::try_from(us).ok()).ok_or(form)?;
+        let us = parse_us(size).and_then(|us| i64::try_from(us).ok()).ok_or(usage)?;
         let rate = rate.trim_end_matches('%');
         // Reuse the duration parser to read a percentage with up to four decimals. Read as seconds,
         // 100% gives 100,000,000 µs, so dividing by 100 gives parts per million (ppm).
-        let ppm = parse_us(&format!("{rate}s")).filter(|us| us % 100 == 0).ok_or(form)? / 100;
+        let ppm = parse_us(&format!("{rate}s")).filter(|us| us % 100 == 0).ok_or(usage)? / 100;
         let ppm = u32::try_from(ppm)
             .ok()
             .filter(|ppm| (TRUE_RATE_PPM / 10..=TRUE_RATE_PPM * 10).contains(ppm));
@@ -256,34 +260,34 @@ impl Reader<'_> {
     }
 
     fn disk(&self, rest: &str) -> Result<Fault, String> {
-        let form = "give a node and the duration of a forced write, as in disk.A.500ms or \
+        let usage = "give a node and the duration of a forced write, as in disk.A.500ms or \
                     disk.A.normal";
-        let (code, setting) = rest.split_once('.').ok_or(form)?;
+        let (code, setting) = rest.split_once('.').ok_or(usage)?;
         let span = match setting {
             "normal" => None,
-            _ => Some(Span(parse_us(setting).ok_or(form)?)),
+            _ => Some(Span(parse_us(setting).ok_or(usage)?)),
         };
         Ok(Fault::Disk(self.node(code)?, span))
     }
 
-    fn name(&self, ends: &str, ordinal: &str) -> Result<MessageName, String> {
-        let form = "name a message as in A-B.3, the third message from A to B";
-        let (from, to) = ends.split_once('-').ok_or(form)?;
-        let ordinal = ordinal.parse().ok().filter(|k| (1..=1_000_000).contains(k)).ok_or(form)?;
+    fn message_name(&self, ends: &str, ordinal: &str) -> Result<MessageName, String> {
+        let usage = "name a message as in A-B.3, the third message from A to B";
+        let (from, to) = ends.split_once('-').ok_or(usage)?;
+        let ordinal = ordinal.parse().ok().filter(|k| (1..=1_000_000).contains(k)).ok_or(usage)?;
         Ok(MessageName { from: self.node(from)?, to: self.node(to)?, ordinal })
     }
 
-    fn fate(&self, rest: &str, fate: MessageFault) -> Result<Read, String> {
+    fn message_fault(&self, rest: &str, fate: MessageFault) -> Result<RawIntervention, String> {
         let (ends, ordinal) = rest.split_once('.').unwrap_or((rest, ""));
-        Ok(Read::Fate(self.name(ends, ordinal)?, fate))
+        Ok(RawIntervention::MessageFault(self.message_name(ends, ordinal)?, fate))
     }
 
-    fn delay(&self, rest: &str) -> Result<Read, String> {
+    fn delay(&self, rest: &str) -> Result<RawIntervention, String> {
         let mut parts = rest.splitn(3, '.');
         let mut part = || parts.next().unwrap_or("");
-        let name = self.name(part(), part())?;
+        let name = self.message_name(part(), part())?;
         let us = parse_us(part()).ok_or("the length of the delay is missing, such as 8ms")?;
-        Ok(Read::Fate(name, MessageFault::Delay(Span(us))))
+        Ok(RawIntervention::MessageFault(name, MessageFault::Delay(Span(us))))
     }
 
     fn command(&self, spec: &CommandSpec, rest: &str) -> Result<(NodeId, Vec<Arg>), String> {
@@ -307,10 +311,10 @@ impl Reader<'_> {
     fn arg(&self, spec: &ArgSpec, text: &str) -> Result<Arg, String> {
         match spec.kind {
             ArgKind::Word(_) | ArgKind::Row(..) => {
-                let fits = !text.is_empty() && text.chars().count() <= LONGEST_WORD;
-                let fits = fits && text.chars().all(|c| !c.is_control());
-                let why = || format!("the {} needs 1 to {LONGEST_WORD} characters", spec.label);
-                fits.then(|| Arg::Word(clean_text(text))).ok_or_else(why)
+                let is_valid = !text.is_empty() && text.chars().count() <= WORD_LENGTH_MAX;
+                let is_valid = is_valid && text.chars().all(|c| !c.is_control());
+                let why = || format!("the {} needs 1 to {WORD_LENGTH_MAX} characters", spec.label);
+                is_valid.then(|| Arg::Word(clean_text(text))).ok_or_else(why)
             }
             ArgKind::Number(least, most, _) => {
                 let number = text.parse().ok().filter(|number| (least..=most).contains(number));
@@ -319,19 +323,19 @@ impl Reader<'_> {
             }
             ArgKind::Node(kind) => {
                 let node = self.node(text)?;
-                let fits = self.cast[node.index()].kind == kind;
-                fits.then_some(Arg::Node(node)).ok_or_else(|| format!("{text} is not a {kind}"))
+                let is_valid = self.cast[node.index()].kind == kind;
+                is_valid.then_some(Arg::Node(node)).ok_or_else(|| format!("{text} is not a {kind}"))
             }
         }
     }
 
-    fn unknown(&self, verb: &str, specs: &[CommandSpec]) -> String {
+    fn unknown_verb_error(&self, verb: &str, specs: &[CommandSpec]) -> String {
         let known: Vec<&str> = specs.iter().map(|spec| spec.verb).collect();
         let suggestion = did_you_mean(verb, known.iter().chain(lenient::VERBS).copied());
         format!(
             "unknown action “{}”{suggestion}; this pattern has {}, and every pattern has \
              {}",
-            brief(verb),
+            truncate(verb),
             known.join(", "),
             lenient::VERBS.join(", ")
         )
@@ -340,10 +344,10 @@ impl Reader<'_> {
 
 /// Removes the invisible characters and no-break spaces that chat programs insert into text.
 fn clean_text(text: &str) -> String {
-    let seen = text.chars().filter(|c| !is_invisible(*c));
-    seen.map(|c| if c == '\u{a0}' { ' ' } else { c }).collect()
+    let visible = text.chars().filter(|c| !is_invisible(*c));
+    visible.map(|c| if c == '\u{a0}' { ' ' } else { c }).collect()
 }
 
-fn brief(text: &str) -> String {
+fn truncate(text: &str) -> String {
     text.chars().take(20).collect()
 }

@@ -2,7 +2,7 @@
 //! broken variants.
 
 use super::{Group, Kind, Param, Value, Values, text};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::link::choice::{Choice, choice};
 use crate::sim::{Delay, Span};
 
@@ -30,7 +30,7 @@ impl Param {
     /// Declares `latency`, the latency distribution, which defaults to uniform. The options of `C`
     /// must include those of [`Latency`].
     pub fn latency<C: Choice>() -> Param {
-        let phrase = said_of("latency", text::SETTINGS);
+        let phrase = phrase_by_id("latency", text::SETTINGS);
         Param::choice::<C>(phrase.id, phrase.title)
             .about(phrase.text)
             .group(Group::Network)
@@ -40,7 +40,7 @@ impl Param {
     /// Declares `delay`, the mean one-way delay. Its range is 100 µs to 1 s unless the pattern
     /// overrides it.
     pub fn delay(mean: fn(&Values) -> Value) -> Param {
-        let phrase = said_of("delay", text::SETTINGS);
+        let phrase = phrase_by_id("delay", text::SETTINGS);
         Param::span(phrase.id, phrase.title)
             .about(phrase.text)
             .group(Group::Network)
@@ -52,7 +52,7 @@ impl Param {
     ///
     /// [words]: crate::lesson::algorithm::words
     pub fn off(rules: &'static [(&'static str, &'static str)]) -> Param {
-        let phrase = said_of("off", text::SETTINGS);
+        let phrase = phrase_by_id("off", text::SETTINGS);
         Param::new(phrase.id, phrase.title, Kind::Several(rules))
             .about(phrase.text)
             .group(Group::Mistake)
@@ -62,7 +62,7 @@ impl Param {
     /// Declares `mistake`, which selects a deliberately broken variant of the protocol. The default
     /// is the first variant of `C`, which must stand for no mistake.
     pub fn mistake<C: Choice>() -> Param {
-        let phrase = said_of("mistake", text::SETTINGS);
+        let phrase = phrase_by_id("mistake", text::SETTINGS);
         Param::choice::<C>(phrase.id, phrase.title).about(phrase.text).group(Group::Mistake)
     }
 }

@@ -4,14 +4,14 @@
 //! declarations.
 
 mod common;
-mod reading;
-mod resolving;
+mod parse;
+mod resolve;
 mod text;
 mod values;
 
 use super::choice::{Choice, Switch};
 use super::complaint::shortened;
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::sim::random::below;
 use crate::sim::time::{Span, parse_us};
 use rand_pcg::Pcg32;
@@ -83,7 +83,7 @@ pub struct Param {
 }
 
 /// Maximum number of valid options that a complaint lists.
-const WORDS_LISTED: usize = 16;
+const OPTIONS_LISTED_MAX: usize = 16;
 
 impl Param {
     fn new(name: &'static str, label: &'static str, kind: Kind) -> Param {
@@ -192,7 +192,7 @@ impl Param {
 
     /// Parses `text` in canonical syntax. The error mentions neither the parameter's name nor its
     /// default.
-    fn exact(&self, text: &str, values: &Values) -> Result<Value, String> {
+    fn parse_strict(&self, text: &str, values: &Values) -> Result<Value, String> {
         let text = text.trim();
         if self.can_be_off && text == "off" {
             return Ok(Value::Off);
@@ -212,7 +212,7 @@ impl Param {
         match self.kind {
             Kind::Number { decimals, unit } => {
                 let number = text.strip_suffix(unit).unwrap_or(text).trim();
-                let amount = fixed(number, decimals).ok_or("that is not a number")?;
+                let amount = parse_fixed_point(number, decimals).ok_or("that is not a number")?;
                 within(amount, Value::Number(amount))
             }
             Kind::Span => {
@@ -227,13 +227,13 @@ impl Param {
                     Err(format!("it must be one of {}", words.join(", ")))
                 }
             },
-            Kind::Several(_) if text == NO_WORD => Ok(Value::Several(0)),
+            Kind::Several(_) if text == EMPTY_SET => Ok(Value::Several(0)),
             Kind::Several(words) => {
                 let bit = |one: &str| {
                     let at = words.iter().position(|(word, _)| *word == one.trim());
                     at.map(|at| 1_u64 << at).ok_or_else(|| {
                         let known: Vec<&str> =
-                            words.iter().map(|(word, _)| *word).take(WORDS_LISTED).collect();
+                            words.iter().map(|(word, _)| *word).take(OPTIONS_LISTED_MAX).collect();
                         let more = match words.len() - known.len() {
                             0 => String::new(),
                             more => format!(" and {more} others"),
@@ -251,11 +251,11 @@ impl Param {
     pub fn text(&self, value: Value) -> String {
         match (value, self.kind) {
             (Value::Number(amount), Kind::Number { decimals, unit }) => {
-                let tens = 10_u64.pow(u32::from(decimals));
+                let scale = 10_u64.pow(u32::from(decimals));
                 // Format the sign separately, because the integer part of a value between −1 and 0
                 // has none.
                 let sign = if amount < 0 { "-" } else { "" };
-                let (whole, rest) = (amount.unsigned_abs() / tens, amount.unsigned_abs() % tens);
+                let (whole, rest) = (amount.unsigned_abs() / scale, amount.unsigned_abs() % scale);
                 if rest == 0 {
                     return format!("{sign}{whole}{unit}");
                 }
@@ -270,7 +270,7 @@ impl Param {
                 let chosen = words.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
                 chosen.map(|(_, (word, _))| *word).collect::<Vec<&str>>().join("~")
             }
-            (Value::Several(_), _) => NO_WORD.to_string(),
+            (Value::Several(_), _) => EMPTY_SET.to_string(),
         }
     }
 
@@ -296,18 +296,18 @@ impl Param {
             return Value::Off;
         }
         let (least, most) = self.range_for(values);
-        let room = (most - least) as u64;
-        let reach = below(rng, room.saturating_add(1));
+        let width = (most - least) as u64;
+        let reach = below(rng, width.saturating_add(1));
         self.of(least + below(rng, reach.saturating_add(1)) as i64)
     }
 }
 
 /// The text for an empty set of options.
-const NO_WORD: &str = "none";
+const EMPTY_SET: &str = "none";
 
 /// Parses a fixed-point number: `12.5` with one decimal is 125. Returns `None` if `text` is not a
 /// number or has too many decimals.
-fn fixed(text: &str, decimals: u8) -> Option<i64> {
+fn parse_fixed_point(text: &str, decimals: u8) -> Option<i64> {
     let (sign, digits) = match text.strip_prefix('-') {
         Some(rest) => (-1, rest),
         None => (1, text),
@@ -321,10 +321,10 @@ fn fixed(text: &str, decimals: u8) -> Option<i64> {
     if fraction.len() > usize::from(decimals) {
         return None;
     }
-    let tens = 10_i64.checked_pow(u32::from(decimals))?;
+    let scale = 10_i64.checked_pow(u32::from(decimals))?;
     let rest = format!("{fraction:0<width$}", width = usize::from(decimals));
     let rest: i64 = if rest.is_empty() { 0 } else { rest.parse().ok()? };
-    whole.parse::<i64>().ok()?.checked_mul(tens)?.checked_add(rest)?.checked_mul(sign)
+    whole.parse::<i64>().ok()?.checked_mul(scale)?.checked_add(rest)?.checked_mul(sign)
 }
 
 /// The parameters of a pattern. A parameter's range and default may depend only on the parameters
@@ -342,7 +342,7 @@ impl Params {
     pub fn new(own: Vec<Param>) -> Params {
         let mut all = own;
         let number = |id: &str, decimals, unit, most: fn(&Values) -> (i64, i64)| {
-            let phrase = said_of(id, text::SETTINGS);
+            let phrase = phrase_by_id(id, text::SETTINGS);
             Param::number(phrase.id, phrase.title, decimals, unit)
                 .about(phrase.text)
                 .group(Group::Network)
@@ -354,8 +354,8 @@ impl Params {
         let seed = number("seed", 0, "", |_| (0, 9_007_199_254_740_991));
         all.push(seed.default(|_| Value::Number(1)));
         for (at, param) in all.iter().enumerate() {
-            let again = all[..at].iter().any(|earlier| earlier.name == param.name);
-            assert!(!again, "two parameters called {}", param.name);
+            let is_duplicate = all[..at].iter().any(|earlier| earlier.name == param.name);
+            assert!(!is_duplicate, "two parameters called {}", param.name);
         }
         Params(all)
     }
@@ -380,8 +380,8 @@ impl Params {
         let mut values = Values::default();
         for param in &self.0 {
             let drawn = param.draw(rng, &values);
-            let meant = param.applies(&values) && param.offers(&values, drawn);
-            values.set(param.name, if meant { drawn } else { param.default_for(&values) });
+            let is_applicable = param.applies(&values) && param.offers(&values, drawn);
+            values.set(param.name, if is_applicable { drawn } else { param.default_for(&values) });
         }
         values
     }

@@ -4,7 +4,7 @@
 //! An input may have several meanings: `1,500` can be 1500 or 1.5. The functions return each
 //! meaning in standard link syntax, most likely first.
 
-use super::plain;
+use super::normalize_text;
 use crate::sim::time::parse_us;
 
 /// A canonical text that the input may stand for.
@@ -13,54 +13,54 @@ pub struct Guess {
     /// The canonical text.
     pub text: String,
     /// Whether the guess may be wrong, so that the user must be warned.
-    pub told: bool,
+    pub needs_warning: bool,
 }
 
 impl Guess {
     /// Creates a guess that needs no warning.
     pub fn sure(text: impl Into<String>) -> Guess {
-        Guess { text: text.into(), told: false }
+        Guess { text: text.into(), needs_warning: false }
     }
 
     /// Creates a guess that needs a warning.
     pub fn unsure(text: impl Into<String>) -> Guess {
-        Guess { text: text.into(), told: true }
+        Guess { text: text.into(), needs_warning: true }
     }
 }
 
 /// Interprets `text` as a number, optionally followed by `unit`.
-pub fn numbers(text: &str, unit: &str) -> Vec<Guess> {
-    let text = plain(text);
-    let (number, rest) = split(text.trim_start_matches('$'));
-    let told = match rest.trim() {
+pub fn guess_numbers(text: &str, unit: &str) -> Vec<Guess> {
+    let text = normalize_text(text);
+    let (number, rest) = split_number(text.trim_start_matches('$'));
+    let needs_warning = match rest.trim() {
         "" | "$" => false,
         rest if rest.eq_ignore_ascii_case(unit) => false,
         "percent" | "pct" if unit == "%" => false,
         // Prose follows the number, as in "17 shows it". Accept the number, but warn the user.
         _ if rest.starts_with(' ') => true,
-        _ => return seconds(&text, unit),
+        _ => return guess_seconds(&text, unit),
     };
-    interpretations(number).into_iter().map(|text| Guess { text, told }).collect()
+    interpretations(number).into_iter().map(|text| Guess { text, needs_warning }).collect()
 }
 
 /// Interprets `text` as a duration such as `500ms`, and converts it to a number of seconds. Returns
 /// no guess unless the parameter's `unit` is "s".
-fn seconds(text: &str, unit: &str) -> Vec<Guess> {
+fn guess_seconds(text: &str, unit: &str) -> Vec<Guess> {
     let (sign, size) = text.strip_prefix('-').map_or(("", text), |size| ("-", size));
-    let times = if unit == "s" { times(size) } else { Vec::new() };
+    let times = if unit == "s" { guess_durations(size) } else { Vec::new() };
     let text = |guess: Guess| {
         let us = parse_us(&guess.text)?;
         let text = format!("{sign}{}.{:06}", us / 1_000_000, us % 1_000_000);
-        Some(Guess { text, told: guess.told })
+        Some(Guess { text, needs_warning: guess.needs_warning })
     };
     times.into_iter().filter_map(text).collect()
 }
 
 /// Interprets `text` as a duration. Without a unit, guesses milliseconds and then seconds.
-pub fn times(text: &str) -> Vec<Guess> {
-    let text = plain(text);
-    let (number, rest) = split(&text);
-    let (units, told): (&[&str], bool) = match unit(rest) {
+pub fn guess_durations(text: &str) -> Vec<Guess> {
+    let text = normalize_text(text);
+    let (number, rest) = split_number(&text);
+    let (units, needs_warning): (&[&str], bool) = match unit(rest) {
         Some(unit) => (&[unit], false),
         None if rest.is_empty() => (&["ms", "s"], true),
         None if rest.eq_ignore_ascii_case("m") => (&["min", "ms"], true),
@@ -68,7 +68,7 @@ pub fn times(text: &str) -> Vec<Guess> {
     };
     let with = |unit: &&str| {
         let texts = interpretations(number).into_iter().map(|number| format!("{number}{unit}"));
-        texts.map(|text| Guess { text, told }).collect::<Vec<_>>()
+        texts.map(|text| Guess { text, needs_warning }).collect::<Vec<_>>()
     };
     units.iter().flat_map(with).collect()
 }
@@ -86,7 +86,7 @@ pub fn unit(text: &str) -> Option<&'static str> {
 }
 
 /// Splits `text` into a leading number and the rest.
-pub fn split(text: &str) -> (&str, &str) {
+pub fn split_number(text: &str) -> (&str, &str) {
     let part = |c: char| c.is_ascii_digit() || matches!(c, '.' | ',' | '\'' | '_' | ' ');
     let sign = usize::from(text.starts_with(['-', '+']));
     let end = text[sign..].find(|c| !part(c)).map_or(text.len(), |end| sign + end);
@@ -110,8 +110,8 @@ fn interpretations(number: &str) -> Vec<String> {
         (grouped && short && !first.is_empty()).then_some(digits)
     };
     let mut all = Vec::new();
-    let signs = digits.matches([',', '.']).count();
-    if (signs > 0 && !digits.starts_with('0') && digits.contains(',')) || signs != 1 {
+    let separators = digits.matches([',', '.']).count();
+    if (separators > 0 && !digits.starts_with('0') && digits.contains(',')) || separators != 1 {
         all.extend(whole(digits));
     }
     if let Some((before, after)) = digits.rsplit_once([',', '.'])
@@ -120,7 +120,7 @@ fn interpretations(number: &str) -> Vec<String> {
         let before = if before.is_empty() { Some("0".to_string()) } else { whole(before) };
         // If there are several separators and all are the same, as in `1,000,000`, they group
         // thousands. The last one is then not a decimal separator.
-        let is_repeated = signs > 1 && digits.matches(',').count() % signs == 0;
+        let is_repeated = separators > 1 && digits.matches(',').count() % separators == 0;
         all.extend(before.filter(|_| !is_repeated).map(|before| format!("{before}.{after}")));
     }
     all.into_iter().map(|text| format!("{sign}{text}")).collect()
@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     fn hand_typed_numbers_are_interpreted() {
-        for (text, unit, are) in [
+        for (text, unit, expected) in [
             ("5", "", &["5"][..]),
             ("5.", "", &["5"]),
             ("５", "", &["5"]),
@@ -154,14 +154,15 @@ mod tests {
             ("abc", "", &[]),
             ("", "", &[]),
         ] {
-            let found: Vec<String> = numbers(text, unit).into_iter().map(|it| it.text).collect();
-            assert_eq!(found, are, "{text}");
+            let found: Vec<String> =
+                guess_numbers(text, unit).into_iter().map(|it| it.text).collect();
+            assert_eq!(found, expected, "{text}");
         }
     }
 
     #[test]
     fn hand_typed_durations_are_interpreted() {
-        for (text, are, told) in [
+        for (text, expected, needs_warning) in [
             ("0,5s", &["0.5s"][..], false),
             ("12 MS", &["12ms"], false),
             ("12\u{a0}ms.", &["12ms"], false),
@@ -171,10 +172,10 @@ mod tests {
             ("soon", &[], false),
             ("-1ms", &["-1ms"], false),
         ] {
-            let found = times(text);
+            let found = guess_durations(text);
             let texts: Vec<&str> = found.iter().map(|it| it.text.as_str()).collect();
-            assert_eq!(texts, are, "{text}");
-            assert!(found.iter().all(|it| it.told == told), "{text}");
+            assert_eq!(texts, expected, "{text}");
+            assert!(found.iter().all(|it| it.needs_warning == needs_warning), "{text}");
         }
     }
 }

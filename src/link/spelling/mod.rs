@@ -9,10 +9,10 @@
 pub mod amounts;
 
 /// Synonyms for "off". A parameter declares only one of them as an option, but users may enter any.
-pub const NO: &[&str] =
+pub const OFF_SYNONYMS: &[&str] =
     &["off", "none", "no", "false", "0", "disabled", "disable", "never", "without"];
 /// Synonyms for "on".
-pub const YES: &[&str] = &["on", "yes", "true", "1", "enabled", "enable", "always", "with"];
+pub const ON_SYNONYMS: &[&str] = &["on", "yes", "true", "1", "enabled", "enable", "always", "with"];
 
 /// An upper bound on the length of a word that a pattern declares, in bytes. Input that is much
 /// longer cannot match, so it is rejected without a comparison.
@@ -25,13 +25,13 @@ pub fn is_invisible(c: char) -> bool {
 
 /// Whether `c` is a joiner, a bidirectional control or a variation selector. These are invisible
 /// too, but they are not part of `is_invisible`, because free text must keep them.
-fn is_direction(c: char) -> bool {
+fn is_format_control(c: char) -> bool {
     let joins = matches!(c, '\u{200c}'..='\u{200f}' | '\u{fe0e}' | '\u{fe0f}');
     joins || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 /// Maps full-width characters, dashes and spaces to their ASCII equivalents.
-pub fn narrow(c: char) -> char {
+pub fn to_halfwidth(c: char) -> char {
     match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c),
         '\u{2010}'..='\u{2015}' | '\u{2212}' | '\u{fe58}' | '\u{fe63}' => '-',
@@ -42,27 +42,28 @@ pub fn narrow(c: char) -> char {
     }
 }
 
-/// Normalizes `text` with `narrow`, and removes invisible characters and surrounding punctuation.
-pub fn plain(text: &str) -> String {
-    let seen = text.chars().filter(|c| !is_invisible(*c) && !is_direction(*c));
-    let text: String = seen.map(narrow).collect();
-    let inner = text.trim_start_matches(|c: char| c == ' ' || opens(c) || quotes(c));
-    inner.trim_end_matches(|c: char| c == ' ' || ends_sentence(c)).to_string()
+/// Normalizes `text` with `to_halfwidth`, and removes invisible characters and surrounding punctuation.
+pub fn normalize_text(text: &str) -> String {
+    let visible = text.chars().filter(|c| !is_invisible(*c) && !is_format_control(*c));
+    let text: String = visible.map(to_halfwidth).collect();
+    let inner =
+        text.trim_start_matches(|c: char| c == ' ' || is_opening_mark(c) || is_symmetric_quote(c));
+    inner.trim_end_matches(|c: char| c == ' ' || is_trailing_mark(c)).to_string()
 }
 
 /// Whether `c` is an opening bracket or quote.
-pub fn opens(c: char) -> bool {
+pub fn is_opening_mark(c: char) -> bool {
     matches!(c, '(' | '<' | '[' | '{' | '“' | '„' | '‚' | '‘' | '«' | '»' | '‹' | '›')
 }
 
 /// Whether `c` is a quote mark that both opens and closes.
-pub fn quotes(c: char) -> bool {
+pub fn is_symmetric_quote(c: char) -> bool {
     matches!(c, '"' | '\'' | '`' | '*')
 }
 
 /// Whether `c` is punctuation that may follow a link in a sentence.
-pub fn ends_sentence(c: char) -> bool {
-    quotes(c)
+pub fn is_trailing_mark(c: char) -> bool {
+    is_symmetric_quote(c)
         || matches!(c, '.' | ',' | ';' | ':' | '!' | '?' | '…' | ')' | '>' | ']' | '}')
         || matches!(c, '”' | '’' | '“' | '‘' | '«' | '»' | '‹' | '›')
 }
@@ -75,13 +76,16 @@ pub fn lower(text: &str) -> String {
 
 /// Returns the comparison key of a word: its letters and digits, in lowercase.
 pub fn fold(text: &str) -> String {
-    let letters = plain(text).chars().filter(|c| c.is_alphanumeric()).collect::<String>();
+    let letters = normalize_text(text).chars().filter(|c| c.is_alphanumeric()).collect::<String>();
     lower(&letters)
 }
 
 /// Returns the word in `words` that equals `text`, ignoring case, punctuation and spaces. Returns
 /// `None` if no word or several different words match.
-pub fn same<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
+pub fn find_equivalent<'w>(
+    text: &str,
+    words: impl IntoIterator<Item = &'w str>,
+) -> Option<&'w str> {
     let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(fold)?;
     let mut all = words.into_iter().filter(|word| !folded.is_empty() && fold(word) == folded);
     let first = all.next()?;
@@ -90,7 +94,10 @@ pub fn same<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<
 
 /// Returns the only word in `words` that `text` abbreviates, as a prefix (`exp`) or as initials
 /// (`lww`).
-pub fn short_for<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
+pub fn expand_abbreviation<'w>(
+    text: &str,
+    words: impl IntoIterator<Item = &'w str>,
+) -> Option<&'w str> {
     let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(fold)?;
     let initials = |word: &str| {
         let parts = word.split(['-', '_', ' ']).filter_map(|part| part.chars().next());
@@ -127,7 +134,8 @@ pub fn nearest<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Opti
 pub fn did_you_mean<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> String {
     let words: Vec<&str> = words.into_iter().collect();
     let known = |find: fn(&str, Vec<&'w str>) -> Option<&'w str>| find(text, words.clone());
-    let word = known(same).or_else(|| known(nearest)).or_else(|| known(short_for));
+    let word =
+        known(find_equivalent).or_else(|| known(nearest)).or_else(|| known(expand_abbreviation));
     word.map(|word| format!(" (did you mean {word}?)")).unwrap_or_default()
 }
 
@@ -139,8 +147,8 @@ fn edit_distance(a: &[char], b: &[char]) -> usize {
     for i in 1..=a.len() {
         let mut row = vec![i];
         for j in 1..=b.len() {
-            let wrong = last[j - 1] + usize::from(a[i - 1] != b[j - 1]);
-            let mut least = wrong.min(last[j] + 1).min(row[j - 1] + 1);
+            let substitution = last[j - 1] + usize::from(a[i - 1] != b[j - 1]);
+            let mut least = substitution.min(last[j] + 1).min(row[j - 1] + 1);
             if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
                 least = least.min(before[j - 2] + 1);
             }
@@ -158,7 +166,7 @@ mod tests {
     #[test]
     fn words_match_despite_case_abbreviation_and_typos() {
         let words = ["read_repair", "write_back", "last-writer-wins", "exponential", "on", "off"];
-        for (text, is) in [
+        for (text, expected) in [
             ("read-repair", Some("read_repair")),
             ("Read Repair", Some("read_repair")),
             ("ＲＥＡＤ＿ｒｅｐａｉｒ", Some("read_repair")),
@@ -167,21 +175,21 @@ mod tests {
             ("", None),
             ("-", None),
         ] {
-            assert_eq!(same(text, words), is, "{text}");
+            assert_eq!(find_equivalent(text, words), expected, "{text}");
         }
-        for (text, is) in
+        for (text, expected) in
             [("lww", Some("last-writer-wins")), ("exp", Some("exponential")), ("o", None)]
         {
-            assert_eq!(short_for(text, words), is, "{text}");
+            assert_eq!(expand_abbreviation(text, words), expected, "{text}");
         }
-        for (text, is) in [
+        for (text, expected) in [
             ("read_repiar", Some("read_repair")),
             ("exponentail", Some("exponential")),
             ("wirteback", Some("write_back")),
             ("of", None),
             ("colour", None),
         ] {
-            assert_eq!(nearest(text, words), is, "{text}");
+            assert_eq!(nearest(text, words), expected, "{text}");
         }
         assert_eq!(did_you_mean("of", ["off", "hints"]), "");
         assert_eq!(did_you_mean("hint", ["off", "hints"]), " (did you mean hints?)");
@@ -190,7 +198,7 @@ mod tests {
     /// Input that matches two different words matches neither.
     #[test]
     fn ambiguous_input_matches_nothing() {
-        assert_eq!(same("a-b", ["ab", "a_b"]), None);
-        assert_eq!(short_for("con", ["constant", "concurrent"]), None);
+        assert_eq!(find_equivalent("a-b", ["ab", "a_b"]), None);
+        assert_eq!(expand_abbreviation("con", ["constant", "concurrent"]), None);
     }
 }

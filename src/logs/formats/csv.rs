@@ -2,14 +2,14 @@
 //! semicolons, tabs or `|`.
 
 use super::sample;
-use crate::export::csv::{BOM, Reader as LenientReader, unguard};
-use crate::lesson::many;
+use crate::export::csv::{BOM, Reader as LenientReader, unescape_formula};
+use crate::lesson::pluralize;
 use crate::logs::FIELDS_MAX;
 use crate::logs::columns::{Meaning, are_known, meanings, rank};
 use crate::logs::notes::Notes;
-use crate::logs::slices::checkpoint;
 use crate::logs::table::{Row, Table, too_many_fields};
-use crate::logs::times::{Shape, shape};
+use crate::logs::time_slices::checkpoint;
+use crate::logs::times::{TimeFormat, time_format};
 
 const DELIMITERS: [u8; 4] = *b",;\t|";
 /// Maximum number of records above the header that are skipped as a title or comments.
@@ -21,7 +21,7 @@ pub(super) async fn read_named(text: &str, notes: &mut Notes) -> Option<Table> {
     for delimiter in DELIMITERS {
         let records = Records::new(sample(text), delimiter).take(PREAMBLE_MAX);
         for (at, (line, cells)) in records.enumerate() {
-            let is_name = |it: &String| it.len() < 200 && shape(it) == Shape::Other;
+            let is_name = |it: &String| it.len() < 200 && time_format(it) == TimeFormat::Other;
             let names = &cells[..cells.len().min(FIELDS_MAX)];
             if names.iter().all(is_name) && are_known(names) {
                 let known = names.iter().filter(|name| rank(name).is_some()).count();
@@ -32,9 +32,9 @@ pub(super) async fn read_named(text: &str, notes: &mut Notes) -> Option<Table> {
     // A title such as "Host, event" can look like a header. So compare the first candidate with any
     // candidates in the next two lines, and choose the one with the most known column names.
     let first = headers.iter().map(|it| it.1).min()?;
-    let (_, _, above, delimiter) = headers.into_iter().filter(|it| it.1 <= first + 2).min()?;
+    let (_, _, preamble, delimiter) = headers.into_iter().filter(|it| it.1 <= first + 2).min()?;
     let mut records = Records::new(text, delimiter);
-    skip_preamble(&mut records, above, notes);
+    skip_preamble(&mut records, preamble, notes);
     let (_, names) = records.next()?;
     Some(table(&names, records, notes).await)
 }
@@ -48,21 +48,22 @@ pub(super) async fn read_unnamed(text: &str, notes: &mut Notes) -> Option<Table>
             three[0].iter().filter(|cell| !cell.trim().is_empty()).count() > 1
                 && three.iter().all(|row| row.len() == three[0].len())
         };
-        let above = rows.windows(3).take(PREAMBLE_MAX).position(is_start)?;
-        let (first, rest) = rows[above..].split_first()?;
+        let preamble = rows.windows(3).take(PREAMBLE_MAX).position(is_start)?;
+        let (first, rest) = rows[preamble..].split_first()?;
         let regular = rest.iter().filter(|row| row.len() == first.len()).count();
         // In "10:00:01,123 INFO …" the comma is a decimal point, and does not separate two cells.
         let splits_time = |row: &Vec<String>| {
             let is_fraction = |it: &String| it.bytes().take_while(u8::is_ascii_digit).count() == 3;
-            shape(&row[0]) != Shape::Other && row.get(1).is_some_and(is_fraction)
+            time_format(&row[0]) != TimeFormat::Other && row.get(1).is_some_and(is_fraction)
         };
         let is_table = 3 * regular >= 2 * rest.len()
             && !(delimiter == b',' && first.len() == 2 && rest.iter().any(splits_time));
-        is_table.then(|| (first.len(), above, delimiter, is_header(first, rest)))
+        is_table.then(|| (first.len(), preamble, delimiter, is_header(first, rest)))
     };
-    let (width, above, delimiter, has_header) = DELIMITERS.into_iter().filter_map(layout).max()?;
+    let (width, preamble, delimiter, has_header) =
+        DELIMITERS.into_iter().filter_map(layout).max()?;
     let mut records = Records::new(text, delimiter);
-    skip_preamble(&mut records, above, notes);
+    skip_preamble(&mut records, preamble, notes);
     let names = if has_header {
         let (line, names) = records.next()?;
         notes.line(line, "this line is taken as the header of a table.");
@@ -85,7 +86,7 @@ fn is_header(first: &[String], rest: &[Vec<String>]) -> bool {
         let has_digits = |cell: &String| cell.contains(|c: char| c.is_ascii_digit());
         let mut below = rest.iter().filter(|row| *row != first).filter_map(|row| row.get(at));
         !cell.trim().is_empty()
-            && (shape(cell) != Shape::Other
+            && (time_format(cell) != TimeFormat::Other
                 || (has_digits(cell) && below.clone().all(has_digits))
                 || below.any(|other| other == cell))
     };
@@ -142,7 +143,7 @@ async fn table(names: &[String], mut records: Records<'_>, notes: &mut Notes) ->
             let joined = cells[at..=at + extra].join(&delimiter);
             cells.splice(at..=at + extra, [joined]);
             notes.remark("extra cells", line, || {
-                let extra = many(extra as u64, "cell");
+                let extra = pluralize(extra as u64, "cell");
                 format!("this row has {extra} too many, which is read as part of the event's text.")
             });
         } else if text.is_some_and(|at| at >= cells.len()) {
@@ -207,7 +208,7 @@ impl<'t> Records<'t> {
 
 fn clean(cell: &str) -> String {
     // Concatenated files have a byte order mark in the middle.
-    unguard(cell.trim_start_matches(BOM)).to_string()
+    unescape_formula(cell.trim_start_matches(BOM)).to_string()
 }
 
 impl Iterator for Records<'_> {

@@ -5,10 +5,10 @@ use super::json::{Object, validate};
 use super::lines::pairs;
 use crate::logs::FIELDS_MAX;
 use crate::logs::columns::{Meaning, leaf, meanings, rank};
+use crate::logs::direction::{is_in, prefix};
 use crate::logs::notes::Notes;
-use crate::logs::slices::checkpoint;
 use crate::logs::table::{Row, Table, too_many_fields};
-use crate::logs::words::{is_in, prefix};
+use crate::logs::time_slices::checkpoint;
 
 /// Maximum length of a text to expand, in bytes. Longer texts are left unchanged.
 const TEXT_MAX: usize = 16 * 1024;
@@ -29,11 +29,11 @@ pub(super) async fn expand(table: &mut Table, notes: &mut Notes) {
             continue;
         }
         if is_template {
-            let filled = fill(text, row, &table.names);
+            let filled = fill_template(text, row, &table.names);
             replace(row, column, filled);
             continue;
         }
-        let Some((before, mut fields)) = structure(text) else { continue };
+        let Some((before, mut fields)) = embedded_fields(text) else { continue };
         let is_text = |name: &str| is_in(name, "msg message event") && before.is_empty();
         let is_id =
             |name: &str| matches!(rank(name), Some((Meaning::Message | Meaning::Request, _)));
@@ -67,7 +67,7 @@ fn replace(row: &mut Row, column: usize, text: String) {
 /// Parses the fields embedded in `text`, which must either end with a JSON object or be logfmt
 /// throughout. Returns the text before the fields (empty for logfmt), and the fields as (name,
 /// value) pairs.
-fn structure(text: &str) -> Option<(&str, Vec<(String, String)>)> {
+fn embedded_fields(text: &str) -> Option<(&str, Vec<(String, String)>)> {
     let split = text.find("{\"").filter(|_| text.ends_with('}')).map(|at| text.split_at(at));
     match split.filter(|(_, json)| validate(json).is_ok()) {
         Some((before, json)) => Some((before, Object::new(json).flatten())),
@@ -76,17 +76,18 @@ fn structure(text: &str) -> Option<(&str, Vec<(String, String)>)> {
 }
 
 /// Replaces Serilog's placeholders, such as `{Id}`, `{@Order}` and `{Took:0.0}`, with their values.
-fn fill(template: &str, row: &Row, names: &[String]) -> String {
-    let value = |hole: &str| {
-        let name = hole.trim_start_matches(['@', '$']).split([':', ',']).next()?;
+fn fill_template(template: &str, row: &Row, names: &[String]) -> String {
+    let value = |placeholder: &str| {
+        let name = placeholder.trim_start_matches(['@', '$']).split([':', ',']).next()?;
         let is_named = |it: &str| it.strip_prefix("Properties.").unwrap_or(it) == name;
         row.cells.iter().find(|(at, _)| is_named(&names[*at])).map(|(_, value)| value.as_str())
     };
     let mut pieces = template.split('{');
     let mut filled = pieces.next().unwrap_or_default().to_string();
     for piece in pieces {
-        let hole = piece.split_once('}').filter(|_| filled.len() < 2 * template.len() + 1_000);
-        match hole.and_then(|(hole, rest)| Some((value(hole)?, rest))) {
+        let placeholder =
+            piece.split_once('}').filter(|_| filled.len() < 2 * template.len() + 1_000);
+        match placeholder.and_then(|(placeholder, rest)| Some((value(placeholder)?, rest))) {
             Some((value, rest)) => filled.extend([prefix(value), rest]),
             None => filled.extend(["{", piece]),
         }

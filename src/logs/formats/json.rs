@@ -6,8 +6,8 @@
 //! `serde_json` validates each record.
 
 use crate::logs::columns::{Meaning, rank};
-use crate::logs::times::{Shape, shape};
-use crate::logs::words::prefix;
+use crate::logs::direction::prefix;
+use crate::logs::times::{TimeFormat, time_format};
 use serde::de::IgnoredAny;
 use std::borrow::Cow;
 
@@ -127,7 +127,7 @@ impl<'t> Object<'t> {
         let nanos: u32 = if part.is_empty() { 0 } else { text(part).parse().ok()? };
         let whole: u64 = text(whole).parse().ok().filter(|_| nanos < 1_000_000_000)?;
         let number = format!("{whole}.{nanos:09}");
-        Some(if shape(&number) == Shape::Epoch { number } else { number + "s" })
+        Some(if time_format(&number) == TimeFormat::Epoch { number } else { number + "s" })
     }
 
     /// Whether this object, found at `path`, looks like a vector clock such as `{"A": 2, "B": 1}`.

@@ -4,14 +4,14 @@
 //! access logs, logfmt (`key=value` pairs), and any lines that start with a timestamp.
 
 use super::json::{Object, text as unquote, validate, value_length};
-use super::mostly;
+use super::most_lines_match;
 use crate::logs::columns::{Meaning, leaf, rank};
-use crate::logs::lanes::FILE_HOST;
+use crate::logs::direction::is_in;
+use crate::logs::host_column::FILE_HOST;
 use crate::logs::notes::Notes;
-use crate::logs::slices::checkpoint;
 use crate::logs::table::Table;
-use crate::logs::times::{Shape, shape, split_leading};
-use crate::logs::words::is_in;
+use crate::logs::time_slices::checkpoint;
+use crate::logs::times::{TimeFormat, split_leading, time_format};
 
 type Fields = Vec<(String, String)>;
 type Parser = fn(&str) -> Option<Fields>;
@@ -19,17 +19,17 @@ type Parser = fn(&str) -> Option<Fields>;
 /// The line formats, in the order in which they are tried. Each has its parser, the name of the
 /// column that holds the host (`None` to infer it), and the note for a line that does not parse.
 const FORMATS: [(Parser, Option<&str>, &str); 4] = [
-    (access, Some(FILE_HOST), "this line is not in access log format, so it is left out."),
-    (prefixed, Some("container"), "this line names no container, so it is left out."),
+    (access_log, Some(FILE_HOST), "this line is not in access log format, so it is left out."),
+    (container_log, Some("container"), "this line names no container, so it is left out."),
     (syslog, None, "this line is not in syslog format, so it is left out."),
     (logfmt, None, "this line has no key=value pairs, so it is left out."),
 ];
 
 /// Reads `text` in the first of `FORMATS` that parses most of its lines, if there is one.
 pub(super) async fn read(text: &str, notes: &mut Notes) -> Option<Table> {
-    let fits = |parse: Parser| mostly(text, |line| parse(line).is_some());
-    let (parse, host, complaint) = FORMATS.into_iter().find(|(parse, ..)| fits(*parse))?;
-    let mut table = table(text, parse, complaint, notes).await;
+    let fits = |parse: Parser| most_lines_match(text, |line| parse(line).is_some());
+    let (parse, host, skip_note) = FORMATS.into_iter().find(|(parse, ..)| fits(*parse))?;
+    let mut table = table(text, parse, skip_note, notes).await;
     table.host = host.and_then(|name| table.column(name));
     if host == Some("container") && !table.names.iter().any(|name| name == "time") {
         notes.general(
@@ -46,13 +46,13 @@ pub(super) async fn read_timed(text: &str, notes: &mut Notes) -> Option<Table> {
         let (time, event) = split_leading(line).filter(|(_, event)| !event.is_empty())?;
         Some(fields([("time", time), ("event", event)]))
     };
-    mostly(text, |line| parse(line).is_some()).then_some(())?;
+    most_lines_match(text, |line| parse(line).is_some()).then_some(())?;
     Some(
         table(text, parse, "this line does not start with a time, so it is left out.", notes).await,
     )
 }
 
-async fn table(text: &str, parse: Parser, complaint: &'static str, notes: &mut Notes) -> Table {
+async fn table(text: &str, parse: Parser, skip_note: &'static str, notes: &mut Notes) -> Table {
     let mut table = Table::default();
     for (number, line) in (1..).zip(text.lines()) {
         checkpoint(number as usize).await;
@@ -61,7 +61,7 @@ async fn table(text: &str, parse: Parser, complaint: &'static str, notes: &mut N
         }
         match parse(line) {
             Some(fields) => table.push(number, fields, notes),
-            None => notes.line(number, complaint),
+            None => notes.line(number, skip_note),
         }
     }
     table
@@ -78,7 +78,7 @@ fn is_name(text: &str) -> bool {
 
 /// Parses a line that starts with a container name: `web-1  | text` (Docker Compose) or
 /// `[pod/web/app] text` (kubectl). The text may start with a time, and may be JSON or logfmt.
-fn prefixed(line: &str) -> Option<Fields> {
+fn container_log(line: &str) -> Option<Fields> {
     let (container, rest) = match line.strip_prefix("[pod/") {
         Some(rest) => rest.split_once(']')?,
         None => line.split_once(" |")?,
@@ -107,13 +107,13 @@ fn prefixed(line: &str) -> Option<Fields> {
 }
 
 /// Parses a web server's common or combined format: `client - user [time] "request" status size …`.
-fn access(line: &str) -> Option<Fields> {
-    let (who, rest) = line.split_once(" [")?;
-    let [client, _, user] = who.splitn(4, ' ').collect::<Vec<&str>>()[..] else { return None };
+fn access_log(line: &str) -> Option<Fields> {
+    let (identity, rest) = line.split_once(" [")?;
+    let [client, _, user] = identity.splitn(4, ' ').collect::<Vec<&str>>()[..] else { return None };
     let (time, rest) = rest.split_once("] \"")?;
     let (request, rest) = rest.split_once("\" ")?;
     let (status, details) = rest.split_once(' ')?;
-    (status.parse::<u16>().is_ok() && shape(time) == Shape::DateAndTime).then(|| {
+    (status.parse::<u16>().is_ok() && time_format(time) == TimeFormat::DateAndTime).then(|| {
         fields([
             ("time", time),
             ("event", request),
@@ -141,8 +141,8 @@ fn syslog(line: &str) -> Option<Fields> {
             (time, host, program, text.strip_prefix("- ").unwrap_or(text))
         }
         _ => {
-            let (time, rest) =
-                split_leading(line).filter(|(time, _)| shape(time) == Shape::DateAndTime)?;
+            let (time, rest) = split_leading(line)
+                .filter(|(time, _)| time_format(time) == TimeFormat::DateAndTime)?;
             let (host, rest) = rest.split_once(' ')?;
             let (tag, text) = rest.split_once(": ").filter(|(tag, _)| !tag.contains(' '))?;
             (time, host, tag.split('[').next()?, text)

@@ -3,10 +3,10 @@
 
 use super::json::{LineCounter, Object, elements, text};
 use crate::logs::FIELDS_MAX;
+use crate::logs::direction::prefix;
 use crate::logs::notes::Notes;
-use crate::logs::slices::checkpoint;
 use crate::logs::table::Table;
-use crate::logs::words::prefix;
+use crate::logs::time_slices::checkpoint;
 
 /// Maximum total size, in bytes, of the labels that are copied from a stream to each of its rows.
 const LABELS_MAX: usize = 1_000;

@@ -1,13 +1,13 @@
 //! Detects the format of a log and parses it. Each submodule handles one family of formats.
 
 mod csv;
-mod document;
+mod lab_export;
 mod embedded;
-mod history;
+mod jepsen;
 mod json;
 mod lines;
 mod loki;
-mod objects;
+mod json_events;
 mod shiviz;
 pub(super) mod spans;
 mod traces;
@@ -17,11 +17,11 @@ pub(super) use lines::is_level;
 use super::Execution;
 use super::columns::are_known;
 use super::draft::Draft;
-use super::entry::short;
+use super::entry::excerpt;
 use super::expression::{self, Expressions, Search};
 use super::notes::Notes;
-use super::slices::yield_now;
 use super::table::Table;
+use super::time_slices::yield_now;
 
 /// The contents of one file.
 pub(super) enum Parsed {
@@ -70,7 +70,7 @@ pub(super) async fn parse(
     // Collect the notes separately, so that they can be discarded if the text turns out not to be
     // JSON.
     let mut found = Notes::default();
-    let mut parsed = match objects::read(text, &mut found).await? {
+    let mut parsed = match json_events::read(text, &mut found).await? {
         Some(parsed) => parsed,
         None => {
             found = Notes::default();
@@ -98,7 +98,7 @@ async fn plain_text(
     if let Some(parsed) = shiviz::read(text, typed, notes).await {
         return Ok(parsed);
     }
-    if let Some(table) = history::read(text, notes).await {
+    if let Some(table) = jepsen::read(text, notes).await {
         return Ok(Parsed::Table(table));
     }
     if let Some(table) = lines::read(text, notes).await {
@@ -131,12 +131,12 @@ fn check(table: &Table, guess: Guess) -> Result<(), String> {
     if is_usable {
         return Ok(());
     }
-    Err(no_host(table.names.iter().map(String::as_str)))
+    Err(missing_columns_error(table.names.iter().map(String::as_str)))
 }
 
 /// Returns the error message for records that have no host field or no event field.
-pub(super) fn no_host<'n>(names: impl Iterator<Item = &'n str>) -> String {
-    let names: Vec<String> = names.take(20).map(short).collect();
+pub(super) fn missing_columns_error<'n>(names: impl Iterator<Item = &'n str>) -> String {
+    let names: Vec<String> = names.take(20).map(excerpt).collect();
     format!(
         "The records do not say where and what happened. They need a field called host, node or \
          service, and one called event, message or text. Their fields are: {}.",
@@ -158,7 +158,7 @@ fn diagnose(text: &str) -> String {
         format!(
             "“{}” looks like the header of a table, but its columns are not separated by commas, \
              semicolons, tabs or |. Save it with one of these, or give an expression.",
-            short(start.lines().nth(at).unwrap_or_default())
+            excerpt(start.lines().nth(at).unwrap_or_default())
         )
     } else {
         UNKNOWN.to_string()
@@ -172,7 +172,7 @@ pub(super) fn sample(text: &str) -> &str {
 
 /// Whether more than half of the first 100 non-empty lines pass `test`. Indented lines that fail it
 /// do not count, because they usually continue a stack trace.
-fn mostly(text: &str, test: impl Fn(&str) -> bool) -> bool {
+fn most_lines_match(text: &str, test: impl Fn(&str) -> bool) -> bool {
     let lines = text.lines().filter(|line| !line.trim().is_empty()).take(100);
     let vote = |line: &str| match test(&line[..line.floor_char_boundary(4_096)]) {
         true => 1,

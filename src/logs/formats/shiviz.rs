@@ -14,16 +14,16 @@
 //! one line:      [10:00:01] [user/a] {"a":1} sends vote
 //! ```
 
-use super::{Parsed, mostly, sample};
+use super::{Parsed, most_lines_match, sample};
 use crate::logs::columns::Meaning;
+use crate::logs::direction::{Role, prefix, role_of_text};
 use crate::logs::draft::Draft;
 use crate::logs::entry::{Entry, parse_clock};
 use crate::logs::expression::{BANNER, Expressions, NO_EVENT, Search, is_banner, name_executions};
 use crate::logs::notes::Notes;
-use crate::logs::slices::checkpoint;
 use crate::logs::table::ROWS_MAX;
-use crate::logs::times::{Shape, shape, split_leading};
-use crate::logs::words::{Role, prefix, role_of_text};
+use crate::logs::time_slices::checkpoint;
+use crate::logs::times::{TimeFormat, split_leading, time_format};
 use crate::sim::sorted::{SortedMap, SortedSet};
 
 const TEXT_FIRST: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
@@ -60,7 +60,7 @@ pub(super) async fn read(text: &str, typed: &Expressions, notes: &mut Notes) -> 
     if sample(text).contains("\n/\\ Clock = \"") {
         return search(TLC);
     }
-    if mostly(text, |line| inline(line).is_some()) {
+    if most_lines_match(text, |line| inline(line).is_some()) {
         return Some(Parsed::Drafts(read_inline(text, notes).await));
     }
     let parts = split(text, 1).await;
@@ -81,7 +81,7 @@ pub(super) async fn read_with(
 ) -> Result<Parsed, String> {
     let drafts = drafts(split(&search.text, search.line).await, Some(layout), notes).await;
     if drafts.is_empty() {
-        return Err(search.finds_nothing());
+        return Err(search.no_match_error());
     }
     Ok(Parsed::Drafts(drafts))
 }
@@ -116,7 +116,8 @@ fn clock_line(line: &str) -> Option<ClockLine<'_>> {
     let at = line.find(" {")?;
     let (before, source) = (line[..at].trim(), &line[at + 1..]);
     let (time, host) = before.rsplit_once(' ').unwrap_or(("", before));
-    let is_time = time.is_empty() || time.parse::<u64>().is_ok() || shape(time) != Shape::Other;
+    let is_time =
+        time.is_empty() || time.parse::<u64>().is_ok() || time_format(time) != TimeFormat::Other;
     (is_time && !host.is_empty()).then(|| ClockLine {
         time,
         host,
@@ -184,13 +185,15 @@ impl Part<'_> {
             (Some(layout), ..) => return layout,
             (None, false, _) => return Layout::ClockFirst,
             (None, true, false)
-                if self.evidence(Layout::ClockFirst) <= self.evidence(Layout::TextFirst) =>
+                if self.layout_score(Layout::ClockFirst)
+                    <= self.layout_score(Layout::TextFirst) =>
             {
                 return Layout::TextFirst;
             }
             _ => {}
         }
-        let is_clock_first = self.evidence(Layout::ClockFirst) > self.evidence(Layout::TextFirst);
+        let is_clock_first =
+            self.layout_score(Layout::ClockFirst) > self.layout_score(Layout::TextFirst);
         notes.general(format!(
             "An event's text could be the line above or below its clock. For all {} events, the \
              line {} is used. If that is wrong, give the expression {}",
@@ -206,7 +209,7 @@ impl Part<'_> {
     /// A text that describes a receipt should have a clock in which another host's count increased.
     /// For a text that describes a send, no other host's count should have increased. GoVector also
     /// logs "Initialization Complete" as the first event of each host.
-    fn evidence(&self, layout: Layout) -> i32 {
+    fn layout_score(&self, layout: Layout) -> i32 {
         let mut seen: SortedMap<&str, u64> = SortedMap::new();
         let mut score = 0;
         for (at, line) in self.lines.iter().enumerate().take(2_000) {

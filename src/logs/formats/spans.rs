@@ -5,14 +5,14 @@
 //! span also gets two arrows: a call that arrives at its start, and a return that leaves from its
 //! end.
 
-use crate::lesson::many;
+use crate::lesson::pluralize;
 use crate::logs::clocks::{Edge, EdgeKind};
 use crate::logs::columns::Meaning;
 use crate::logs::draft::Draft;
-use crate::logs::entry::{Entry, short};
+use crate::logs::entry::{Entry, excerpt};
 use crate::logs::marks::is_error;
 use crate::logs::notes::Notes;
-use crate::logs::slices::{checkpoint, yield_now};
+use crate::logs::time_slices::{checkpoint, yield_now};
 use crate::logs::times::format_unix;
 use crate::sim::sorted::{sort_by, sort_by_key};
 
@@ -72,7 +72,7 @@ impl Span {
         Some(self.end? - self.start)
     }
 
-    fn failed(&self) -> bool {
+    fn has_failed(&self) -> bool {
         is_error("", &self.fields)
     }
 }
@@ -140,13 +140,13 @@ pub(crate) async fn draft(mut spans: Vec<Span>) -> Draft {
             }
         }
     }
-    let (count, calls) = (many(spans.len() as u64, "span"), many(calls, "call"));
+    let (count, calls) = (pluralize(spans.len() as u64, "span"), pluralize(calls, "call"));
     builder.notes.general(format!("The trace has {count}, with {calls} between services."));
     if inferred > 0 {
         builder.notes.general(format!(
             "The caller has no client span for {}, so the times of the call and its return are \
              taken from the span that was called.",
-            many(inferred, "call")
+            pluralize(inferred, "call")
         ));
     }
     builder.finish().await
@@ -165,7 +165,7 @@ fn expects_return(span: &Span, caller: &Span) -> bool {
 fn has_returned(server: &Span, client: &Span) -> bool {
     let fits = server.duration().zip(client.duration()).is_some_and(|(it, outer)| it <= outer)
         && server.end <= client.end;
-    fits && expects_return(server, client) && (!client.failed() || server.failed())
+    fits && expects_return(server, client) && (!client.has_failed() || server.has_failed())
 }
 
 /// Normalizes the IDs, sorts the spans by ID, and removes duplicates. If a client span and a server
@@ -281,7 +281,7 @@ impl Builder {
         });
         let (.., entry) = &mut self.events[end.unwrap_or(start)];
         for (name, value) in &span.fields {
-            entry.set(Meaning::Other, &short(name), value, &mut self.notes);
+            entry.set(Meaning::Other, &excerpt(name), value, &mut self.notes);
         }
         (start, end)
     }
@@ -308,10 +308,13 @@ impl Builder {
         let mut events: Vec<_> = self.events.into_iter().enumerate().collect();
         yield_now().await;
         sort_by_key(&mut events, |(_, (time, rank, _))| (*time, *rank));
-        let mut places = vec![0; events.len()];
-        (0..).zip(&events).for_each(|(place, (old, _))| places[*old] = place);
-        let edge =
-            |(from, to, kind): (usize, usize, _)| Edge { from: places[from], to: places[to], kind };
+        let mut new_indexes = vec![0; events.len()];
+        (0..).zip(&events).for_each(|(index, (old, _))| new_indexes[*old] = index);
+        let edge = |(from, to, kind): (usize, usize, _)| Edge {
+            from: new_indexes[from],
+            to: new_indexes[to],
+            kind,
+        };
         Draft {
             edges: self.edges.into_iter().map(edge).collect(),
             entries: events.into_iter().map(|(_, (.., entry))| entry).collect(),

@@ -2,10 +2,10 @@
 
 use super::json::{LineCounter, Object, elements, text};
 use super::spans::{Kind, Span};
-use crate::lesson::many;
+use crate::lesson::pluralize;
 use crate::logs::notes::Notes;
-use crate::logs::slices::{checkpoint, yield_now};
 use crate::logs::table::{ROWS_MAX, Table};
+use crate::logs::time_slices::{checkpoint, yield_now};
 use crate::logs::times::format_unix;
 use crate::logs::{EVENTS_MAX, FIELDS_MAX};
 
@@ -119,7 +119,7 @@ impl<'t> Traces<'t> {
             notes.line(row.line, "this record is not a span, so it is left out.");
         }
         if self.omitted > 0 {
-            let omitted = many(self.omitted as u64, "span");
+            let omitted = pluralize(self.omitted as u64, "span");
             notes.general(format!("The trace is too long. Left out at its end: {omitted}."));
         }
         Ok(Some(self.spans))

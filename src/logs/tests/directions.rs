@@ -1,8 +1,8 @@
 //! Tests which words and fields mark a log event as the send or the receipt of a message. That
 //! decides whether two events are joined by an arrow.
 
-use super::find::open;
 use super::formats::{OTLP, ZIPKIN};
+use super::helpers::open;
 use super::{arrows, events, noted_lines};
 use crate::logs::{Execution, Mark};
 

@@ -1,6 +1,6 @@
 //! Tests each log format with a small sample that follows the format's specification.
 
-use super::find::{log, open};
+use super::helpers::{log, open};
 use super::{arrows, events};
 use crate::logs::{Expressions, Mark, suggest_expression};
 

@@ -1,9 +1,9 @@
 //! Tests logs that could easily be misread. A mistake would give a wrong arrow or a wrong order, or
 //! would silently lose data.
 
-use super::find::{files, open};
+use super::helpers::{files, open};
 use super::{arrows, events, noted_lines, notes};
-use crate::logs::{EVENTS_MAX, Mark, write};
+use crate::logs::{EVENTS_MAX, Mark, export};
 use crate::sim::time::NodeId;
 
 #[test]
@@ -31,7 +31,7 @@ fn messages_are_paired_only_where_the_log_is_clear() {
 fn errors_and_unreceived_messages_are_marked_and_survive_saving() {
     let execution =
         open("host,event,message,level\na,sends,m1,info\nb,no luck,,ERROR\nb,retry failed,,info");
-    for execution in [open(write::json(&execution).expect("JSON")), execution] {
+    for execution in [open(export::json(&execution).expect("JSON")), execution] {
         assert_eq!(Mark::NeverReceived.events(&execution), [1]);
         assert_eq!(Mark::Error.events(&execution), [2]);
     }

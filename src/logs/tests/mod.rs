@@ -2,13 +2,13 @@
 
 mod columns;
 mod directions;
-mod exports;
-mod find;
+mod loggers;
+mod helpers;
 mod formats;
-mod lab;
+mod round_trip;
 mod misreads;
-mod objects;
-mod odd;
+mod json_events;
+mod malformed;
 mod properties;
 mod shiviz;
 mod tables;
@@ -40,11 +40,11 @@ fn arrows(execution: &Execution) -> Vec<String> {
             format!("{} {}", trace.name(node), counts[node.index()])
         }));
     }
-    let arrow = |letter: &crate::run::trace::Message| match letter.ending {
+    let arrow = |message: &crate::run::trace::Message| match message.ending {
         Ending::Arrived(event) => {
-            format!("{} → {}", names[letter.sent_by as usize], names[event as usize])
+            format!("{} → {}", names[message.sent_by as usize], names[event as usize])
         }
-        _ => panic!("{letter:?}"),
+        _ => panic!("{message:?}"),
     };
     let mut all: Vec<String> = trace.letters.iter().map(arrow).collect();
     all.sort();
@@ -54,12 +54,12 @@ fn arrows(execution: &Execution) -> Vec<String> {
 /// Returns the notes as `12: …`, with a `!` before contradictions.
 fn notes(execution: &Execution) -> Vec<String> {
     let notes = execution.notes.iter();
-    let sign = |is_wrong: bool| if is_wrong { "! " } else { "" };
-    notes.map(|note| format!("{}{}: {}", sign(note.is_wrong), note.line, note.text)).collect()
+    let prefix = |is_wrong: bool| if is_wrong { "! " } else { "" };
+    notes.map(|note| format!("{}{}: {}", prefix(note.is_wrong), note.line, note.text)).collect()
 }
 
 /// Asserts that causes precede their effects and that times never decrease.
-fn sound(execution: &Execution) {
+fn assert_consistent(execution: &Execution) {
     let trace = &execution.trace;
     assert_eq!(execution.told.len(), trace.records.len());
     assert!(trace.records.is_sorted_by_key(|record| record.time));

@@ -4,9 +4,9 @@
 //! wrong arrow without a note to the user. A damaged log must be either refused or read
 //! consistently.
 
-use super::find::{files, open};
 use super::formats::{HISTORIES, JAEGER, OTLP, TWO_EVENTS, ZIPKIN};
-use super::{arrows, events, sound};
+use super::helpers::{files, open};
+use super::{arrows, assert_consistent, events};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
@@ -91,7 +91,7 @@ proptest! {
                 bytes[at.index(text.len())] = *byte;
             }
             for execution in files(&[("log", bytes)]).iter().flat_map(|log| &log.executions) {
-                sound(execution);
+                assert_consistent(execution);
             }
         }
     }

@@ -1,8 +1,8 @@
 //! Tests logs with vector clocks. The arrows between their events must be the same as in the log
 //! viewer ShiViz.
 
-use super::find::{log, one};
-use super::{arrows, notes, sound};
+use super::helpers::{log, only_execution};
+use super::{arrows, assert_consistent, notes};
 use crate::logs::{Execution, Expressions};
 use crate::run::trace::Relation;
 use crate::sim::random::{Random, Tag, below};
@@ -23,8 +23,8 @@ alice {"alice":2}
 
 #[test]
 fn only_direct_messages_get_arrows() {
-    let execution = one(THREE);
-    sound(&execution);
+    let execution = only_execution(THREE);
+    assert_consistent(&execution);
     assert_eq!(arrows(&execution), ["alice 1 → bob 1", "bob 2 → carol 1"]);
     assert_eq!(notes(&execution), Vec::<String>::new());
     let trace = &execution.trace;
@@ -36,8 +36,9 @@ fn only_direct_messages_get_arrows() {
 
 #[test]
 fn an_event_may_hear_from_several() {
-    let execution = one("a\na {\"a\":1}\nb\nb {\"b\":1}\nc\nc {\"a\":1, \"b\":1, \"c\":1}\n");
-    sound(&execution);
+    let execution =
+        only_execution("a\na {\"a\":1}\nb\nb {\"b\":1}\nc\nc {\"a\":1, \"b\":1, \"c\":1}\n");
+    assert_consistent(&execution);
     assert_eq!(arrows(&execution), ["a 1 → c 1", "b 1 → c 1"]);
     let trace = &execution.trace;
     assert_eq!((trace.relation(1, 3), trace.relation(2, 3)), (Relation::Before, Relation::Before));
@@ -55,7 +56,7 @@ fn a_log_can_carry_its_own_expression() {
         events.replace('\n', "\r\n"),
         events.replace('\n', "\r"),
     ] {
-        let execution = one(&crate::logs::lines_of(text.clone()));
+        let execution = only_execution(&crate::logs::normalize_newlines(text.clone()));
         assert_eq!(arrows(&execution), ["x 1 → y 1"], "{text}");
         assert_eq!(execution.trace.record(1).text, "starts", "{text}");
         assert_eq!(notes(&execution), Vec::<String>::new(), "{text}");
@@ -101,7 +102,7 @@ fn random_execution(seed: u64) -> Vec<Stamped> {
         let host = below(&mut rng, 5) as usize;
         for _ in 0..below(&mut rng, 3).min(count) {
             let (_, heard) = events[below(&mut rng, count) as usize];
-            clocks[host].iter_mut().zip(heard).for_each(|(mine, it)| *mine = it.max(*mine));
+            clocks[host].iter_mut().zip(heard).for_each(|(own, it)| *own = it.max(*own));
         }
         clocks[host][host] += 1;
         events.push((host, clocks[host]));
@@ -131,8 +132,8 @@ fn arrows_join_events_with_nothing_between_them() {
         expected.sort();
         // Group the events by host, because a real log is usually the hosts' files concatenated.
         events.sort_by_key(|(host, _)| *host);
-        let execution = one(&events.iter().map(written).collect::<String>());
-        sound(&execution);
+        let execution = only_execution(&events.iter().map(written).collect::<String>());
+        assert_consistent(&execution);
         assert_eq!(arrows(&execution), expected, "seed {seed}");
         assert_eq!(notes(&execution), [""; 0], "seed {seed}");
     }
@@ -153,21 +154,21 @@ fn public_logs_are_drawn_as_shiviz_draws_them() {
         let graph: Value = serde_json::from_slice(&fs::read(&path).expect("text")).expect("JSON");
         let file = path.with_file_name(graph["file"].as_str().expect("a name"));
         let text = crate::logs::text_of(&fs::read(&file).expect("a log"));
-        let said = |name: &str| graph[name].as_str().unwrap_or_default().to_string();
-        let typed = Expressions { event: said("expression"), between: said("delimiter") };
+        let field = |name: &str| graph[name].as_str().unwrap_or_default().to_string();
+        let typed = Expressions { event: field("expression"), between: field("delimiter") };
         let log = log(&text, &typed).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
         let theirs = graph["executions"].as_array().expect("a list");
         assert_eq!(log.executions.len(), theirs.len(), "{}", file.display());
         for (ours, theirs) in log.executions.iter().zip(theirs) {
-            agree(ours, theirs);
-            sound(ours);
+            assert_same_graph(ours, theirs);
+            assert_consistent(ours);
         }
         count += 1;
     }
     assert!(count >= 10, "{count} logs");
 }
 
-fn agree(ours: &Execution, theirs: &Value) {
+fn assert_same_graph(ours: &Execution, theirs: &Value) {
     let list = |name: &str| theirs[name].as_array().expect("a list").iter();
     let hosts: Vec<&str> = list("hosts").filter_map(Value::as_str).collect();
     let cast: Vec<&str> = ours.trace.cast.iter().map(|actor| actor.name.as_str()).collect();
@@ -180,17 +181,17 @@ fn agree(ours: &Execution, theirs: &Value) {
         .collect();
     edges.sort();
     assert_eq!(arrows(ours), edges);
-    let mut told: Vec<(String, String)> = Vec::new();
+    let mut actual: Vec<(String, String)> = Vec::new();
     for (at, actor) in cast.iter().enumerate() {
-        let mine = |record: &&crate::run::trace::Record| {
+        let is_on_host = |record: &&crate::run::trace::Record| {
             record.node.is_some_and(|node| node.index() == at)
         };
-        let texts = ours.trace.records.iter().filter(mine).map(|record| record.text.clone());
-        told.extend(texts.map(|text| ((*actor).to_string(), text)));
+        let texts = ours.trace.records.iter().filter(is_on_host).map(|record| record.text.clone());
+        actual.extend(texts.map(|text| ((*actor).to_string(), text)));
     }
     let text = |value: &Value| value.as_str().unwrap_or_default().trim().to_string();
     let events: Vec<(String, String)> =
         list("events").map(|event| (text(&event[0]), text(&event[2]))).collect();
-    assert_eq!(told, events);
+    assert_eq!(actual, events);
     assert!(ours.notes.iter().all(|note| !note.is_wrong), "{:?}", notes(ours));
 }

@@ -1,10 +1,10 @@
 //! Tests tables of events, as spreadsheets and log search tools export them.
 
-use super::find::{log, one};
-use super::{arrows, notes, sound};
+use super::helpers::{log, only_execution};
+use super::{arrows, assert_consistent, notes};
 use crate::logs::compare::{compare, flagged};
-use crate::logs::search::{found, next};
-use crate::logs::{Expressions, text_of, write};
+use crate::logs::search::{matching_events, next};
+use crate::logs::{Expressions, export, text_of};
 use crate::sim::time::Time;
 
 const ORDERS: &str = "time,host,event,message
@@ -25,8 +25,8 @@ fn a_table_is_read_whatever_separates_its_columns() {
         format!("Orders of today\n\n{ORDERS}"),
         quoted.replace("time,host,event,message", "@Timestamp,HOSTNAME,Log,Message ID"),
     ] {
-        let execution = one(&text);
-        sound(&execution);
+        let execution = only_execution(&text);
+        assert_consistent(&execution);
         assert_eq!(arrows(&execution), ["shop 1 → stock 1", "stock 2 → shop 2"], "{text}");
         assert_eq!(execution.trace.record(4).time, Time(50_000), "{text}");
         assert!(execution.trace.is_timed());
@@ -50,7 +50,7 @@ fn a_file_is_read_however_it_was_saved() {
         ("Latin-1", latin),
         ("Windows", ORDERS.replace('\n', "\r\n").into_bytes()),
     ] {
-        assert_eq!(arrows(&one(&text_of(&bytes))).len(), 2, "{name}");
+        assert_eq!(arrows(&only_execution(&text_of(&bytes))).len(), 2, "{name}");
     }
 }
 
@@ -58,15 +58,15 @@ fn a_file_is_read_however_it_was_saved() {
 fn the_newest_event_may_be_first() {
     let mut lines: Vec<&str> = ORDERS.lines().collect();
     lines[1..].reverse();
-    let execution = one(&lines.join("\n"));
+    let execution = only_execution(&lines.join("\n"));
     assert_eq!(arrows(&execution), ["shop 1 → stock 1", "stock 2 → shop 2"]);
     assert_eq!(execution.told[1].line, 5);
 }
 
 #[test]
 fn a_clock_that_is_behind_is_reported() {
-    let execution = one(&ORDERS.replace("12:00:00.020", "11:59:59.990"));
-    sound(&execution);
+    let execution = only_execution(&ORDERS.replace("12:00:00.020", "11:59:59.990"));
+    assert_consistent(&execution);
     assert_eq!(arrows(&execution), ["shop 1 → stock 1", "stock 2 → shop 2"]);
     let reported = notes(&execution);
     assert!(
@@ -77,7 +77,8 @@ fn a_clock_that_is_behind_is_reported() {
 
 #[test]
 fn what_cannot_be_used_is_reported() {
-    let execution = one("time;host;event\n12:00;a;starts\nlater;a;waits\n12:01;;nobody\n12:02;b\n");
+    let execution =
+        only_execution("time;host;event\n12:00;a;starts\nlater;a;waits\n12:01;;nobody\n12:02;b\n");
     let reported = notes(&execution);
     assert!(reported.iter().any(|it| it.starts_with("3: the time “later”")), "{reported:?}");
     assert!(reported.iter().any(|it| it.starts_with("4: this line names no host")), "{reported:?}");
@@ -95,23 +96,27 @@ fn what_cannot_be_used_is_reported() {
 fn clocks_in_a_cell_have_many_forms() {
     for clock in ["\"{\"\"a\"\":1,\"\"b\"\":1}\"", "a:1 b:1", "a=1; b=1", "{'a': 1| 'b': 1}"] {
         let text = format!("host,event,clock\na,starts,a:1\nb,hears,{clock}\n");
-        assert_eq!(arrows(&one(&text)), ["a 1 → b 1"], "{clock}");
+        assert_eq!(arrows(&only_execution(&text)), ["a 1 → b 1"], "{clock}");
     }
 }
 
 #[test]
 fn what_is_written_is_read_again() {
     let text = ORDERS.replace("receives it", "=1+1");
-    let execution = one(&text);
-    let table = write::table(&execution).expect("a table");
+    let execution = only_execution(&text);
+    let table = export::table(&execution).expect("a table");
     assert!(table.contains(",'=1+1,"), "no formula: {table}");
     assert!(table.starts_with('\u{feff}'), "a byte order mark: {table}");
-    let wide = write::table(&one(&ORDERS.replace("receives it", "＝1"))).expect("a table");
+    let wide =
+        export::table(&only_execution(&ORDERS.replace("receives it", "＝1"))).expect("a table");
     assert!(wide.contains(",'＝1,"), "no formula: {wide}");
-    assert!(one(&wide).trace.records.iter().any(|record| record.text == "＝1"), "{wide}");
-    let log = write::shiviz(&execution).expect("a log");
+    assert!(
+        only_execution(&wide).trace.records.iter().any(|record| record.text == "＝1"),
+        "{wide}"
+    );
+    let log = export::shiviz(&execution).expect("a log");
     for written in [table, log] {
-        let again = one(&written);
+        let again = only_execution(&written);
         assert_eq!(arrows(&again), arrows(&execution), "{written}");
         for (one, other) in again.trace.records.iter().zip(&execution.trace.records).skip(1) {
             assert_eq!((&one.text, one.time, one.node), (&other.text, other.time, other.node));
@@ -121,12 +126,13 @@ fn what_is_written_is_read_again() {
 
 #[test]
 fn search_covers_text_host_and_fields() {
-    let execution =
-        one(&ORDERS.replace("message\n", "message,level\n").replace("m1\n", "m1,WARN\n"));
-    assert_eq!(found(&execution, "YES"), [3, 4]);
-    assert_eq!(found(&execution, "stock"), [2, 3]);
-    assert_eq!(found(&execution, "warn"), [1, 2]);
-    assert_eq!(found(&execution, " "), Vec::<u32>::new());
+    let execution = only_execution(
+        &ORDERS.replace("message\n", "message,level\n").replace("m1\n", "m1,WARN\n"),
+    );
+    assert_eq!(matching_events(&execution, "YES"), [3, 4]);
+    assert_eq!(matching_events(&execution, "stock"), [2, 3]);
+    assert_eq!(matching_events(&execution, "warn"), [1, 2]);
+    assert_eq!(matching_events(&execution, " "), Vec::<u32>::new());
     let all = [3, 7];
     let steps = [(3, false), (7, false), (7, true), (3, true), (5, true)];
     let steps = steps.map(|(at, is_back)| next(&all, at, is_back));
@@ -136,8 +142,8 @@ fn search_covers_text_host_and_fields() {
 
 #[test]
 fn two_executions_are_compared_event_by_event() {
-    let one = one(ORDERS);
-    let other = super::find::one(&ORDERS.replace("receives “yes”", "gives up"));
+    let one = only_execution(ORDERS);
+    let other = super::helpers::only_execution(&ORDERS.replace("receives “yes”", "gives up"));
     let difference = compare(&one, &other);
     assert_eq!((&difference.first[..], &difference.second[..]), (&[4][..], &[4][..]));
     assert_eq!(difference.shared, 3);

@@ -1,7 +1,7 @@
 //! Tests the parsing of timestamps in the formats that logs use.
 
 use crate::logs::notes::Notes;
-use crate::logs::slices::block_on;
+use crate::logs::time_slices::block_on;
 use crate::logs::times;
 
 const SECOND: i64 = 1_000_000;

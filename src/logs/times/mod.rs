@@ -13,10 +13,10 @@
 
 mod stamp;
 
-use super::entry::short;
+use super::entry::excerpt;
 use super::notes::Notes;
-use super::slices::checkpoint;
-use stamp::{DAY, HOUR, Order, SECOND, Stamp, fraction};
+use super::time_slices::checkpoint;
+use stamp::{DAY, DateOrder, HOUR, SECOND, Stamp, fraction};
 
 /// The unit suffixes of a duration, each with its length in nanoseconds.
 const UNITS: [(&str, i64); 8] = [
@@ -96,7 +96,7 @@ fn epoch_unit(number: i128) -> Option<i64> {
 
 /// The kind of value in a cell, for finding a time column by its contents.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Shape {
+pub(super) enum TimeFormat {
     DateAndTime,
     Date,
     TimeOfDay,
@@ -105,22 +105,22 @@ pub(super) enum Shape {
     Other,
 }
 
-pub(super) fn shape(text: &str) -> Shape {
+pub(super) fn time_format(text: &str) -> TimeFormat {
     match Value::parse(text) {
-        Value::Number(number) if epoch_unit(number).is_some() => Shape::Epoch,
+        Value::Number(number) if epoch_unit(number).is_some() => TimeFormat::Epoch,
         // A short uppercase remainder is tolerated, because it may be an unknown time zone
         // abbreviation.
         Value::Stamp(stamp)
             if stamp.rest.len() <= 5 && !stamp.rest.contains(char::is_lowercase) =>
         {
             match (stamp.date, stamp.time) {
-                (Some(_), Some(_)) => Shape::DateAndTime,
-                (Some(_), None) => Shape::Date,
-                (None, _) if stamp.rest.is_empty() => Shape::TimeOfDay,
-                (None, _) => Shape::Other,
+                (Some(_), Some(_)) => TimeFormat::DateAndTime,
+                (Some(_), None) => TimeFormat::Date,
+                (None, _) if stamp.rest.is_empty() => TimeFormat::TimeOfDay,
+                (None, _) => TimeFormat::Other,
             }
         }
-        _ => Shape::Other,
+        _ => TimeFormat::Other,
     }
 }
 
@@ -174,7 +174,7 @@ pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
     // Values can be compared only if they are equally complete, so keep only those at the most
     // common level. The levels are 0 for a plain number or duration, 1 for a time of day, 2 for a
     // date without a year, and 3 for a full date or a Unix time.
-    let precision = |value: &Value| match value {
+    let completeness = |value: &Value| match value {
         Value::Stamp(Stamp { date: Some(date), .. }) => Some(2 + usize::from(date.has_year())),
         Value::Stamp(_) => Some(1),
         Value::Number(number) if unit.is_none() || epoch_unit(*number).is_some() => Some(3),
@@ -182,11 +182,11 @@ pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
         Value::Number(_) | Value::Duration(_) => Some(0),
         Value::Unreadable => None,
     };
-    let precisions: Vec<Option<usize>> = values.iter().map(precision).collect();
-    let uses = |it: &usize| precisions.iter().filter(|other| **other == Some(*it)).count();
+    let levels: Vec<Option<usize>> = values.iter().map(completeness).collect();
+    let uses = |it: &usize| levels.iter().filter(|other| **other == Some(*it)).count();
     let usual = (0..4).max_by_key(uses).filter(|_| !stamps.is_empty());
-    let convert = |(value, precision): (&Value, &Option<usize>)| match value {
-        _ if usual.is_some() && *precision != usual => None,
+    let convert = |(value, completeness): (&Value, &Option<usize>)| match value {
+        _ if usual.is_some() && *completeness != usual => None,
         Value::Number(number) => scale(*number, unit.or_else(|| epoch_unit(*number))?),
         Value::Duration(ns) => Some(*ns),
         Value::Stamp(stamp) => {
@@ -195,7 +195,7 @@ pub(super) async fn read(texts: &[(u32, &str)], notes: &mut Notes) -> Vec<Option
         }
         Value::Unreadable => None,
     };
-    let mut all: Vec<Option<i64>> = values.iter().zip(&precisions).map(convert).collect();
+    let mut all: Vec<Option<i64>> = values.iter().zip(&levels).map(convert).collect();
     let (period, missing, passing) = match usual {
         Some(1) if stamps.iter().all(|(_, it)| it.lacks_hour) => (HOUR, "hour", "the full hour"),
         Some(1) => (DAY, "date", "midnight"),
@@ -258,30 +258,31 @@ fn common_unit(values: &[Value], texts: &[(u32, &str)], notes: &mut Notes) -> Op
 
 /// Chooses the order of day, month and year for ambiguous dates. Picks the order that makes the
 /// most dates valid. In a tie, picks the one with which the log spans the fewest days.
-fn date_order(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) -> Order {
+fn date_order(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: &mut Notes) -> DateOrder {
     let mut dates: Vec<_> = stamps.iter().filter_map(|(_, stamp)| stamp.date).collect();
     dates.dedup();
-    let rate = |order: Order| {
+    let rate = |order: DateOrder| {
         let days: Vec<i64> = dates.iter().filter_map(|date| date.days(order)).collect();
         let span = days.iter().max().zip(days.iter().min()).map_or(0, |(max, min)| max - min);
         (dates.len() - days.len(), span)
     };
     let orders = [
-        (Order::MonthDayYear, "month"),
-        (Order::DayMonthYear, "day"),
-        (Order::YearMonthDay, "year"),
+        (DateOrder::MonthDayYear, "month"),
+        (DateOrder::DayMonthYear, "day"),
+        (DateOrder::YearMonthDay, "year"),
     ];
     let rated = orders.map(|(order, name)| (rate(order), order, name));
     let (best, order, name) = *rated.iter().min_by_key(|it| it.0).unwrap_or(&rated[0]);
-    let mut open = stamps.iter().filter(|(_, stamp)| stamp.date.is_some_and(|it| it.is_open()));
+    let mut ambiguous =
+        stamps.iter().filter(|(_, stamp)| stamp.date.is_some_and(|it| it.is_ambiguous()));
     if rated.iter().any(|((invalid, span), ..)| *invalid == best.0 && *span != best.1)
-        && let Some((at, _)) = open.next()
+        && let Some((at, _)) = ambiguous.next()
     {
         notes.general(format!(
             "Dates such as “{}” ({}) do not show which number is the day, month or year. They are \
              read with the {name} first, which gives the shortest log.",
-            short(texts[*at].1),
-            open.count() + 1,
+            excerpt(texts[*at].1),
+            ambiguous.count() + 1,
         ));
     }
     order
@@ -300,12 +301,12 @@ fn report_differences(stamps: &[(usize, &Stamp)], texts: &[(u32, &str)], notes: 
         let (line, text) = texts[*at];
         if stamp.rest != first.rest {
             notes.remark("unparsed time", line, || {
-                let part = short(&stamp.rest);
+                let part = excerpt(&stamp.rest);
                 format!(
                     "the times “{}” and “{}” differ in a part that is not understood (“{part}”), \
                      so their order may be wrong.",
-                    short(text),
-                    short(texts[*first_at].1),
+                    excerpt(text),
+                    excerpt(texts[*first_at].1),
                 )
             });
         } else if has_zones && stamp.offset.is_none() {

@@ -1,6 +1,6 @@
 //! Splits one timestamp into its date, time of day and UTC offset, without knowing its format.
 
-use Token::{Number, Sign, Word};
+use Token::{Number, Punct, Word};
 
 pub(super) const SECOND: i64 = 1_000_000_000;
 pub(super) const HOUR: i64 = 3_600 * SECOND;
@@ -50,7 +50,7 @@ const ZONES: [(&str, i64); 17] = [
 
 /// The order of the numbers in a date.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Order {
+pub(super) enum DateOrder {
     MonthDayYear,
     DayMonthYear,
     YearMonthDay,
@@ -64,16 +64,16 @@ pub(super) struct Date {
     /// The last number, unless the date has no year.
     third: Option<i64>,
     /// The order of the three numbers, or `None` if it must be inferred from the log's other dates.
-    order: Option<Order>,
+    order: Option<DateOrder>,
 }
 
 impl Date {
     fn of(year: Option<i64>, month: i64, day: i64) -> Date {
-        Date { first: month, second: day, third: year, order: Some(Order::MonthDayYear) }
+        Date { first: month, second: day, third: year, order: Some(DateOrder::MonthDayYear) }
     }
 
     /// Whether the order of day, month and year is ambiguous, as in `3/4/26`.
-    pub(super) fn is_open(self) -> bool {
+    pub(super) fn is_ambiguous(self) -> bool {
         self.order.is_none()
     }
 
@@ -84,11 +84,11 @@ impl Date {
     /// Returns the days since 1970, or `None` if the date does not exist. `fallback` is the order
     /// to use if the date is ambiguous. For a date without a year, returns the days since January
     /// 1, assuming a leap year.
-    pub(super) fn days(self, fallback: Order) -> Option<i64> {
+    pub(super) fn days(self, fallback: DateOrder) -> Option<i64> {
         let (year, month, day) = match self.order.unwrap_or(fallback) {
-            Order::MonthDayYear => (self.third, self.first, self.second),
-            Order::DayMonthYear => (self.third, self.second, self.first),
-            Order::YearMonthDay => (Some(self.first), self.second, self.third?),
+            DateOrder::MonthDayYear => (self.third, self.first, self.second),
+            DateOrder::DayMonthYear => (self.third, self.second, self.first),
+            DateOrder::YearMonthDay => (Some(self.first), self.second, self.third?),
         };
         let (year, epoch) = match year {
             Some(year @ 0..69) => (year + 2000, 1970),
@@ -121,11 +121,11 @@ pub(super) struct Stamp {
 enum Token<'t> {
     Number(&'t str),
     Word(&'t str),
-    Sign(char),
+    Punct(char),
 }
 
 /// The placeholder that overwrites a token once it has been parsed.
-const USED: Token<'static> = Sign(' ');
+const USED: Token<'static> = Punct(' ');
 
 impl Stamp {
     /// Parses `text`. Returns `None` if it has neither a date nor a time of day.
@@ -146,7 +146,7 @@ impl Stamp {
                 Word(word) if stamp.offset.is_some() && !is_meridiem(word) => {}
                 Word(word) if is_filler(word) => {}
                 Word(text) | Number(text) => stamp.rest.extend([text, " "]),
-                Sign(_) => {}
+                Punct(_) => {}
             }
         }
         (stamp.date.is_some() || stamp.time.is_some()).then_some(stamp)
@@ -155,7 +155,8 @@ impl Stamp {
     /// Reads the time of day into `self`. Returns the index of the token after it, or `None` if
     /// there is no time or nothing can follow it.
     fn read_time(&mut self, tokens: &mut [Token<'_>]) -> Option<usize> {
-        if let [Number(minute), Sign(':'), Number(second), Sign('.' | ','), Number(digits)] = tokens
+        if let [Number(minute), Punct(':'), Number(second), Punct('.' | ','), Number(digits)] =
+            tokens
         {
             self.time = Some(clock("0", minute, second)? + fraction(digits));
             self.lacks_hour = true;
@@ -163,18 +164,21 @@ impl Stamp {
             return None;
         }
         let has_date = self.date.is_some();
-        let has_colon = tokens.contains(&Sign(':'));
+        let has_colon = tokens.contains(&Punct(':'));
         let time_at = |at: usize| match tokens[at..] {
-            [Number(h), Sign(':'), Number(m), Sign(':'), Number(s), ..] => {
+            [Number(h), Punct(':'), Number(m), Punct(':'), Number(s), ..] => {
                 Some((clock(h, m, s)?, 5))
             }
-            [Number(h), Sign(':'), Number(m), ..] => Some((clock(h, m, "0")?, 3)),
+            [Number(h), Punct(':'), Number(m), ..] => Some((clock(h, m, "0")?, 3)),
             _ if has_colon && !has_date => None,
-            [Number(h), Sign('.' | '-' | '_'), Number(m), Sign('.' | '-' | '_'), Number(s), ..]
-                if m.len() == 2 && s.len() == 2 =>
-            {
-                Some((clock(h, m, s)?, 5))
-            }
+            [
+                Number(h),
+                Punct('.' | '-' | '_'),
+                Number(m),
+                Punct('.' | '-' | '_'),
+                Number(s),
+                ..,
+            ] if m.len() == 2 && s.len() == 2 => Some((clock(h, m, s)?, 5)),
             [Number(all), ..] if has_date && matches!(all.len(), 6 | 9) => {
                 Some((clock(&all[..2], &all[2..4], &all[4..6])? + fraction(&all[6..]), 1))
             }
@@ -187,10 +191,10 @@ impl Stamp {
             _ if length == 3 => {}
             // Up to three digits after a colon are a count of milliseconds, which is often not
             // zero-padded: `10:00:01:5` means 5 ms, not 500 ms.
-            [Sign(':'), Number(ms), ..] if ms.len() <= 3 => {
+            [Punct(':'), Number(ms), ..] if ms.len() <= 3 => {
                 (time, end) = (time + value(ms) * 1_000_000, end + 2);
             }
-            [Sign('.' | ',' | ':'), Number(digits), ..] => {
+            [Punct('.' | ',' | ':'), Number(digits), ..] => {
                 (time, end) = (time + fraction(digits), end + 2);
             }
             _ => {}
@@ -206,7 +210,7 @@ impl Stamp {
         let at = next(tokens);
         let meridiem = match tokens[at..] {
             [Word(word), ..] if is_meridiem(word) => Some((word, 1)),
-            [Word(word @ ("a" | "p" | "A" | "P")), Sign('.'), Word("m" | "M"), Sign('.'), ..] => {
+            [Word(word @ ("a" | "p" | "A" | "P")), Punct('.'), Word("m" | "M"), Punct('.'), ..] => {
                 Some((word, 4))
             }
             _ => None,
@@ -223,15 +227,15 @@ impl Stamp {
         }
         let at = next(tokens);
         let (hours, minutes, length) = match tokens[at..] {
-            [Sign('+' | '-' | '−'), Number(h), Sign(':'), Number(m), ..] => (h, m, 4),
-            [Sign('+' | '-' | '−'), Number(both), ..] if both.len() == 4 => {
+            [Punct('+' | '-' | '−'), Number(h), Punct(':'), Number(m), ..] => (h, m, 4),
+            [Punct('+' | '-' | '−'), Number(both), ..] if both.len() == 4 => {
                 (&both[..2], &both[2..], 2)
             }
-            [Sign('+' | '-' | '−'), Number(h), ..] => (h, "0", 2),
+            [Punct('+' | '-' | '−'), Number(h), ..] => (h, "0", 2),
             _ => return,
         };
         if let Some(offset) = clock(hours, minutes, "0").filter(|it| *it <= 14 * HOUR) {
-            self.offset = Some(if tokens[at] == Sign('+') { offset } else { -offset });
+            self.offset = Some(if tokens[at] == Punct('+') { offset } else { -offset });
             tokens[at..at + length].fill(USED);
         }
     }
@@ -243,14 +247,14 @@ fn tokenize(text: &str) -> Vec<Token<'_>> {
         let run = |fits: fn(char) -> bool| &rest[..rest.find(|c| !fits(c)).unwrap_or(rest.len())];
         let token = match first {
             '0'..='9' => Number(run(|c| c.is_ascii_digit())),
-            '年' | '月' => Sign('-'),
+            '年' | '月' => Punct('-'),
             _ if first.is_alphabetic() => Word(run(char::is_alphabetic)),
-            _ if first.is_whitespace() => Sign(' '),
-            _ => Sign(first),
+            _ if first.is_whitespace() => Punct(' '),
+            _ => Punct(first),
         };
         rest = match token {
             Number(text) | Word(text) => &rest[text.len()..],
-            Sign(_) => &rest[first.len_utf8()..],
+            Punct(_) => &rest[first.len_utf8()..],
         };
         tokens.push(token);
     }
@@ -263,8 +267,8 @@ fn value(digits: &str) -> i64 {
 
 /// Converts the digits after a decimal point to billionths.
 pub(super) fn fraction(digits: &str) -> i64 {
-    let places = digits.bytes().chain(std::iter::repeat(b'0')).take(9);
-    places.fold(0, |sum, digit| sum * 10 + i64::from(digit - b'0'))
+    let padded = digits.bytes().chain(std::iter::repeat(b'0')).take(9);
+    padded.fold(0, |sum, digit| sum * 10 + i64::from(digit - b'0'))
 }
 
 /// Returns nanoseconds since midnight. Hours may exceed 23, as they do in elapsed times.
@@ -301,16 +305,16 @@ fn is_filler(word: &str) -> bool {
 fn numeric_date(tokens: &mut [Token<'_>]) -> Option<Date> {
     let numbers = tokens.iter().filter(|token| matches!(token, Number(_))).count();
     for at in 0..tokens.len() {
-        if at > 0 && tokens[at - 1] == Sign(':') {
+        if at > 0 && tokens[at - 1] == Punct(':') {
             continue;
         }
         match tokens[at..] {
-            [Number(a), Sign(s @ ('/' | '-' | '.')), Number(b), Sign(t), Number(c), ..]
+            [Number(a), Punct(s @ ('/' | '-' | '.')), Number(b), Punct(t), Number(c), ..]
                 if s == t && b.len() <= 2 =>
             {
                 let order = match (a.len(), c.len(), s) {
-                    (4, 1..=2, _) => Some(Order::YearMonthDay),
-                    (1..=2, 4, '.') => Some(Order::DayMonthYear),
+                    (4, 1..=2, _) => Some(DateOrder::YearMonthDay),
+                    (1..=2, 4, '.') => Some(DateOrder::DayMonthYear),
                     // Three short numbers with dots, such as `15.42.53`, are a date only if a time
                     // follows. Otherwise they are the time of day.
                     (1..=2, 2, '.') if numbers < 5 => continue,
@@ -324,11 +328,11 @@ fn numeric_date(tokens: &mut [Token<'_>]) -> Option<Date> {
             [Number(all), ..] if at == 0 && matches!(all.len(), 8 | 14 | 17) => {
                 let (year, month, day) = (value(&all[..4]), value(&all[4..6]), value(&all[6..8]));
                 let date = Date::of(Some(year), month, day);
-                date.days(Order::MonthDayYear).filter(|_| (1990..2100).contains(&year))?;
+                date.days(DateOrder::MonthDayYear).filter(|_| (1990..2100).contains(&year))?;
                 tokens[0] = if all.len() == 8 { USED } else { Number(&all[8..]) };
                 return Some(date);
             }
-            [Number(day), Sign(' '), Number(time), ..] if day.len() == 6 && time.len() != 1 => {
+            [Number(day), Punct(' '), Number(time), ..] if day.len() == 6 && time.len() != 1 => {
                 tokens[at] = USED;
                 let part = |at: usize| value(&day[at..at + 2]);
                 return Some(Date::of(Some(part(0)), part(2), part(4)));
@@ -366,7 +370,7 @@ fn named_date(tokens: &mut [Token<'_>]) -> Option<Date> {
 fn short_date(tokens: &mut [Token<'_>]) -> Option<Date> {
     let at = tokens.iter().position(|token| matches!(token, Number(_)))?;
     let (date, length) = match tokens[at..] {
-        [Number(a), Sign('-' | '/' | '.'), Number(b), ..] if a.len() <= 2 && b.len() <= 2 => {
+        [Number(a), Punct('-' | '/' | '.'), Number(b), ..] if a.len() <= 2 && b.len() <= 2 => {
             (Date { first: value(a), second: value(b), third: None, order: None }, 3)
         }
         [Number(both), ..] if both.len() == 4 && at <= 1 => {
@@ -374,7 +378,7 @@ fn short_date(tokens: &mut [Token<'_>]) -> Option<Date> {
         }
         _ => return None,
     };
-    date.days(Order::MonthDayYear).or_else(|| date.days(Order::DayMonthYear))?;
+    date.days(DateOrder::MonthDayYear).or_else(|| date.days(DateOrder::DayMonthYear))?;
     if at == 1 && matches!(tokens[0], Word("I" | "W" | "E" | "F")) {
         tokens[0] = USED;
     }

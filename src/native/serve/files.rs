@@ -93,18 +93,18 @@ impl Reader {
         if request.headers().contains_key(IF_RANGE) {
             request.headers_mut().remove(RANGE);
         }
-        let (path, asked) = (request.uri().path().to_string(), request.headers().clone());
+        let (path, request_headers) = (request.uri().path().to_string(), request.headers().clone());
         let (mut head, body) = self.folder.try_call(request).await?.into_parts();
         let mut body = body.collect().await?.to_bytes();
         if head.status == StatusCode::OK {
             let content = self.content(&path, body, &head.headers).await?;
-            body = encode(&content, &asked, &mut head.headers);
+            body = encode(&content, &request_headers, &mut head.headers);
             let etag = format!("\"{:016x}\"", content.hash);
             // The ETag is weak, because all encodings share it.
             let weak = HeaderValue::try_from(format!("W/{etag}")).map_err(io::Error::other)?;
             head.headers.insert(ETAG, weak);
             let matches = |tag: &str| tag == "*" || tag.trim_start_matches("W/") == etag;
-            if list(&asked, IF_NONE_MATCH).any(matches) {
+            if list(&request_headers, IF_NONE_MATCH).any(matches) {
                 head.status = StatusCode::NOT_MODIFIED;
                 head.headers.remove(CONTENT_LENGTH);
                 body = Bytes::new();
@@ -167,10 +167,10 @@ fn gzip(plain: &[u8]) -> io::Result<Bytes> {
 
 /// Returns the smallest body that `request_headers` accept. Sets the matching encoding and length
 /// in the response `headers`.
-fn encode(content: &Content, asked: &HeaderMap, headers: &mut HeaderMap) -> Bytes {
+fn encode(content: &Content, request_headers: &HeaderMap, headers: &mut HeaderMap) -> Bytes {
     let offers = [("br", &content.brotli), ("gzip", &content.gzip)];
     let offers = offers.into_iter().filter_map(|(coding, body)| Some((coding, body.as_ref()?)));
-    let accepted = offers.filter(|(coding, _)| accepts(asked, coding));
+    let accepted = offers.filter(|(coding, _)| accepts(request_headers, coding));
     let body = match accepted.min_by_key(|(_, packed)| packed.len()) {
         Some((coding, packed)) => {
             headers.insert(CONTENT_ENCODING, HeaderValue::from_static(coding));

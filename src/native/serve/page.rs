@@ -34,13 +34,13 @@ pub(super) fn find_or_build() -> Result<PathBuf, String> {
     let program = env::current_exe();
     let beside = program.iter().map(|program| program.with_file_name("page"));
     if let Some(folder) = beside.chain([PathBuf::from("dist")]).find(|folder| is_page(folder)) {
-        return std::path::absolute(&folder).map_err(at(&folder));
+        return std::path::absolute(&folder).map_err(with_path(&folder));
     }
     let program = program.map_err(|why| format!("cannot locate this executable: {why}"))?;
     let installation = Installation {
         sources: PathBuf::from(SOURCES),
         cache: cache_folder()?,
-        version: content_hash(&program).map_err(at(&program))?,
+        version: content_hash(&program).map_err(with_path(&program))?,
     };
     installation.page(check_cargo, run_xtask)
 }
@@ -50,7 +50,7 @@ fn is_page(folder: &Path) -> bool {
 }
 
 /// Formats an error together with the path that it concerns.
-fn at(path: &Path) -> impl Fn(io::Error) -> String {
+fn with_path(path: &Path) -> impl Fn(io::Error) -> String {
     move |why| format!("{}: {why}", path.display())
 }
 
@@ -97,9 +97,9 @@ impl Installation {
         }
         self.check_sources()?;
         check_tools()?;
-        fs::create_dir_all(&pages).map_err(at(&pages))?;
+        fs::create_dir_all(&pages).map_err(with_path(&pages))?;
         let lock = self.cache.join("page-build.lock");
-        let _lock = acquire(&lock).map_err(at(&lock))?;
+        let _lock = acquire(&lock).map_err(with_path(&lock))?;
         // Check again, because another process may have built this page while we waited for the
         // lock.
         if !is_page(&page) {
@@ -144,7 +144,7 @@ impl Installation {
             return Err(format!("the build left no page in {}", dist.display()));
         }
         remove(page)?;
-        fs::rename(&dist, page).map_err(at(page))?;
+        fs::rename(&dist, page).map_err(with_path(page))?;
         // Delete the build folder to free disk space. A failure is only reported, because the page
         // works anyway.
         if let Err(why) = remove(&work) {
@@ -156,22 +156,23 @@ impl Installation {
     }
 
     fn copy_sources(&self, from: &Path, to: &Path) -> Result<(), String> {
-        fs::create_dir_all(to).map_err(at(to))?;
-        for entry in fs::read_dir(from).map_err(at(from))? {
-            let entry = entry.map_err(at(from))?;
+        fs::create_dir_all(to).map_err(with_path(to))?;
+        for entry in fs::read_dir(from).map_err(with_path(from))? {
+            let entry = entry.map_err(with_path(from))?;
             let (path, name) = (entry.path(), entry.file_name());
             let is_output = from == self.sources && NOT_SOURCES.iter().any(|skip| name == *skip);
             if is_output || path == self.cache {
                 continue;
             }
             let copy = to.join(name);
-            if entry.file_type().map_err(at(&path))?.is_dir() {
+            if entry.file_type().map_err(with_path(&path))?.is_dir() {
                 self.copy_sources(&path, &copy)?;
             } else if path.is_file() {
                 // Do not use `fs::copy`. It would keep read-only modes and, on some systems, the
                 // old modification time. With that old time, Cargo would treat another version's
                 // compiled files as up to date.
-                fs::write(&copy, fs::read(&path).map_err(at(&path))?).map_err(at(&copy))?;
+                fs::write(&copy, fs::read(&path).map_err(with_path(&path))?)
+                    .map_err(with_path(&copy))?;
             }
         }
         Ok(())
@@ -195,7 +196,7 @@ fn acquire(path: &Path) -> io::Result<File> {
 /// Removes a folder if it exists.
 fn remove(folder: &Path) -> Result<(), String> {
     match fs::remove_dir_all(folder) {
-        Err(why) if why.kind() != io::ErrorKind::NotFound => Err(at(folder)(why)),
+        Err(why) if why.kind() != io::ErrorKind::NotFound => Err(with_path(folder)(why)),
         _ => Ok(()),
     }
 }
@@ -218,7 +219,7 @@ fn run_xtask(sources: &Path, target: &Path) -> Result<(), String> {
     let chosen = env::var_os("CARGO_TARGET_DIR").filter(|folder| !folder.is_empty());
     let target = chosen.as_deref().map_or(target, Path::new);
     // A relative path refers to the current directory, but the build runs in another one.
-    let target = std::path::absolute(target).map_err(at(target))?;
+    let target = std::path::absolute(target).map_err(with_path(target))?;
     let status = Command::new("cargo")
         .args(["xtask", "build"])
         .current_dir(sources)

@@ -22,7 +22,7 @@ mod tests;
 
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Room, Scene};
-use crate::lesson::{Catalog, Listed};
+use crate::lesson::{Catalog, CatalogEntry};
 use crate::link::Link;
 use crate::session::Session;
 use crate::view::icons;
@@ -65,7 +65,7 @@ pub(super) fn without_index(html: &str) -> String {
 }
 
 /// Returns the opening of each of a pattern's chapters.
-fn openings(catalog: &Catalog, listed: &Listed) -> Vec<Opening> {
+fn openings(catalog: &Catalog, listed: &CatalogEntry) -> Vec<Opening> {
     let name = listed.about.name;
     let storyboard = catalog.get(name).and_then(|lesson| lesson.storyboard());
     let chapters = storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
@@ -105,7 +105,7 @@ fn render(session: &Session) -> Option<Value> {
 }
 
 /// Returns the selector of the live page's element with this `data-test` name.
-fn live(name: &str) -> String {
+fn live_selector(name: &str) -> String {
     format!("[data-test='{name}']")
 }
 

@@ -78,7 +78,7 @@ fn the_home_page_links_to_every_document_and_no_link_needs_a_folder_index() {
 
 #[test]
 fn the_home_page_links_to_every_page_of_the_guide() {
-    let home = home(&catalog(), |_| Standing::New, |_| String::new()).into_string();
+    let home = home(&catalog(), |_| StoryProgress::New, |_| String::new()).into_string();
     for page in Page::all() {
         assert!(home.contains(&format!("href=\"#/{}\"", page.name())), "{}", page.name());
     }
@@ -86,7 +86,7 @@ fn the_home_page_links_to_every_page_of_the_guide() {
 
 #[test]
 fn the_home_page_of_a_development_build_links_to_no_document() {
-    let home = home(&catalog(), |_| Standing::New, |_| String::new()).into_string();
+    let home = home(&catalog(), |_| StoryProgress::New, |_| String::new()).into_string();
     assert!(!home.contains(".html"));
 }
 

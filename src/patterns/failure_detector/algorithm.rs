@@ -11,7 +11,7 @@ use super::guarantees::{
 use super::swim::guarantees::{FORWARD, HASTY, LIVE, LIVES, OWNER, REFUTES, REUNITED, SOON, WAIT};
 use super::swim::{self, Order};
 use super::{FailureDetector, Mistake, SIGMA_FLOOR_MIN, text};
-use crate::lesson::algorithm::words;
+use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
@@ -98,7 +98,7 @@ pub(super) fn switched_off(detector: &FailureDetector) -> Lines {
 }
 
 /// The values that `off` accepts in links.
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 const MONITOR_RULES: Rules = Rules(text::RULES);
 const SWIM_RULES: Rules = Rules(swim::text::RULES);

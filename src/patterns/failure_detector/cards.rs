@@ -2,7 +2,7 @@
 //! node has a detailed card and a badge, which is a summary in a few characters.
 
 use super::dispatcher::{Gateway, Orchestrator};
-use super::message::{GATEWAY, Level, MONITOR, Since, Site, Weather, name};
+use super::message::{GATEWAY, Level, LinkQuality, MONITOR, SilenceStart, Site, name};
 use super::monitor::Monitor;
 use super::protocol::Node;
 use super::service::{Process, Service};
@@ -46,12 +46,12 @@ fn watch_of(world: &Cluster, service: NodeId) -> Option<(&Monitor, &Watch)> {
 }
 
 /// Returns the number of services whose traffic is routed to the standby.
-fn moved(gateway: &Gateway) -> usize {
+fn failed_over_count(gateway: &Gateway) -> usize {
     gateway.routes.values().filter(|route| route.0 == Site::Standby).count()
 }
 
 /// Returns the number of services that the orchestrator still has to start.
-fn unmet(orchestrator: &Orchestrator) -> usize {
+fn pending_start_count(orchestrator: &Orchestrator) -> usize {
     orchestrator.wanted.keys().filter(|who| !orchestrator.is_met(**who)).count()
 }
 
@@ -59,10 +59,10 @@ fn unmet(orchestrator: &Orchestrator) -> usize {
 pub(super) fn badge(detector: &FailureDetector, world: &Cluster, id: NodeId) -> (String, Tone) {
     match world.node(id) {
         Node::Service(_) => match watch_of(world, id) {
-            None => (words::roughly(detector, 0.0, Level::Trusted), Tone::Plain),
+            None => (words::coarse_reading(detector, 0.0, Level::Trusted), Tone::Plain),
             Some((monitor, watch)) => {
                 let level = level(detector, monitor, watch);
-                (words::roughly(detector, level, watch.level), level_tone(watch.level))
+                (words::coarse_reading(detector, level, watch.level), level_tone(watch.level))
             }
         },
         Node::Monitor(monitor) => {
@@ -71,12 +71,13 @@ pub(super) fn badge(detector: &FailureDetector, world: &Cluster, id: NodeId) -> 
             let count = levels().filter(|level| *level == worst).count();
             (words::count(worst, count), level_tone(worst))
         }
-        Node::Gateway(gateway) => match moved(gateway) {
+        Node::Gateway(gateway) => match failed_over_count(gateway) {
             0 => (String::new(), Tone::Plain),
-            moved => (words::all_moved(moved), Tone::Active),
+            moved => (words::standby_badge(moved), Tone::Active),
         },
         Node::Orchestrator(orchestrator) => {
-            let (wanted, unmet) = (usize::from(detector.services), unmet(orchestrator));
+            let (wanted, unmet) =
+                (usize::from(detector.services), pending_start_count(orchestrator));
             let tone = if unmet > 0 { Tone::Active } else { Tone::Plain };
             (format!("{}/{wanted}", wanted.saturating_sub(unmet)), tone)
         }
@@ -99,21 +100,21 @@ pub(super) fn lasting(detector: &FailureDetector, world: &Cluster, id: NodeId) -
                     Level::Suspected => Some(Lasting::new(words::suspected(service), Tone::Bad)),
                 }
             });
-            let collects = monitor.inbox.iter().map(|_| Lasting::new(words::COLLECTS, Tone::Warn));
-            silent.chain(collects).collect()
+            let gc_pause = monitor.inbox.iter().map(|_| Lasting::new(words::COLLECTS, Tone::Warn));
+            silent.chain(gc_pause).collect()
         }
         Node::Gateway(gateway) => {
             let moved = gateway.routes.iter().filter(|(_, route)| route.0 == Site::Standby);
             moved.map(|(service, _)| Lasting::new(words::moved(*service), Tone::Active)).collect()
         }
         Node::Service(service) => {
-            let is = service.process;
-            let process = (is != Process::Running)
-                .then(|| Lasting::new(words::process(is), process_tone(is)));
+            let state = service.process;
+            let process = (state != Process::Running)
+                .then(|| Lasting::new(words::process(state), process_tone(state)));
             let connection = match service.weather {
-                Weather::Calm => None,
-                Weather::Slow => Some(words::SLOW),
-                Weather::Jittery => Some(words::JITTERY),
+                LinkQuality::Calm => None,
+                LinkQuality::Slow => Some(words::SLOW),
+                LinkQuality::Jittery => Some(words::JITTERY),
             };
             let connection = connection.map(|words| Lasting::new(words, Tone::Warn));
             process.into_iter().chain(connection).collect()
@@ -127,11 +128,11 @@ pub(super) fn glance(detector: &FailureDetector, world: &Cluster, id: NodeId) ->
     let slot = world.slot(id);
     let (line, tone) = match &slot.node {
         Node::Monitor(monitor) => monitor_line(detector, monitor),
-        Node::Gateway(gateway) => match moved(gateway) {
+        Node::Gateway(gateway) => match failed_over_count(gateway) {
             0 => (words::NO_TRAFFIC_MOVED.to_string(), Tone::Plain),
             moved => (words::at_the_standby(moved), Tone::Active),
         },
-        Node::Orchestrator(orchestrator) => match unmet(orchestrator) {
+        Node::Orchestrator(orchestrator) => match pending_start_count(orchestrator) {
             0 => (words::ALL_AS_DESIRED.to_string(), Tone::Plain),
             unmet => (words::to_start(unmet), Tone::Active),
         },
@@ -209,8 +210,8 @@ fn monitor_rows(detector: &FailureDetector, monitor: &Monitor) -> Vec<Row> {
         let text = words::silence(&reading, silence, watch.since());
         rows.push(Row::volatile(&name(service), text).tone(level_tone(watch.level)));
     }
-    for (service, case) in &monitor.cases {
-        let row = Row::durable(&words::orders_for(*service), words::case(case));
+    for (service, incident) in &monitor.cases {
+        let row = Row::durable(&words::orders_for(*service), words::incident(incident));
         rows.push(row.tone(Tone::Active));
     }
     rows.push(Row::durable(words::ORDERS, monitor.orders));
@@ -232,9 +233,11 @@ fn service_rows(
     ];
     match watch_of(world, id) {
         Some((monitor, watch)) if watch.is_heard() => {
-            rows.extend(watched_rows(detector, monitor, watch));
+            rows.extend(statistics_rows(detector, monitor, watch));
         }
-        Some((monitor, watch)) if watch.since() == Since::Due && watch.level != Level::Trusted => {
+        Some((monitor, watch))
+            if watch.since() == SilenceStart::Due && watch.level != Level::Trusted =>
+        {
             rows.push(suspicion_row(detector, monitor, watch));
         }
         _ => {}
@@ -248,16 +251,16 @@ fn suspicion_row(detector: &FailureDetector, monitor: &Monitor, watch: &Watch) -
 }
 
 /// Returns the monitor's statistics about a service, which appear on the service's card.
-fn watched_rows(detector: &FailureDetector, monitor: &Monitor, watch: &Watch) -> Vec<Row> {
+fn statistics_rows(detector: &FailureDetector, monitor: &Monitor, watch: &Watch) -> Vec<Row> {
     let span = |us: f64| Span(us as u64);
     let gaps: Vec<Span> = watch.gaps.iter().collect();
     let skip = gaps.len().saturating_sub(GAPS_SHOWN);
     let cell = |(at, gap): (usize, &Span)| Cell::new(at + 1, format!("{:.2}", gap.0 as f64 / 1e6));
     let shown: Vec<Cell> = gaps.iter().enumerate().skip(skip).map(cell).collect();
     let text: Vec<String> = gaps[skip..].iter().map(Span::to_string).collect();
-    let (measured, taken) = (watch.gaps.variance_us2().sqrt(), detector.sigma_us(&watch.gaps));
+    let (measured, effective) = (watch.gaps.variance_us2().sqrt(), detector.sigma_us(&watch.gaps));
     let uses_sigma = matches!(detector.model, Model::Normal | Model::Logistic);
-    let floor = (uses_sigma && measured < taken).then(|| span(taken));
+    let floor = (uses_sigma && measured < effective).then(|| span(effective));
     let crossing = |level| detector.crossing(&watch.gaps, level).to_string();
     let mut rows = vec![
         suspicion_row(detector, monitor, watch),
@@ -279,9 +282,10 @@ fn gateway_rows(detector: &FailureDetector, world: &Cluster, gateway: &Gateway) 
     let mut rows: Vec<Row> = Vec::new();
     for service in detector.watched() {
         let site = gateway.site(service);
-        let account = history.accounts.get(&service);
-        let is_down = account.is_some_and(|account| account.down.is_some());
-        waited += account.map_or(0, |account| account.unserved(history.now).0);
+        let service_history = history.accounts.get(&service);
+        let is_down = service_history.is_some_and(|service_history| service_history.down.is_some());
+        waited +=
+            service_history.map_or(0, |service_history| service_history.unserved(history.now).0);
         let tone = match (is_down, site) {
             (true, _) => Tone::Bad,
             (false, Site::Standby) => Tone::Active,
@@ -303,14 +307,14 @@ fn orchestrator_row(orchestrator: &Orchestrator, service: NodeId) -> Row {
 /// Returns the names of the services whose traffic the standby serves.
 fn served_by_standby(detector: &FailureDetector, world: &Cluster) -> Vec<String> {
     let Node::Gateway(gateway) = world.node(GATEWAY) else { return Vec::new() };
-    let mine = detector.watched().filter(|service| gateway.site(*service) == Site::Standby);
-    mine.map(name).collect()
+    let services = detector.watched().filter(|service| gateway.site(*service) == Site::Standby);
+    services.map(name).collect()
 }
 
 fn standby_row(detector: &FailureDetector, world: &Cluster) -> Row {
-    let mine = served_by_standby(detector, world);
-    match mine.is_empty() {
+    let services = served_by_standby(detector, world);
+    match services.is_empty() {
         true => Row::volatile(words::SERVES_FOR, words::NOBODY),
-        false => Row::volatile(words::SERVES_FOR, mine.join(", ")).tone(Tone::Active),
+        false => Row::volatile(words::SERVES_FOR, services.join(", ")).tone(Tone::Active),
     }
 }

@@ -71,8 +71,8 @@ const PROBLEM: Chapter = Chapter {
              has to notice, so that a spare machine, the [[standby]], can take over. This is \
              called a failover.",
         )
-        .about(MONITOR)
-        .cued(&[ROLES])
+        .with_focus(MONITOR)
+        .with_cues(&[ROLES])
         .lasting(),
         Part::new(
             "still-alive",
@@ -82,17 +82,17 @@ const PROBLEM: Chapter = Chapter {
              timeout of 1.5\u{a0}s without one, the [[monitor]] declares the service dead and has \
              it replaced.",
         )
-        .about(MONITOR)
-        .cued(&[TERMS]),
+        .with_focus(MONITOR)
+        .with_cues(&[TERMS]),
         Part::new(
             "slow-network",
             20,
             "The network slows down",
             "[[Service 2]] is healthy, but its messages to the monitor now take 0.6\u{a0}s longer.",
         )
-        .about(SECOND)
-        .cued(&[TERMS])
-        .asking(Quiz {
+        .with_focus(SECOND)
+        .with_cues(&[TERMS])
+        .with_quiz(Quiz {
             question: "Service 2 is healthy, and its next heartbeat will be 0.6\u{a0}s late. What \
                        will the monitor do?",
             options: &[
@@ -111,8 +111,8 @@ const PROBLEM: Chapter = Chapter {
             "[[Service 2]] is still answering its clients, and its [[heartbeat]] is almost there. \
              But the 1.5\u{a0}s are up, so the monitor declares it [[dead]].",
         )
-        .about(INSET)
-        .cued(&[TERMS])
+        .with_focus(INSET)
+        .with_cues(&[TERMS])
         .lasting(),
         Part::new(
             "needless-restart",
@@ -122,8 +122,8 @@ const PROBLEM: Chapter = Chapter {
              restarting. A 5\u{a0}s timeout would avoid this. But after a real crash, clients \
              would then wait up to 5\u{a0}s.",
         )
-        .about(&["service-2", "inset"])
-        .cued(&[LONG_TIMEOUT]),
+        .with_focus(&["service-2", "inset"])
+        .with_cues(&[LONG_TIMEOUT]),
     ],
 };
 
@@ -142,9 +142,9 @@ const PATTERN: Chapter = Chapter {
              [[heartbeats]] of each service. For [[Service 2]], it starts from two guesses near \
              1\u{a0}s, the hollow dots.",
         )
-        .about(INSET)
-        .cued(&[SERVICE_2, LEARNING])
-        .detailed(
+        .with_focus(INSET)
+        .with_cues(&[SERVICE_2, LEARNING])
+        .with_detail(
             "A gap is also called an inter-arrival time. Before the monitor has measured any, it \
              assumes two gaps for each service: 0.75\u{a0}s and 1.25\u{a0}s.",
         ),
@@ -156,8 +156,8 @@ const PATTERN: Chapter = Chapter {
              gaps the monitor expects. It gets narrower, because the measured gaps are all close \
              to 1\u{a0}s.",
         )
-        .about(INSET)
-        .cued(&[SERVICE_2, LEARNING])
+        .with_focus(INSET)
+        .with_cues(&[SERVICE_2, LEARNING])
         .lasting(),
         Part::new(
             "suspicion-number",
@@ -167,10 +167,10 @@ const PATTERN: Chapter = Chapter {
              A silence as rare as 1 gap in 10 gets φ\u{a0}=\u{a0}1. One as rare as 1 in 100 gets \
              φ\u{a0}=\u{a0}2.",
         )
-        .about(INSET)
-        .cued(&[SERVICE_2, SCALE])
+        .with_focus(INSET)
+        .with_cues(&[SERVICE_2, SCALE])
         .lasting()
-        .detailed(
+        .with_detail(
             "The curve predicts that 1 gap in 10 exceeds 1.20\u{a0}s, so φ reaches 1 after that \
              much silence. Each further step of φ is 10 times rarer. φ is not the probability \
              that the service has crashed. This method is called a φ accrual failure detector.",
@@ -181,8 +181,8 @@ const PATTERN: Chapter = Chapter {
             "The network slows down",
             "[[Service 2]] is healthy, but its messages to the monitor now take 0.6\u{a0}s longer.",
         )
-        .about(SECOND)
-        .asking(Quiz {
+        .with_focus(SECOND)
+        .with_quiz(Quiz {
             question: "The heartbeat will be 0.6\u{a0}s late, as in chapter 1. What will the \
                        monitor do this time?",
             options: &["Send an alert, but move no traffic", "Fail over to the standby", "Nothing"],
@@ -198,8 +198,8 @@ const PATTERN: Chapter = Chapter {
              = 3]]. At this threshold, the monitor alerts the [[on-call engineer]] but does not \
              fail over.",
         )
-        .about(&["inset", "on-call"])
-        .cued(&[SCALE]),
+        .with_focus(&["inset", "on-call"])
+        .with_cues(&[SCALE]),
         Part::new(
             "adapts",
             42,
@@ -207,9 +207,9 @@ const PATTERN: Chapter = Chapter {
             "The heartbeat arrives, and φ drops to 0. The long gap widens the curve. [[Service \
              2]] may now be silent for 2.59\u{a0}s before a failover, up from 1.89\u{a0}s.",
         )
-        .about(INSET)
-        .cued(&[WIDENED])
-        .detailed(
+        .with_focus(INSET)
+        .with_cues(&[WIDENED])
+        .with_detail(
             "Each service has its own curve. A service whose gaps vary a lot gets more time than a \
              steady one.",
         ),
@@ -220,7 +220,7 @@ const PATTERN: Chapter = Chapter {
             "[[Service 3]] crashes, and its clients get no answers. The monitor cannot see the \
              crash. It only sees that no heartbeat arrives.",
         )
-        .about(THIRD),
+        .with_focus(THIRD),
         Part::new(
             "sure-enough",
             86,
@@ -229,8 +229,8 @@ const PATTERN: Chapter = Chapter {
              tells the [[gateway]] to send the clients to the standby. It tells the \
              [[orchestrator]], which starts services, to replace [[Service 3]].",
         )
-        .about(INSET)
-        .cued(&[ROLES])
+        .with_focus(INSET)
+        .with_cues(&[ROLES])
         .lasting(),
         Part::new(
             "standby-serves",
@@ -240,7 +240,7 @@ const PATTERN: Chapter = Chapter {
              answers for 1.65\u{a0}s. Meanwhile, the orchestrator starts a new instance (a fresh \
              copy) of the service.",
         )
-        .about(&["standby"]),
+        .with_focus(&["standby"]),
         Part::new(
             "back-to-normal",
             104,
@@ -249,8 +249,8 @@ const PATTERN: Chapter = Chapter {
              back (a failback). The monitor leaves the long gap out of the curve, because an \
              outage caused it.",
         )
-        .about(THIRD)
-        .cued(&[OUTAGE]),
+        .with_focus(THIRD)
+        .with_cues(&[OUTAGE]),
     ],
 };
 
@@ -268,8 +268,8 @@ const LIMIT: Chapter = Chapter {
             "All four services are running, and the [[monitor]] fails over at φ\u{a0}=\u{a0}8, as \
              before. This time [[Service 2]] will crash, and [[Service 3]] will only pause.",
         )
-        .about(MONITOR)
-        .cued(&[SERVICE_2, PREVIEW])
+        .with_focus(MONITOR)
+        .with_cues(&[SERVICE_2, PREVIEW])
         .lasting(),
         Part::new(
             "crash-and-pause",
@@ -278,8 +278,8 @@ const LIMIT: Chapter = Chapter {
             "The machine of [[Service 2]] crashes. At the same moment, [[Service 3]] pauses for \
              2\u{a0}s to free unused memory (garbage collection). Both stop sending heartbeats.",
         )
-        .about(BOTH)
-        .asking(Quiz {
+        .with_focus(BOTH)
+        .with_quiz(Quiz {
             question: "Which services will the monitor treat as dead?",
             options: &["Only Service 2", "Both", "Neither"],
             answer: 1,
@@ -294,8 +294,8 @@ const LIMIT: Chapter = Chapter {
              [[Service 2]] was older, so that service was declared dead first. Now [[Service 3]] \
              follows, although it is only [[paused]].",
         )
-        .about(BOTH)
-        .cued(&[VERDICTS])
+        .with_focus(BOTH)
+        .with_cues(&[VERDICTS])
         .lasting(),
         Part::new(
             "no-right-threshold",
@@ -305,16 +305,16 @@ const LIMIT: Chapter = Chapter {
              threshold of 16 allows 2.30\u{a0}s, which avoids this false alarm. But the clients of \
              [[Service 2]] would wait longer.",
         )
-        .about(INSET)
-        .cued(&[THRESHOLDS])
+        .with_focus(INSET)
+        .with_cues(&[THRESHOLDS])
         .lasting()
-        .detailed(
+        .with_detail(
             "Every threshold trades false alarms against waiting time. Start with φ = 8, a common \
              default, and adjust it to the false alarms that you see. The monitor itself can pause \
              too, and then every service seems silent. A careful monitor notices that its own \
              timer is late and does not count that time.",
         )
-        .offering(&[(
+        .with_runs(&[(
             "Play it with a threshold of 16",
             "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2~3.7s.gc.S3.2000",
         )]),
@@ -326,10 +326,10 @@ const LIMIT: Chapter = Chapter {
              silent service, ask whether it is alive. The old copy may still wake up, so block \
              its writes (fencing).",
         )
-        .about(THIRD)
-        .cued(&[REMEDIES])
+        .with_focus(THIRD)
+        .with_cues(&[REMEDIES])
         .lasting()
-        .detailed(
+        .with_detail(
             "In SWIM, a protocol for hundreds of nodes, a silent node gets time to say that it is \
              alive. It has no monitor. In each round, every node pings one other node. With 20 \
              nodes, that is 20 pings and 20 replies. Heartbeats from everyone to everyone would \
@@ -338,7 +338,7 @@ const LIMIT: Chapter = Chapter {
              travels along with the pings. For fencing, each new instance gets a higher number, \
              its fencing token. The database rejects writes with an older token.",
         )
-        .offering(&[
+        .with_runs(&[
             ("See SWIM survive a pause", "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3"),
             ("See SWIM find a crash", "detector=swim"),
         ]),

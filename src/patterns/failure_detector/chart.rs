@@ -26,21 +26,21 @@ pub(super) fn charts(detector: &FailureDetector) -> Vec<Chart> {
         shades: vec![Shade { node: MONITOR, words: card::suspected(service) }],
     };
     let level = |label, value, param, tone| Level { label, value, param, tone };
-    let most = detector.threshold() * scale(detector);
+    let threshold = detector.threshold() * scale(detector);
     let (title, unit, top, levels) = match detector.model {
         Model::Normal | Model::Logistic | Model::Exponential => {
             let alert = detector.alert_threshold().unwrap_or_default();
             let alert = level(words::ALERT, alert, Some("alert"), Tone::Warn);
-            let failover = level(words::FAILOVER, most, Some("phi"), Tone::Bad);
-            (words::PHI, "", (most * 1.5).clamp(6.0, PHI_AXIS_MAX), vec![alert, failover])
+            let failover = level(words::FAILOVER, threshold, Some("phi"), Tone::Bad);
+            (words::PHI, "", (threshold * 1.5).clamp(6.0, PHI_AXIS_MAX), vec![alert, failover])
         }
         Model::Timeout => {
-            let timeout = level(words::TIMEOUT, most, Some("timeout"), Tone::Bad);
-            (words::SILENCE, "s", most * 1.5, vec![timeout])
+            let timeout = level(words::TIMEOUT, threshold, Some("timeout"), Tone::Bad);
+            (words::SILENCE, "s", threshold * 1.5, vec![timeout])
         }
         Model::Adaptive => {
-            let learnt = level(words::LEARNT, most, None, Tone::Bad);
-            (words::SHARE, "", most * 1.5, vec![learnt])
+            let learnt = level(words::LEARNT, threshold, None, Tone::Bad);
+            (words::SHARE, "", threshold * 1.5, vec![learnt])
         }
     };
     let lines = detector.watched().map(line).collect();
@@ -61,14 +61,14 @@ fn scale(detector: &FailureDetector) -> f64 {
 
 /// Returns the service that chart line `line` shows, the monitor's detector state for it, and the
 /// time for which it has been silent on the monitor's clock.
-fn watched(world: &Cluster, line: usize, now: Time) -> Option<(NodeId, &Watch, Span)> {
+fn line_state(world: &Cluster, line: usize, now: Time) -> Option<(NodeId, &Watch, Span)> {
     let service = NodeId(FIRST + u16::try_from(line).ok()?);
     let slot = world.slot(MONITOR);
     let monitor = slot.node.monitor()?;
     let watch = monitor.watches.get(&service)?;
     // A paused monitor computes nothing, so its suspicion level is frozen.
-    let runs = world.is_up(MONITOR) && monitor.inbox.is_none();
-    let local = if runs { slot.clock.local(now) } else { monitor.seen };
+    let is_running = world.is_up(MONITOR) && monitor.inbox.is_none();
+    let local = if is_running { slot.clock.local(now) } else { monitor.seen };
     Some((service, watch, watch.silence(local)?))
 }
 
@@ -80,7 +80,7 @@ pub(super) fn sample(
     world: &Cluster,
     now: Time,
 ) -> Option<f64> {
-    let level = match watched(world, line, now) {
+    let level = match line_state(world, line, now) {
         Some((_, watch, silence)) => detector.level(&watch.gaps, silence),
         None => 0.0,
     };
@@ -119,12 +119,12 @@ pub(super) fn distribution(
     world: &Cluster,
     now: Time,
 ) -> Option<Distribution> {
-    let (service, watch, silence) = watched(world, line, now)?;
+    let (service, watch, silence) = line_state(world, line, now)?;
     let seconds = |us: f64| us / 1e6;
     let limit_span = detector.crossing(&watch.gaps, detector.threshold());
     let limit = seconds(limit_span.0 as f64);
     let longest = watch.gaps.iter().max().map_or(0.0, |gap| seconds(gap.0 as f64));
-    let most = limit.max(longest).max(seconds(detector.heartbeat.0 as f64) * 2.0) * 1.1;
+    let axis_max = limit.max(longest).max(seconds(detector.heartbeat.0 as f64) * 2.0) * 1.1;
     let tail = seconds(silence.0 as f64);
     let level = detector.level(&watch.gaps, silence);
     let caption = match detector.model {
@@ -134,9 +134,9 @@ pub(super) fn distribution(
     Some(Distribution {
         title: words::gaps(service),
         unit: "s",
-        axis: (0.0, most),
+        axis: (0.0, axis_max),
         samples: watch.gaps.iter().map(|gap| seconds(gap.0 as f64)).collect(),
-        fit: fit(detector, &watch.gaps, most),
+        fit: density_curve(detector, &watch.gaps, axis_max),
         tail: Some(tail),
         words: caption,
     })
@@ -145,7 +145,7 @@ pub(super) fn distribution(
 /// Samples the model's probability density for gaps from 0 to `axis_max` seconds. Each point is
 /// (gap in seconds, density per second). The timeout models have no density, so they return no
 /// points.
-fn fit(detector: &FailureDetector, gaps: &Gaps, most: f64) -> Vec<(f64, f64)> {
+fn density_curve(detector: &FailureDetector, gaps: &Gaps, axis_max: f64) -> Vec<(f64, f64)> {
     let (mean, sigma) = (detector.mean_us(gaps) / 1e6, detector.sigma_us(gaps) / 1e6);
     let density = |x: f64| match detector.model {
         Model::Normal => phi::normal_density((x - mean) / sigma) / sigma,
@@ -156,13 +156,13 @@ fn fit(detector: &FailureDetector, gaps: &Gaps, most: f64) -> Vec<(f64, f64)> {
     if matches!(detector.model, Model::Timeout | Model::Adaptive) {
         return Vec::new();
     }
-    let at = |place: u32| most * f64::from(place) / f64::from(SEGMENTS);
+    let at = |index: u32| axis_max * f64::from(index) / f64::from(SEGMENTS);
     (0..=SEGMENTS).map(at).map(|x| (x, density(x))).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::words::chance;
+    use super::words::probability;
 
     #[test]
     fn probabilities_are_formatted() {
@@ -178,7 +178,7 @@ mod tests {
             (1_234.5, "3.2 × 10⁻¹²³⁵"),
             (f64::INFINITY, "0"),
         ] {
-            assert_eq!(chance(phi), words, "{phi}");
+            assert_eq!(probability(phi), words, "{phi}");
         }
     }
 }

@@ -25,9 +25,9 @@
 
 use super::algorithm::Line;
 use super::message::{
-    GATEWAY, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, Timer, Weather,
+    GATEWAY, LinkQuality, MONITOR, Message, Note, ORCHESTRATOR, STANDBY, Site, Timer,
 };
-use super::monitor::{Back, Case, Confirmed, Monitor, Order};
+use super::monitor::{Confirmed, Incident, Monitor, Order, Recovered};
 use super::{Action, FailureDetector};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, NodeId, Span};
@@ -82,7 +82,8 @@ impl FailureDetector {
         life: u32,
         io: &mut Context<'_, Self>,
     ) {
-        let open = monitor.cases.get(&service).is_some_and(|case| case.back == Back::No);
+        let open =
+            monitor.cases.get(&service).is_some_and(|incident| incident.back == Recovered::No);
         if self.action == Action::Alert || open {
             return;
         }
@@ -91,7 +92,7 @@ impl FailureDetector {
             Action::Failover => Some(issue_order(monitor, service, (Site::Standby, life), io)),
             Action::Restart | Action::Alert => None,
         };
-        monitor.cases.insert(service, Case { life, order, back: Back::No });
+        monitor.cases.insert(service, Incident { life, order, back: Recovered::No });
         self.send_orders(monitor, service, io);
     }
 
@@ -104,15 +105,15 @@ impl FailureDetector {
         life: u32,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(case) = monitor.cases.get(&service) else { return };
-        if life <= case.life || case.back == Back::Yes {
+        let Some(incident) = monitor.cases.get(&service) else { return };
+        if life <= incident.life || incident.back == Recovered::Yes {
             return;
         }
-        if case.order.is_none() {
-            return self.close_case(monitor, service, io);
+        if incident.order.is_none() {
+            return self.close_incident(monitor, service, io);
         }
-        let order = Some(issue_order(monitor, service, (Site::Own, case.life), io));
-        monitor.cases.insert(service, Case { life, order, back: Back::Yes });
+        let order = Some(issue_order(monitor, service, (Site::Own, incident.life), io));
+        monitor.cases.insert(service, Incident { life, order, back: Recovered::Yes });
         self.send_orders(monitor, service, io);
     }
 
@@ -124,33 +125,33 @@ impl FailureDetector {
         number: u32,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(case) = monitor.cases.get_mut(&service) else { return };
-        let Some(order) = case.order.as_mut().filter(|order| order.number == number) else {
+        let Some(incident) = monitor.cases.get_mut(&service) else { return };
+        let Some(order) = incident.order.as_mut().filter(|order| order.number == number) else {
             return;
         };
         io.line(Line::RepeatOrders);
         order.confirmed = Confirmed::Yes;
-        if case.back == Back::Yes {
-            self.close_case(monitor, service, io);
+        if incident.back == Recovered::Yes {
+            self.close_incident(monitor, service, io);
         }
     }
 
-    fn close_case(&self, monitor: &mut Monitor, service: NodeId, io: &mut Context<'_, Self>) {
+    fn close_incident(&self, monitor: &mut Monitor, service: NodeId, io: &mut Context<'_, Self>) {
         monitor.cases.remove(&service);
         io.disarm(Timer::Retell(service));
     }
 
     /// Sends the orders that are still outstanding for `service`.
     fn send_orders(&self, monitor: &Monitor, service: NodeId, io: &mut Context<'_, Self>) {
-        let case = &monitor.cases[&service];
-        let order = case.order.as_ref().filter(|order| order.confirmed == Confirmed::No);
+        let incident = &monitor.cases[&service];
+        let order = incident.order.as_ref().filter(|order| order.confirmed == Confirmed::No);
         if let Some(Order { number, to, .. }) = order {
             io.line(if *to == Site::Standby { Line::FailOver } else { Line::FailBack });
             io.send(GATEWAY, Message::Route { service, to: *to, order: *number });
         }
-        if case.back == Back::No {
+        if incident.back == Recovered::No {
             io.line(Line::Replace);
-            io.send(ORCHESTRATOR, Message::Replace { service, life: case.life });
+            io.send(ORCHESTRATOR, Message::Replace { service, life: incident.life });
         }
         self.arm_retry(service, io);
     }
@@ -174,7 +175,7 @@ impl FailureDetector {
     }
 
     /// Restarts the retry timers of the open incidents after a pause or a crash.
-    pub(super) fn resume_cases(&self, monitor: &Monitor, io: &mut Context<'_, Self>) {
+    pub(super) fn resume_incidents(&self, monitor: &Monitor, io: &mut Context<'_, Self>) {
         for service in monitor.cases.keys() {
             self.arm_retry(*service, io);
         }
@@ -305,6 +306,6 @@ fn reroute(
 pub(super) fn leg(message: &Message) -> usize {
     match message {
         Message::Heartbeat { weather, .. } | Message::Started { weather, .. } => weather.leg(),
-        _ => Weather::Calm.leg(),
+        _ => LinkQuality::Calm.leg(),
     }
 }

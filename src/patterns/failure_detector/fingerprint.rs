@@ -6,11 +6,11 @@
 
 use super::dispatcher::{Gateway, Orchestrator};
 use super::gaps::Gaps;
-use super::message::{Level, Message, Site, Weather};
-use super::monitor::{Back, Case, Confirmed, Monitor, Order};
+use super::message::{Level, LinkQuality, Message, Site};
+use super::monitor::{Confirmed, Incident, Monitor, Order, Recovered};
 use super::protocol::Node;
 use super::service::{Process, Service};
-use super::watch::{Mended, Watch};
+use super::watch::{Corrected, Watch};
 use crate::sim::fingerprint::fingerprints;
 
 fingerprints! {
@@ -27,7 +27,7 @@ fingerprints! {
     struct Orchestrator { wanted, reported }
     struct Service { process, life, beats, weather }
     struct Watch { last, newest, gaps, level, due, mended }
-    struct Case { life, order, back }
+    struct Incident { life, order, back }
     enum Message {
         Heartbeat { number, life, weather },
         Route { service, to, order },
@@ -41,11 +41,11 @@ fingerprints! {
     }
     enum Site { Own, Standby }
     enum Process { Running, Starting, Collecting, Stopped }
-    enum Weather { Calm, Slow, Jittery }
+    enum LinkQuality { Calm, Slow, Jittery }
     struct Gaps { kept, sum, squares }
     enum Level { Trusted, Alerted, Suspected }
-    enum Mended { No, Yes }
+    enum Corrected { No, Yes }
     struct Order { number, to, confirmed }
-    enum Back { No, Yes }
+    enum Recovered { No, Yes }
     enum Confirmed { No, Yes }
 }

@@ -88,10 +88,14 @@ mod tests {
     #[test]
     #[cfg(not(target_arch = "wasm32"))]
     fn running_sums_match_the_window() {
-        crate::property::check(8, proptest::collection::vec(0..600_000_000_u64, 5_000), |all| {
-            let (ring, last) = (of(&all, 37), of(&all[all.len() - 37..], 37));
-            assert_eq!(ring, last);
-        });
+        crate::property_test::check(
+            8,
+            proptest::collection::vec(0..600_000_000_u64, 5_000),
+            |all| {
+                let (ring, last) = (of(&all, 37), of(&all[all.len() - 37..], 37));
+                assert_eq!(ring, last);
+            },
+        );
     }
 
     #[test]

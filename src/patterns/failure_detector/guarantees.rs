@@ -9,9 +9,9 @@
 //! infinitely many states. `tests/runs/checker` explores many of them and finds no violation.
 
 use super::algorithm::Line;
-use super::history::{Account, Breach, Truth, Verdict};
+use super::history::{Evidence, ServiceHistory, Truth, Violation};
 use super::message::{GATEWAY, Level, MONITOR, ORCHESTRATOR, STANDBY, Site};
-use super::monitor::{Case, Confirmed, Monitor, TIMER_TOLERANCE};
+use super::monitor::{Confirmed, Incident, Monitor, TIMER_TOLERANCE};
 use super::protocol::Node;
 use super::service::Process;
 use super::text::{broken, check, unless};
@@ -59,15 +59,15 @@ pub(super) fn all() -> Vec<Property<FailureDetector>> {
         guarantee(EXACTLY, Always, exactly),
         guarantee(AWAKE, Always, awake).of_history(),
         guarantee(LEARNT, Always, |_, world| {
-            breach(world, |breach| matches!(breach, Breach::Learnt { .. }))
+            no_breach(world, |breach| matches!(breach, Violation::Learnt { .. }))
         })
         .of_history(),
         guarantee(NEWER, Always, |_, world| {
-            breach(world, |breach| matches!(breach, Breach::Stale { .. }))
+            no_breach(world, |breach| matches!(breach, Violation::Stale { .. }))
         })
         .of_history(),
         guarantee(FOUNDED, Always, |_, world| {
-            breach(world, |breach| matches!(breach, Breach::Unfounded { .. }))
+            no_breach(world, |breach| matches!(breach, Violation::Unfounded { .. }))
         })
         .of_history(),
         guarantee(LATEST, Always, latest),
@@ -76,7 +76,7 @@ pub(super) fn all() -> Vec<Property<FailureDetector>> {
         guarantee(ACCURATE, Always, accurate)
             .of_history()
             .given(|_| Err(unless::SLOW_OR_CRASHED.to_string())),
-        guarantee(PROGRESS, Sometimes, found)
+        guarantee(PROGRESS, Sometimes, crash_detected)
             .of_history()
             .given(|_| Err(unless::NOTHING_CRASHES.to_string())),
     ]
@@ -145,9 +145,9 @@ fn resets(detector: &FailureDetector, world: &Cluster) -> CheckResult {
 }
 
 fn exactly(detector: &FailureDetector, world: &Cluster) -> CheckResult {
-    let right = with_true_tail(detector);
-    for Verdict { service, silence, gaps } in &world.history().verdicts {
-        let needed = right.crossing(gaps, right.threshold());
+    let reference = with_true_tail(detector);
+    for Evidence { service, silence, gaps } in &world.history().verdicts {
+        let needed = reference.crossing(gaps, reference.threshold());
         if silence.0.abs_diff(needed.0) > TIMER_TOLERANCE.0 {
             return Err(broken::exactly(*service, *silence, needed));
         }
@@ -157,7 +157,7 @@ fn exactly(detector: &FailureDetector, world: &Cluster) -> CheckResult {
         let Some(silence) = watch.silence(monitor.seen) else { continue };
         let before = Span(silence.0.saturating_sub(TIMER_TOLERANCE.0));
         let trusted = watch.level != Level::Suspected;
-        if trusted && right.level(&watch.gaps, before) >= right.threshold() {
+        if trusted && reference.level(&watch.gaps, before) >= reference.threshold() {
             return Err(broken::not_suspected(*service, silence));
         }
     }
@@ -165,7 +165,7 @@ fn exactly(detector: &FailureDetector, world: &Cluster) -> CheckResult {
 }
 
 fn awake(detector: &FailureDetector, world: &Cluster) -> CheckResult {
-    for Verdict { service, silence, gaps } in &world.history().verdicts {
+    for Evidence { service, silence, gaps } in &world.history().verdicts {
         let needed = detector.crossing(gaps, detector.threshold());
         if silence.0 > needed.0 + TIMER_TOLERANCE.0 {
             return Err(broken::awake(*service, *silence, needed));
@@ -174,7 +174,7 @@ fn awake(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-fn breach(world: &Cluster, which: fn(&Breach) -> bool) -> CheckResult {
+fn no_breach(world: &Cluster, which: fn(&Violation) -> bool) -> CheckResult {
     let breach = world.history().breaches.iter().find(|breach| which(breach));
     breach.map_or(Ok(()), |breach| Err(broken::breach(breach)))
 }
@@ -187,7 +187,7 @@ fn latest(_: &FailureDetector, world: &Cluster) -> CheckResult {
         return Ok(());
     };
     for (service, (site, _)) in &gateway.routes {
-        let ordered = match monitor.cases.get(service).map(|case| &case.order) {
+        let ordered = match monitor.cases.get(service).map(|incident| &incident.order) {
             None => Some(Site::Own),
             Some(Some(order)) if order.confirmed == Confirmed::Yes => Some(order.to),
             Some(_) => None,
@@ -212,8 +212,8 @@ fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> CheckResul
     let now = world.slot(MONITOR).clock.local(history.now);
     for (service, watch) in monitor.watches.iter() {
         let silence = watch.silence(now).unwrap_or(Span(0));
-        let Some(account) = history.accounts.get(service) else { continue };
-        let out = history.is_dead(*service) || !history.serves(*service, account);
+        let Some(service_history) = history.accounts.get(service) else { continue };
+        let out = history.is_dead(*service) || !history.serves(*service, service_history);
         let needed = detector.crossing(&watch.gaps, detector.threshold());
         if out && watch.level != Level::Suspected && silence < needed {
             return Err(unless::too_early(*service, needed));
@@ -227,8 +227,9 @@ fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> CheckResul
 fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> CheckResult {
     had_time_to_detect(detector, world)?;
     let Some(monitor) = monitor(world) else { return Ok(()) };
-    let waits =
-        |case: &Case| case.order.as_ref().is_none_or(|order| order.confirmed == Confirmed::No);
+    let waits = |incident: &Incident| {
+        incident.order.as_ref().is_none_or(|order| order.confirmed == Confirmed::No)
+    };
     match detector.is_enabled(Line::RepeatOrders) && monitor.cases.values().any(waits) {
         true => Err(unless::NOT_MOVED_YET.to_string()),
         false => Ok(()),
@@ -260,9 +261,10 @@ fn served(detector: &FailureDetector, world: &Cluster) -> CheckResult {
         return Ok(());
     }
     let known = |service: NodeId| monitor(world).is_some_and(|m| m.watches.contains_key(&service));
-    let failed = |(service, account): &(&NodeId, &Account)| {
-        let waits = account.site == Site::Own && account.process == Process::Collecting;
-        known(**service) && !waits && !history.serves(**service, account)
+    let failed = |(service, service_history): &(&NodeId, &ServiceHistory)| {
+        let waits =
+            service_history.site == Site::Own && service_history.process == Process::Collecting;
+        known(**service) && !waits && !history.serves(**service, service_history)
     };
     match history.accounts.iter().find(failed) {
         None => Ok(()),
@@ -272,8 +274,11 @@ fn served(detector: &FailureDetector, world: &Cluster) -> CheckResult {
 
 fn accurate(_: &FailureDetector, world: &Cluster) -> CheckResult {
     let history = world.history();
-    for Verdict { service, silence, .. } in &history.verdicts {
-        let last = history.accounts.get(service).and_then(|account| account.suspicions.last());
+    for Evidence { service, silence, .. } in &history.verdicts {
+        let last = history
+            .accounts
+            .get(service)
+            .and_then(|service_history| service_history.suspicions.last());
         if last.is_some_and(|suspicion| suspicion.truth == Truth::Wrong) {
             return Err(broken::accurate(*service, *silence));
         }
@@ -281,8 +286,10 @@ fn accurate(_: &FailureDetector, world: &Cluster) -> CheckResult {
     Ok(())
 }
 
-fn found(_: &FailureDetector, world: &Cluster) -> CheckResult {
-    let found = |account: &Account| account.failures.iter().any(|failure| failure.found.is_some());
+fn crash_detected(_: &FailureDetector, world: &Cluster) -> CheckResult {
+    let found = |service_history: &ServiceHistory| {
+        service_history.failures.iter().any(|failure| failure.found.is_some())
+    };
     match world.history().accounts.values().any(found) {
         true => Ok(()),
         false => Err(broken::PROGRESS.to_string()),

@@ -4,11 +4,14 @@
 //! it records process states, machine faults, routes and the monitor's decisions.
 
 use super::gaps::Gaps;
-use super::message::{FIRST, GATEWAY, Learning, Level, MONITOR, Note, STANDBY, Site};
+use super::message::{FIRST, GATEWAY, GapHandling, Level, MONITOR, Note, STANDBY, Site};
 use super::service::Process;
 use super::swim;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, Span, Time};
+
+#[doc(hidden)]
+pub use super::compat::renamed::history::*;
 
 /// A crash of a service's process or machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -44,7 +47,7 @@ pub enum Truth {
 
 /// The history of one service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Account {
+pub struct ServiceHistory {
     /// The state of its process.
     pub process: Process,
     /// The site to which its traffic is routed.
@@ -66,12 +69,12 @@ pub struct Account {
     pub newest: (u32, u32),
     /// The evidence for the latest suspicion, or `None` if there was no suspicion. It is cleared
     /// when the first heartbeat of a newer instance arrives.
-    pub convicted: Option<Verdict>,
+    pub convicted: Option<Evidence>,
 }
 
 /// The monitor's evidence at the moment it suspected a service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Verdict {
+pub struct Evidence {
     /// The suspected service.
     pub service: NodeId,
     /// Time for which the service had been silent.
@@ -82,7 +85,7 @@ pub struct Verdict {
 
 /// A violation of one of the monitor's guarantees.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Breach {
+pub enum Violation {
     /// A gap that contained an outage was added to the sampling window.
     Learnt { service: NodeId, gap: Span },
     /// A duplicate or outdated heartbeat was accepted.
@@ -95,13 +98,13 @@ pub enum Breach {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// The history of each service.
-    pub accounts: SortedMap<NodeId, Account>,
+    pub accounts: SortedMap<NodeId, ServiceHistory>,
     /// Time of the latest note or fault.
     pub now: Time,
     /// The evidence for each suspicion that began at `now`.
-    pub verdicts: Vec<Verdict>,
+    pub verdicts: Vec<Evidence>,
     /// The violations that occurred at `now`.
-    pub breaches: Vec<Breach>,
+    pub breaches: Vec<Violation>,
     /// The sender of the most recently accepted heartbeat.
     pub heard: Option<NodeId>,
     /// Number of times the monitor detected its own pause.
@@ -126,7 +129,7 @@ impl History {
         match note {
             Note::Wanted { services } => {
                 for service in (FIRST..).take(usize::from(*services)) {
-                    self.account(NodeId(service));
+                    self.service_history(NodeId(service));
                 }
             }
             Note::Started { .. } => self.set_process(who, Process::Running),
@@ -137,19 +140,19 @@ impl History {
             Note::Heard { service, gap, learning, newest, was } => {
                 self.record_heartbeat(*service, *gap, *learning, *newest, *was);
             }
-            Note::Alerted { service, .. } => self.account(*service).alerts += 1,
+            Note::Alerted { service, .. } => self.service_history(*service).alerts += 1,
             Note::Suspected { service, silence, gaps, .. } => {
                 let (service, silence, gaps) = (*service, *silence, gaps.clone());
-                self.record_suspicion(Verdict { service, silence, gaps });
+                self.record_suspicion(Evidence { service, silence, gaps });
             }
             Note::Slept { .. } => self.slept += 1,
-            Note::Orders { service, to: Site::Standby, .. } if !self.is_convicted(*service) => {
-                self.breaches.push(Breach::Unfounded { service: *service });
+            Note::Orders { service, to: Site::Standby, .. } if !self.was_suspected(*service) => {
+                self.breaches.push(Violation::Unfounded { service: *service });
             }
             Note::Ready { service } => {
                 self.ready.insert(*service);
             }
-            Note::Moved { service, to } => self.account(*service).site = *to,
+            Note::Moved { service, to } => self.service_history(*service).site = *to,
             Note::Swim(note) => return self.swim.record(now, who, note),
             _ => {}
         }
@@ -166,7 +169,9 @@ impl History {
                 if *node == MONITOR {
                     // The monitor forgets which heartbeats it has seen, so accepting an old one
                     // after its restart is not a violation.
-                    self.accounts.values_mut().for_each(|account| account.newest = (0, 0));
+                    self.accounts
+                        .values_mut()
+                        .for_each(|service_history| service_history.newest = (0, 0));
                 }
             }
             Fault::Pause(node) => {
@@ -198,23 +203,24 @@ impl History {
         }
     }
 
-    fn account(&mut self, service: NodeId) -> &mut Account {
+    fn service_history(&mut self, service: NodeId) -> &mut ServiceHistory {
         self.accounts.entry(service).or_default()
     }
 
     fn set_process(&mut self, who: NodeId, process: Process) {
         let now = self.now;
-        let account = self.account(who);
-        let was = std::mem::replace(&mut account.process, process);
+        let service_history = self.service_history(who);
+        let was = std::mem::replace(&mut service_history.process, process);
         match process {
             Process::Running => {
-                if let Some(failure) = account.failures.last_mut() {
+                if let Some(failure) = service_history.failures.last_mut() {
                     failure.ended.get_or_insert(now);
                 }
             }
             Process::Starting if matches!(was, Process::Running | Process::Collecting) => {
-                let failing = account.failures.last().is_some_and(|last| last.ended.is_none());
-                account.needless += u32::from(!failing);
+                let failing =
+                    service_history.failures.last().is_some_and(|last| last.ended.is_none());
+                service_history.needless += u32::from(!failing);
             }
             Process::Stopped => self.record_failure(who),
             Process::Starting | Process::Collecting => {}
@@ -224,65 +230,69 @@ impl History {
     /// Records a crash of a service's process or machine.
     fn record_failure(&mut self, service: NodeId) {
         let now = self.now;
-        let Some(account) = self.accounts.get_mut(&service) else { return };
-        if account.failures.last().is_some_and(|last| last.ended.is_none()) {
+        let Some(service_history) = self.accounts.get_mut(&service) else { return };
+        if service_history.failures.last().is_some_and(|last| last.ended.is_none()) {
             return;
         }
-        let open = account.suspicions.last_mut().filter(|suspicion| suspicion.ended.is_none());
+        let open =
+            service_history.suspicions.last_mut().filter(|suspicion| suspicion.ended.is_none());
         let found = open.map(|suspicion| {
             suspicion.ended = Some(now);
             now
         });
-        account.failures.push(Failure { at: now, found, ended: None });
+        service_history.failures.push(Failure { at: now, found, ended: None });
     }
 
     fn record_heartbeat(
         &mut self,
         service: NodeId,
         gap: Span,
-        learning: Learning,
+        learning: GapHandling,
         newest: (u32, u32),
         was: Level,
     ) {
         let now = self.now;
         self.heard = Some(service);
-        let account = self.accounts.entry(service).or_default();
-        let outage = was == Level::Suspected || newest.0 > account.newest.0;
-        if newest <= account.newest {
-            self.breaches.push(Breach::Stale { service, number: newest.1 });
-        } else if learning == Learning::Learns && outage && account.newest.0 > 0 {
-            self.breaches.push(Breach::Learnt { service, gap });
+        let service_history = self.accounts.entry(service).or_default();
+        let outage = was == Level::Suspected || newest.0 > service_history.newest.0;
+        if newest <= service_history.newest {
+            self.breaches.push(Violation::Stale { service, number: newest.1 });
+        } else if learning == GapHandling::Learns && outage && service_history.newest.0 > 0 {
+            self.breaches.push(Violation::Learnt { service, gap });
         }
-        if newest.0 > account.newest.0 {
-            account.convicted = None;
+        if newest.0 > service_history.newest.0 {
+            service_history.convicted = None;
         }
-        account.newest = newest.max(account.newest);
-        if let Some(suspicion) = account.suspicions.last_mut() {
+        service_history.newest = newest.max(service_history.newest);
+        if let Some(suspicion) = service_history.suspicions.last_mut() {
             suspicion.ended.get_or_insert(now);
         }
     }
 
-    fn record_suspicion(&mut self, verdict: Verdict) {
-        let (now, service) = (self.now, verdict.service);
+    fn record_suspicion(&mut self, evidence: Evidence) {
+        let (now, service) = (self.now, evidence.service);
         let crashed = self.crashed.contains(&service);
-        let account = self.accounts.entry(service).or_default();
-        if let Some(failure) = account.failures.last_mut().filter(|one| one.ended.is_none()) {
+        let service_history = self.accounts.entry(service).or_default();
+        if let Some(failure) = service_history.failures.last_mut().filter(|one| one.ended.is_none())
+        {
             failure.found.get_or_insert(now);
         }
-        let truth = match account.process {
+        let truth = match service_history.process {
             _ if crashed => Truth::Right,
             Process::Running | Process::Collecting => Truth::Wrong,
             Process::Starting | Process::Stopped => Truth::Right,
         };
-        account.suspicions.push(Suspicion { at: now, ended: None, truth });
-        account.convicted = Some(verdict.clone());
-        self.verdicts.push(verdict);
+        service_history.suspicions.push(Suspicion { at: now, ended: None, truth });
+        service_history.convicted = Some(evidence.clone());
+        self.verdicts.push(evidence);
     }
 
     /// Returns whether the traffic of `service` is currently served.
-    pub fn serves(&self, service: NodeId, account: &Account) -> bool {
-        let site = match account.site {
-            Site::Own => !self.halted.contains(&service) && account.process == Process::Running,
+    pub fn serves(&self, service: NodeId, service_history: &ServiceHistory) -> bool {
+        let site = match service_history.site {
+            Site::Own => {
+                !self.halted.contains(&service) && service_history.process == Process::Running
+            }
             Site::Standby => !self.halted.contains(&STANDBY) && self.ready.contains(&service),
         };
         site && !self.halted.contains(&GATEWAY)
@@ -290,8 +300,10 @@ impl History {
 
     /// Returns whether `service` has been suspected since the first heartbeat of its newest
     /// instance arrived.
-    fn is_convicted(&self, service: NodeId) -> bool {
-        self.accounts.get(&service).is_some_and(|account| account.convicted.is_some())
+    fn was_suspected(&self, service: NodeId) -> bool {
+        self.accounts
+            .get(&service)
+            .is_some_and(|service_history| service_history.convicted.is_some())
     }
 
     /// Returns whether `node` is crashed or paused.
@@ -301,7 +313,8 @@ impl History {
 
     /// Returns whether a service's machine is down or its process has stopped.
     pub fn is_dead(&self, service: NodeId) -> bool {
-        let stopped = |account: &Account| account.process == Process::Stopped;
+        let stopped =
+            |service_history: &ServiceHistory| service_history.process == Process::Stopped;
         self.crashed.contains(&service) || self.accounts.get(&service).is_some_and(stopped)
     }
 
@@ -310,13 +323,13 @@ impl History {
     fn update_downtime(&mut self) {
         let now = self.now;
         let mut accounts = std::mem::take(&mut self.accounts);
-        for (service, account) in accounts.iter_mut() {
-            match (self.serves(*service, account), account.down) {
+        for (service, service_history) in accounts.iter_mut() {
+            match (self.serves(*service, service_history), service_history.down) {
                 (true, Some(since)) => {
-                    account.downtime.0 += now.since(since).0;
-                    account.down = None;
+                    service_history.downtime.0 += now.since(since).0;
+                    service_history.down = None;
                 }
-                (false, None) => account.down = Some(now),
+                (false, None) => service_history.down = Some(now),
                 _ => {}
             }
         }
@@ -324,7 +337,7 @@ impl History {
     }
 }
 
-impl Account {
+impl ServiceHistory {
     /// Returns the service's total downtime up to `end`.
     pub fn unserved(&self, end: Time) -> Span {
         let open = self.down.map_or(Span(0), |since| end.since(since));

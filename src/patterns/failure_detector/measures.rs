@@ -4,10 +4,10 @@
 //! detector's effect on clients.
 
 use super::gaps::Gaps;
-use super::history::{Account, Failure, Suspicion, Truth};
+use super::history::{Failure, ServiceHistory, Suspicion, Truth};
 use super::message::Message;
 use super::{FailureDetector, Latency, Mistake, Workload, text};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 use crate::sim::{Span, Time};
 
@@ -18,46 +18,51 @@ pub const REQUESTS_PER_S: f64 = 100.0;
 /// Computes the metrics of a run.
 pub(super) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>) -> Vec<Metric> {
     let end = run.times.last().copied().unwrap_or(Time(0));
-    let accounts: Vec<&Account> = run.world.history().accounts.values().collect();
-    let suspicions = || accounts.iter().flat_map(|account| &account.suspicions);
-    let wrong: Vec<&Suspicion> = suspicions().filter(|one| one.truth == Truth::Wrong).collect();
-    let failures: Vec<&Failure> = accounts.iter().flat_map(|account| &account.failures).collect();
-    let found: Vec<f64> = failures
+    let histories: Vec<&ServiceHistory> = run.world.history().accounts.values().collect();
+    let suspicions = || histories.iter().flat_map(|service_history| &service_history.suspicions);
+    let false_alarms: Vec<&Suspicion> =
+        suspicions().filter(|one| one.truth == Truth::Wrong).collect();
+    let failures: Vec<&Failure> =
+        histories.iter().flat_map(|service_history| &service_history.failures).collect();
+    let detection_times: Vec<f64> = failures
         .iter()
         .filter_map(|failure| Some(failure.found?.since(failure.at).as_ms()))
         .collect();
     let until = |one: Option<Time>| one.unwrap_or(end);
-    let lasted: Vec<f64> = wrong.iter().map(|one| until(one.ended).since(one.at).as_ms()).collect();
+    let alarm_durations: Vec<f64> =
+        false_alarms.iter().map(|one| until(one.ended).since(one.at).as_ms()).collect();
     let missed = failures.iter().map(|failure| {
         let first = failure.found.into_iter().chain(failure.ended).min();
         until(first).since(failure.at).as_ms()
     });
-    let down_us: u64 = accounts.iter().map(|account| account.unserved(end).0).sum();
+    let down_us: u64 =
+        histories.iter().map(|service_history| service_history.unserved(end).0).sum();
     let service_us = end.0 as f64 * f64::from(detector.services);
     let heartbeat = |message: &Message| matches!(message, Message::Heartbeat { .. });
-    let beats = run.flights.iter().filter(|one| one.copy_of.is_none() && heartbeat(&one.message));
+    let heartbeats =
+        run.flights.iter().filter(|one| one.copy_of.is_none() && heartbeat(&one.message));
     let periods = service_us / detector.heartbeat.0 as f64;
-    let sum = |count: fn(&Account) -> u32| {
-        f64::from(accounts.iter().map(|account| count(account)).sum::<u32>())
+    let sum = |count: fn(&ServiceHistory) -> u32| {
+        f64::from(histories.iter().map(|service_history| count(service_history)).sum::<u32>())
     };
     let per = |amount: f64, of: f64| (of > 0.0).then(|| amount / of);
     let count = |count: usize| Some(count as f64);
     let values = [
         count(failures.len()),
-        count(found.len()),
-        mean(&found),
+        count(detection_times.len()),
+        mean(&detection_times),
         Some(missed.fold(0.0, |a, b| a + b)),
-        Some(sum(|account| account.alerts)),
-        count(wrong.len()),
-        per(wrong.len() as f64 * 3.6e9, service_us),
-        mean(&lasted),
+        Some(sum(|service_history| service_history.alerts)),
+        count(false_alarms.len()),
+        per(false_alarms.len() as f64 * 3.6e9, service_us),
+        mean(&alarm_durations),
         Some(sum(|one| one.needless)),
         Some(down_us as f64 / 1e3),
         Some(down_us as f64 / 1e6 * REQUESTS_PER_S),
         per(100.0 * (service_us - down_us as f64), service_us),
-        per(beats.count() as f64, periods),
+        per(heartbeats.count() as f64, periods),
     ];
-    let figures = text::FIGURES.iter().zip(values);
+    let figures = text::METRICS.iter().zip(values);
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
@@ -85,22 +90,22 @@ pub(super) fn expected(detector: &FailureDetector) -> Vec<Theory> {
     // Rebuild the sampling window at the time of the crash. There is one gap fewer than there are
     // heartbeats, because the first heartbeat yields none.
     let mut gaps = Gaps::around(detector.heartbeat);
-    let beats = detector.after.0 / detector.heartbeat.0;
-    for _ in 1..beats.min(2_000) {
+    let heartbeats = detector.after.0 / detector.heartbeat.0;
+    for _ in 1..heartbeats.min(2_000) {
         gaps.push(detector.heartbeat, detector.window);
     }
     let needed = detector.crossing(&gaps, detector.threshold());
     let mean = needed.0 as f64 + detector.delay.0 as f64 - detector.heartbeat.0 as f64 / 2.0;
     let mean = Span(mean.max(0.0) as u64).as_ms();
-    vec![Theory { metric: "detection_ms", mean, source: text::EXPECTED }]
+    vec![Theory { metric: "detection_ms", mean, source: text::DETECTION_FORMULA }]
 }
 
 /// The parameter sweeps of both detectors.
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "threshold",
-        title: said_of("threshold", text::SWEEPS).title,
-        watch: said_of("threshold", text::SWEEPS).text,
+        title: phrase_by_id("threshold", text::SWEEPS).title,
+        watch: phrase_by_id("threshold", text::SWEEPS).text,
         claim: 4,
         base: "workload=probe&action=alert&services=2&after=120s&latency=exponential&delay=250ms",
         over: "phi",
@@ -119,8 +124,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "probing",
-        title: said_of("probing", text::SWEEPS).title,
-        watch: said_of("probing", text::SWEEPS).text,
+        title: phrase_by_id("probing", text::SWEEPS).title,
+        watch: phrase_by_id("probing", text::SWEEPS).text,
         claim: 9,
         base: "detector=swim&workload=probe",
         over: "members",
@@ -136,8 +141,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "relays",
-        title: said_of("relays", text::SWEEPS).title,
-        watch: said_of("relays", text::SWEEPS).text,
+        title: phrase_by_id("relays", text::SWEEPS).title,
+        watch: phrase_by_id("relays", text::SWEEPS).text,
         claim: 11,
         base: "detector=swim&workload=empty&members=20&periods=10",
         over: "k",
@@ -153,8 +158,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "downtime",
-        title: said_of("downtime", text::SWEEPS).title,
-        watch: said_of("downtime", text::SWEEPS).text,
+        title: phrase_by_id("downtime", text::SWEEPS).title,
+        watch: phrase_by_id("downtime", text::SWEEPS).text,
         claim: 13,
         base: "services=1&workload=probe&start=30s",
         over: "model",

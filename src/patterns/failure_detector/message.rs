@@ -7,10 +7,13 @@ use super::gaps::Gaps;
 use super::swim;
 use crate::sim::{NodeId, Span};
 
+#[doc(hidden)]
+pub use super::compat::renamed::message::*;
+
 /// The condition of a service's network connection. Messages carry it only so that the simulated
 /// network can choose their delay. No node reads it.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Weather {
+pub enum LinkQuality {
     /// Normal delay.
     #[default]
     Calm,
@@ -20,13 +23,13 @@ pub enum Weather {
     Jittery,
 }
 
-impl Weather {
+impl LinkQuality {
     /// Returns the index of the delay distribution (network leg) for this condition.
     pub fn leg(self) -> usize {
         match self {
-            Weather::Calm => 0,
-            Weather::Slow => 1,
-            Weather::Jittery => 2,
+            LinkQuality::Calm => 0,
+            LinkQuality::Slow => 1,
+            LinkQuality::Jittery => 2,
         }
     }
 }
@@ -47,7 +50,7 @@ pub enum Message {
     /// Service to monitor: a heartbeat, with its sequence number (`number`) and the service's
     /// instance number (`life`). The instance number grows with every start of the service's
     /// process.
-    Heartbeat { number: u32, life: u32, weather: Weather },
+    Heartbeat { number: u32, life: u32, weather: LinkQuality },
     /// Monitor to gateway: route the traffic of `service` to the site `to`. `order` is the sequence
     /// number of this routing order. `Routed`, `Serve` and `Ready` carry the same number.
     Route { service: NodeId, to: Site, order: u32 },
@@ -62,7 +65,7 @@ pub enum Message {
     /// Orchestrator to a service's machine: run an instance with a number higher than `after`.
     Start { after: u32 },
     /// A service's machine to orchestrator: instance `life` is running.
-    Started { life: u32, weather: Weather },
+    Started { life: u32, weather: LinkQuality },
     /// A message between SWIM members.
     Swim(swim::Message),
 }
@@ -98,7 +101,7 @@ pub enum Command {
     /// Restart the service's process.
     Restore,
     /// Change the condition of the service's connection.
-    Link(Weather),
+    Link(LinkQuality),
     /// Pause the process for a garbage collection of this duration.
     Collect(Span),
     /// SWIM: leave the group.
@@ -121,7 +124,7 @@ pub enum Level {
 
 /// The moment from which a silence is measured.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Since {
+pub enum SilenceStart {
     /// The last heartbeat.
     Heard,
     /// The time at which the first heartbeat was due. This applies if no heartbeat has arrived
@@ -131,7 +134,7 @@ pub enum Since {
 
 /// The effect of a heartbeat on the sampling window.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Learning {
+pub enum GapHandling {
     /// This is the first heartbeat, so there is no gap yet. The window is initialized with two
     /// estimated gaps.
     Invents,
@@ -160,17 +163,17 @@ pub enum Note {
     /// A process resumes after garbage collection.
     Awake,
     /// The condition of the service's connection changes.
-    Link { weather: Weather },
+    Link { weather: LinkQuality },
     /// A command has no effect.
     Idle,
     /// The monitor accepts a heartbeat that arrived `gap` after the previous one. `newest` is the
     /// heartbeat's (instance number, sequence number), and `was` is the service's previous
     /// classification.
-    Heard { service: NodeId, gap: Span, learning: Learning, newest: (u32, u32), was: Level },
+    Heard { service: NodeId, gap: Span, learning: GapHandling, newest: (u32, u32), was: Level },
     /// The alert threshold is reached after this silence.
-    Alerted { service: NodeId, silence: Span, since: Since },
+    Alerted { service: NodeId, silence: Span, since: SilenceStart },
     /// The failover threshold is reached after this silence. `gaps` is the sampling window.
-    Suspected { service: NodeId, silence: Span, since: Since, gaps: Gaps },
+    Suspected { service: NodeId, silence: Span, since: SilenceStart, gaps: Gaps },
     /// The monitor detects that it was paused for `span`.
     Slept { span: Span },
     /// The monitor's clock was set back by `span`.

@@ -22,8 +22,8 @@
 //! - [`watch`]: a standalone accrual detector that takes heartbeats and returns a suspicion level.
 //! - [`phi`]: φ as a function of silence for each model, and its inverse. [`gaps::Gaps`] is the
 //!   sampling window, which holds the most recent gaps.
-//! - [`swim::standing`]: which of two membership updates wins. [`swim::suspicion`]: the suspicion
-//!   timeout. [`swim::gossip::tellings`]: how often an update is retransmitted. [`swim::round`]:
+//! - [`swim::member_status`]: which of two membership updates wins. [`swim::suspicion`]: the suspicion
+//!   timeout. [`swim::gossip::retransmit_limit`]: how often an update is retransmitted. [`swim::round`]:
 //!   the round-robin choice of the next member to probe.
 //! - [`swim::theory`]: the expected time to the first probe of a crashed member, and the false
 //!   positive rate.
@@ -36,13 +36,14 @@ pub mod algorithm;
 mod cards;
 mod chapters;
 mod chart;
+mod compat;
 pub mod dispatcher;
 mod fingerprint;
 pub mod gaps;
 pub mod guarantees;
 pub(super) mod guide;
 pub mod history;
-mod listing;
+mod pseudocode;
 mod measures;
 pub mod message;
 pub mod monitor;
@@ -60,21 +61,24 @@ mod text;
 mod verdicts;
 pub mod watch;
 
+#[doc(hidden)]
+pub use compat::*;
+
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::choice;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
-    About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Chart, Check, Choice, CommandSpec, Cue,
-    Distribution, Elsewhere, Group, Kind, Lasting, Lesson, Look, Metric, Moment, Param, Params,
-    Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory, Tone, Value, Values,
+    About, Algorithm, AlternateAnswer, Arg, ArgKind, ArgSpec, Beat, Card, Chart, Check, Choice,
+    CommandSpec, Cue, Distribution, Group, Kind, Lasting, Lesson, MessageRole, Metric, Moment,
+    Param, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
 use crate::sim::{Delay, Event, Lines, Network, NodeId, Span, Time, World};
 use algorithm::Line;
-use message::{Command, Learning, Level, Message, Note, Site, Weather};
+use message::{Command, GapHandling, Level, LinkQuality, Message, Note, Site};
 use text::{ACTION, DETECTOR, LATENCY, MISTAKE, MODEL, PHRASES, SETTINGS, WORKLOAD, both};
 
 settings! {
@@ -140,7 +144,7 @@ settings! {
     }
     and {
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
         /// The SWIM settings.
@@ -288,124 +292,137 @@ impl Mistake {
     }
 }
 
-const WORDS: Experiments = Experiments(PHRASES.experiments);
+const EXPERIMENTS: Experiments = Experiments(PHRASES.experiments);
 
 /// The experiments that demonstrate the pattern's numbered claims, in claim order, followed by
 /// those that demonstrate broken rules.
 const PRESETS: &[Preset] = &[
-    WORDS.claim(1, "crash-found", "services=1&latency=constant&workload=empty&do=20s.crash.S1"),
-    WORDS.claim(
+    EXPERIMENTS.claim(
+        1,
+        "crash-found",
+        "services=1&latency=constant&workload=empty&do=20s.crash.S1",
+    ),
+    EXPERIMENTS.claim(
         1,
         "crash-exponential",
         "services=1&latency=constant&workload=empty&model=exponential&do=20s.crash.S1",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         2,
         "jitter-timeout",
         "services=2&workload=empty&model=timeout&timeout=1.6s&jitter=350ms&seed=2&\
          do=15s.jitter.S1~75s.calm.S1",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         2,
         "jitter-phi",
         "services=2&workload=empty&jitter=350ms&seed=2&do=15s.jitter.S1~75s.calm.S1",
     ),
-    WORDS.claim(3, "alert-only", "workload=empty&do=4100ms.slow.S2~6100ms.calm.S2"),
-    WORDS.claim(
+    EXPERIMENTS.claim(3, "alert-only", "workload=empty&do=4100ms.slow.S2~6100ms.calm.S2"),
+    EXPERIMENTS.claim(
         4,
         "low-threshold",
         "phi=1&services=1&workload=probe&latency=exponential&delay=300ms",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         4,
         "high-threshold",
         "phi=12&services=1&workload=probe&latency=exponential&delay=300ms",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         5,
         "unlike-connections",
         "model=timeout&timeout=2s&action=alert&workload=probe&jitter=400ms&\
          do=0.jitter.S1~0.jitter.S2",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         5,
         "alike-connections",
         "action=alert&workload=probe&services=2&latency=exponential&delay=250ms&phi=4",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         6,
         "lost-heartbeats",
         "services=1&workload=probe&loss=25%&pause=3s&action=alert&seed=3",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         7,
         "outage",
         "services=1&latency=constant&workload=empty&action=alert&\
          do=15s.stop.S1~35s.restore.S1~50s.stop.S1~90s.restore.S1",
     ),
-    WORDS.claim(8, "monitor-paused", "workload=empty&do=5200ms.freeze.M.5000"),
-    WORDS.claim(9, "constant-load", "detector=swim&members=20&periods=10&skip=all"),
-    WORDS.claim(9, "all-to-all", "detector=swim&probe=everybody&members=20&periods=10&skip=all"),
-    WORDS.claim(
+    EXPERIMENTS.claim(8, "monitor-paused", "workload=empty&do=5200ms.freeze.M.5000"),
+    EXPERIMENTS.claim(9, "constant-load", "detector=swim&members=20&periods=10&skip=all"),
+    EXPERIMENTS.claim(
+        9,
+        "all-to-all",
+        "detector=swim&probe=everybody&members=20&periods=10&skip=all",
+    ),
+    EXPERIMENTS.claim(
         10,
         "first-probe",
         "detector=swim&probe=random&members=50&periods=12&skip=all&do=2s.crash.M50",
     ),
-    WORDS.claim(10, "to-the-last", "detector=swim&skip=all&do=2s.crash.M8"),
-    WORDS.claim(
+    EXPERIMENTS.claim(10, "to-the-last", "detector=swim&skip=all&do=2s.crash.M8"),
+    EXPERIMENTS.claim(
         11,
         "others-reach-it",
         "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         11,
         "nobody-asked",
         "detector=swim&suspicion=0&k=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal",
     ),
-    WORDS.claim(12, "slow-refutes", "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3"),
-    WORDS.claim(12, "no-time", "detector=swim&suspicion=0&skip=all&do=2s.pause.M3~5s.resume.M3"),
-    WORDS.claim(
+    EXPERIMENTS.claim(12, "slow-refutes", "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3"),
+    EXPERIMENTS.claim(
+        12,
+        "no-time",
+        "detector=swim&suspicion=0&skip=all&do=2s.pause.M3~5s.resume.M3",
+    ),
+    EXPERIMENTS.claim(
         12,
         "partition",
         "detector=swim&skip=all&do=2s.split.M1,M2,M3,M4.M5,M6,M7,M8~45s.heal~90s.heal",
     ),
-    WORDS.claim(13, "with-failover", "services=1&workload=empty&start=30s&do=20s.stop.S1"),
-    WORDS.claim(
+    EXPERIMENTS.claim(13, "with-failover", "services=1&workload=empty&start=30s&do=20s.stop.S1"),
+    EXPERIMENTS.claim(
         13,
         "restart-alone",
         "services=1&workload=empty&start=30s&action=restart&do=20s.stop.S1",
     ),
-    WORDS.broken(
+    EXPERIMENTS.broken(
         "skip-outage",
         "mistake=learns-outage&services=1&latency=constant&workload=empty&action=alert&\
          do=15s.stop.S1~35s.restore.S1~50s.stop.S1~90s.restore.S1",
     ),
-    WORDS.broken("own-pause", "mistake=no-pause-guard&workload=empty&do=5200ms.freeze.M.5000"),
-    WORDS.broken(
+    EXPERIMENTS
+        .broken("own-pause", "mistake=no-pause-guard&workload=empty&do=5200ms.freeze.M.5000"),
+    EXPERIMENTS.broken(
         "true-tail",
         "mistake=naive-tail&phi=16&services=1&latency=constant&workload=empty&do=20s.crash.S1",
     ),
-    WORDS.broken(
+    EXPERIMENTS.broken(
         "newer-only",
         "mistake=counts-duplicates&dup=40%&workload=empty&services=2&do=9s.stop.S2",
     ),
-    WORDS.broken(
+    EXPERIMENTS.broken(
         "two-thresholds",
         "mistake=acts-on-alert&workload=empty&do=4100ms.slow.S2~6100ms.calm.S2",
     ),
-    WORDS.broken(
+    EXPERIMENTS.broken(
         "own-incarnation",
         "detector=swim&mistake=raise-others&skip=all&do=2s.pause.M3~4.76s.resume.M3",
     ),
-    WORDS.broken(
+    EXPERIMENTS.broken(
         "refute",
         "detector=swim&mistake=no-refutation&skip=all&do=2s.pause.M3~5s.resume.M3",
     ),
-    WORDS.broken(
+    EXPERIMENTS.broken(
         "later-wins",
         "detector=swim&mistake=alive-again&skip=all&do=2s.pause.M3~5s.resume.M3",
     ),
-    WORDS.broken(
+    EXPERIMENTS.broken(
         "new-instance",
         "detector=swim&mistake=same-life&skip=all&do=2s.crash.M8~40s.restart.M8",
     ),
@@ -416,7 +433,7 @@ const CHECKS: &[Check] = both!(guarantees::CHECKS, swim::guarantees::CHECKS);
 
 /// Alternative runs in which a question of the story has a different answer than in the default
 /// run.
-const ELSEWHERE: &[Elsewhere] = both!(story::ELSEWHERE, swim::ELSEWHERE);
+const ELSEWHERE: &[AlternateAnswer] = both!(story::ELSEWHERE, swim::ELSEWHERE);
 
 const ABOUT: About = About {
     name: "failure-detector",
@@ -559,7 +576,7 @@ impl Lesson for FailureDetector {
     }
 
     fn algorithm(&self) -> Algorithm {
-        listing::algorithm(self)
+        pseudocode::algorithm(self)
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
@@ -598,9 +615,9 @@ impl Lesson for FailureDetector {
         match (verb, args) {
             ("stop", []) => Ok(Command::Stop),
             ("restore", []) => Ok(Command::Restore),
-            ("slow", []) => Ok(Command::Link(Weather::Slow)),
-            ("jitter", []) => Ok(Command::Link(Weather::Jittery)),
-            ("calm", []) => Ok(Command::Link(Weather::Calm)),
+            ("slow", []) => Ok(Command::Link(LinkQuality::Slow)),
+            ("jitter", []) => Ok(Command::Link(LinkQuality::Jittery)),
+            ("calm", []) => Ok(Command::Link(LinkQuality::Calm)),
             ("leave", []) => Ok(Command::Leave),
             ("join", []) => Ok(Command::Join),
             ("gc" | "freeze", [Arg::Number(ms)]) => {
@@ -616,16 +633,16 @@ impl Lesson for FailureDetector {
         self.detector == Detector::Phi && node > message::MONITOR && node.0 < message::FIRST
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
-            Message::Heartbeat { .. } => Look::Question,
+            Message::Heartbeat { .. } => MessageRole::Question,
             Message::Swim(message) => swim::look(message),
             Message::Route { .. }
             | Message::Serve { .. }
             | Message::Replace { .. }
-            | Message::Start { .. } => Look::Request,
+            | Message::Start { .. } => MessageRole::Request,
             Message::Routed { .. } | Message::Ready { .. } | Message::Started { .. } => {
-                Look::Answer
+                MessageRole::Answer
             }
         }
     }
@@ -666,15 +683,15 @@ impl Lesson for FailureDetector {
             Note::Stopped => "crashes",
             Note::Collecting { .. } => "pauses",
             Note::Awake => "resumes",
-            Note::Link { weather: Weather::Calm } => "connection-normal",
-            Note::Link { weather: Weather::Slow } => "connection-slow",
-            Note::Link { weather: Weather::Jittery } => "connection-jittery",
+            Note::Link { weather: LinkQuality::Calm } => "connection-normal",
+            Note::Link { weather: LinkQuality::Slow } => "connection-slow",
+            Note::Link { weather: LinkQuality::Jittery } => "connection-jittery",
             Note::Idle => "no-effect",
-            Note::Heard { learning: Learning::Invents, .. } => "heard-first",
-            Note::Heard { learning: Learning::Outage, .. } => "heard-after-outage",
-            Note::Heard { learning: Learning::Asleep, .. } => "heard-after-pause",
-            Note::Heard { learning: Learning::Learns, was: Level::Trusted, .. } => "heard",
-            Note::Heard { learning: Learning::Learns, .. } => "heard-late",
+            Note::Heard { learning: GapHandling::Invents, .. } => "heard-first",
+            Note::Heard { learning: GapHandling::Outage, .. } => "heard-after-outage",
+            Note::Heard { learning: GapHandling::Asleep, .. } => "heard-after-pause",
+            Note::Heard { learning: GapHandling::Learns, was: Level::Trusted, .. } => "heard",
+            Note::Heard { learning: GapHandling::Learns, .. } => "heard-late",
             Note::Alerted { .. } => "alerts",
             Note::Suspected { .. } => "suspects",
             Note::Slept { .. } => "was-paused",
@@ -775,7 +792,7 @@ impl Lesson for FailureDetector {
 
 impl FailureDetector {
     /// Returns the delay distributions of calm, slow and jittery connections, in the order of
-    /// [`Weather::leg`].
+    /// [`LinkQuality::leg`].
     fn legs(&self) -> Vec<Delay> {
         let FailureDetector { latency, delay, slow, jitter, .. } = *self;
         let calm = match latency {
@@ -802,32 +819,3 @@ impl FailureDetector {
         Span(probe + needed * 3 / 2 + self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 }
-
-/// The first release's name for `guarantees`.
-#[deprecated(note = "now called `guarantees`")]
-pub mod properties {
-    pub use super::guarantees::{
-        ACCURATE, AWAKE, COMPLETE, EXACTLY, FOUNDED, LEARNT, NEWER, PROGRESS, RESET, RISES, SERVED,
-    };
-}
-
-/// Re-exports of types that have moved to `failure_detector`.
-#[deprecated(note = "now in `failure_detector` itself")]
-pub mod params {
-    pub use super::{Action, Detector, Latency, Mistake, Model, Workload};
-}
-
-/// The experiments, which [`Lesson`] now provides.
-#[deprecated(note = "ask `Lesson::presets`")]
-pub mod presets {
-    use crate::lesson::{Lesson, Preset};
-
-    /// Returns all experiments.
-    pub fn all() -> &'static [Preset] {
-        super::FailureDetector::presets()
-    }
-}
-
-/// An empty module, kept so that imports of it compile.
-#[deprecated(note = "it never exported anything; remove the import")]
-pub mod inspect {}

@@ -8,26 +8,29 @@
 
 use super::algorithm::Line;
 use super::message::{Command, Level, Message, Note, Site, Timer};
-use super::watch::{Heard, Mended, Watch};
+use super::watch::{Corrected, HeartbeatOutcome, Watch};
 use super::{FailureDetector, Model};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, LocalTime, NodeId, Span};
 
+#[doc(hidden)]
+pub use super::compat::renamed::monitor::*;
+
 /// An open incident for one service. The action dispatcher, which is the part of the monitor that
 /// orders failovers and restarts, keeps it across crashes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Case {
+pub struct Incident {
     /// The number of the instance that was suspected.
     pub life: u32,
     /// The last routing order sent to the gateway, or `None` if the action involves no failover.
     pub order: Option<Order>,
     /// Whether a heartbeat from a newer instance has arrived since the suspicion.
-    pub back: Back,
+    pub back: Recovered,
 }
 
 /// Whether a suspected service has recovered.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Back {
+pub enum Recovered {
     /// No heartbeat from a newer instance has arrived.
     No,
     /// A heartbeat from a newer instance has arrived.
@@ -60,7 +63,7 @@ pub struct Monitor {
     /// The detector state of each service. Volatile.
     pub watches: SortedMap<NodeId, Watch>,
     /// The dispatcher's open incidents. Durable.
-    pub cases: SortedMap<NodeId, Case>,
+    pub cases: SortedMap<NodeId, Incident>,
     /// Number of routing orders issued, which is also the sequence number of the latest. Durable.
     pub orders: u32,
     /// The wall clock reading at the monitor's last step.
@@ -111,7 +114,7 @@ impl FailureDetector {
                 if io.line(Line::FirstHeartbeat) {
                     self.expect_heartbeats(monitor, io);
                 }
-                self.resume_cases(monitor, io);
+                self.resume_incidents(monitor, io);
             }
             Input::Message { from, message } => self.receive(monitor, from, message, io),
             Input::Timer(Timer::Alert(service)) => self.alert(monitor, service, io),
@@ -174,7 +177,7 @@ impl FailureDetector {
         };
         self.set_timers(watch, service, io);
         io.line(Line::TrustAgain);
-        let Heard { gap, learning, was } = heard;
+        let HeartbeatOutcome { gap, learning, was } = heard;
         io.note(Note::Heard { service, gap, learning, newest, was });
         self.fail_back_if_replaced(monitor, service, newest.0, io);
     }
@@ -282,7 +285,7 @@ impl FailureDetector {
         for (service, watch) in monitor.watches.iter_mut() {
             let Some(last) = &mut watch.last else { continue };
             last.0 = last.0.saturating_add(moved);
-            watch.mended = Mended::Yes;
+            watch.mended = Corrected::Yes;
             self.set_timers(watch, *service, io);
         }
         true
@@ -298,7 +301,7 @@ impl FailureDetector {
         for (from, message) in waiting {
             self.receive(monitor, from, message, io);
         }
-        self.resume_cases(monitor, io);
+        self.resume_incidents(monitor, io);
         monitor.read_clocks(io);
     }
 

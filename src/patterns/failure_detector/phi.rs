@@ -159,17 +159,17 @@ mod tests {
     }
 
     #[track_caller]
-    fn near(found: f64, expected: f64, within: f64) {
-        let wrong = ((found - expected) / expected).abs();
-        assert!(wrong <= within, "{found} ≠ {expected}: {wrong:e}");
+    fn assert_close(found: f64, expected: f64, tolerance: f64) {
+        let error = ((found - expected) / expected).abs();
+        assert!(error <= tolerance, "{found} ≠ {expected}: {error:e}");
     }
 
     #[test]
     fn both_models_match_the_reference() {
         let mut rows = 0;
         for [y, one, other] in reference() {
-            near(normal(y), one, 1e-13);
-            near(logistic(y), other, 1e-13);
+            assert_close(normal(y), one, 1e-13);
+            assert_close(logistic(y), other, 1e-13);
             rows += 1;
         }
         assert_eq!(rows, 189, "from −10 to 37 in quarters");
@@ -257,25 +257,25 @@ mod tests {
 
     #[test]
     fn normal_is_accurate_where_erfc_underflows() {
-        near(normal(50.0), 544.966_335_861_996_7, 1e-14);
-        near(normal(100.0), 2_173.871_542_869_034_4, 1e-14);
-        near(normal(1_000.0), 217_150.640_041_994_4, 1e-14);
+        assert_close(normal(50.0), 544.966_335_861_996_7, 1e-14);
+        assert_close(normal(100.0), 2_173.871_542_869_034_4, 1e-14);
+        assert_close(normal(1_000.0), 217_150.640_041_994_4, 1e-14);
     }
 
     #[test]
     fn inverses_round_trip() {
         for tenths in 1..=400 {
             let phi = f64::from(tenths) / 10.0;
-            near(normal(normal_at(phi)), phi, 1e-13);
-            near(logistic(logistic_at(phi)), phi, 1e-13);
-            near(exponential(exponential_at(phi)), phi, 1e-15);
+            assert_close(normal(normal_at(phi)), phi, 1e-13);
+            assert_close(logistic(logistic_at(phi)), phi, 1e-13);
+            assert_close(exponential(exponential_at(phi)), phi, 1e-15);
         }
     }
 
     /// The reason for the `true-tail` rule: 1 − cdf is accurate at first, then loses all precision.
     #[test]
     fn one_minus_cdf_loses_all_precision() {
-        near(one_minus_cdf(3.0), normal(3.0), 1e-12);
+        assert_close(one_minus_cdf(3.0), normal(3.0), 1e-12);
         assert!((one_minus_cdf(8.0) - normal(8.0)).abs() > 0.01);
         assert_eq!(one_minus_cdf(8.3), f64::INFINITY);
     }

@@ -12,7 +12,7 @@ use super::service::Service;
 use super::{Detector, guarantees, swim};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Fault, Input, Lines, NodeId, Property, Protocol, Role, Routine, Time, World,
+    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Time, World,
 };
 
 pub use super::FailureDetector;
@@ -142,10 +142,12 @@ impl Protocol for FailureDetector {
     /// Returns whether an event is of a kind that can recur forever. A run may end while such an
     /// event is pending. All messages and timers are of this kind, except for three one-time
     /// timers.
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
-            Routine::Timer(timer) => !matches!(timer, Timer::Started | Timer::Awake | Timer::Fail),
-            Routine::Message(_) => true,
+            PendingActivity::Timer(timer) => {
+                !matches!(timer, Timer::Started | Timer::Awake | Timer::Fail)
+            }
+            PendingActivity::Message(_) => true,
         }
     }
 }

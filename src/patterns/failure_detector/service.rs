@@ -5,7 +5,7 @@
 //! machine cannot receive that request.
 
 use super::algorithm::Line;
-use super::message::{Command, FIRST, MONITOR, Message, Note, ORCHESTRATOR, Timer, Weather};
+use super::message::{Command, FIRST, LinkQuality, MONITOR, Message, Note, ORCHESTRATOR, Timer};
 use super::{FailureDetector, Workload};
 use crate::sim::{Context, Input, NodeId, Span};
 
@@ -33,7 +33,7 @@ pub struct Service {
     /// Number of heartbeats sent by this instance.
     pub beats: u32,
     /// The condition of its connection. This is network state, so it survives a crash.
-    pub weather: Weather,
+    pub weather: LinkQuality,
 }
 
 impl Service {
@@ -41,7 +41,7 @@ impl Service {
     pub(super) fn boot(before: Option<&Service>) -> Service {
         match before {
             None => {
-                Service { process: Process::Running, life: 1, beats: 0, weather: Weather::Calm }
+                Service { process: Process::Running, life: 1, beats: 0, weather: LinkQuality::Calm }
             }
             Some(Service { life, weather, .. }) => {
                 Service { process: Process::Starting, life: life + 1, beats: 0, weather: *weather }
@@ -100,8 +100,8 @@ impl FailureDetector {
     /// Returns the delay before a service's first heartbeat. The services' delays are spread evenly
     /// over one heartbeat interval.
     fn first_heartbeat_delay(&self, me: NodeId) -> Span {
-        let place = u64::from(me.0 - FIRST);
-        Span(self.heartbeat.0 * (2 * place + 1) / (2 * u64::from(self.services)))
+        let index = u64::from(me.0 - FIRST);
+        Span(self.heartbeat.0 * (2 * index + 1) / (2 * u64::from(self.services)))
     }
 
     fn arm_initial_timers(&self, io: &mut Context<'_, Self>) {

@@ -5,13 +5,15 @@
 //! The conditions depend only on observed events, so the parts can narrate any run. The wording is
 //! in `text/story.rs`.
 
-use super::history::{Account, Truth};
-use super::message::{Command, FIRST, Learning, Level, MONITOR, Message, Note, Site, Weather};
-use super::monitor::Back;
+use super::history::{ServiceHistory, Truth};
+use super::message::{
+    Command, FIRST, GapHandling, Level, LinkQuality, MONITOR, Message, Note, Site,
+};
+use super::monitor::Recovered;
 use super::service::Process;
 use super::watch::Watch;
 use super::{FailureDetector, Workload, text};
-use crate::lesson::{Beat, Cue, Elsewhere, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
@@ -25,13 +27,13 @@ pub(super) fn script(detector: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     if detector.workload != Workload::Scenario {
         return Vec::new();
     }
-    let service = |place: u16| NodeId(FIRST + place.min(detector.services) - 1);
+    let service = |number: u16| NodeId(FIRST + number.min(detector.services) - 1);
     let at = |tenths: u64, node, command| {
         Cue::at(Time(detector.heartbeat.0 * tenths / 10), Intervention::Command(node, command))
     };
     vec![
-        at(41, service(2), Command::Link(Weather::Slow)),
-        at(61, service(2), Command::Link(Weather::Calm)),
+        at(41, service(2), Command::Link(LinkQuality::Slow)),
+        at(61, service(2), Command::Link(LinkQuality::Calm)),
         at(87, service(3), Command::Stop),
     ]
 }
@@ -41,15 +43,27 @@ pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
     vec![
         part("services", services),
         part("first-heartbeat", first_heartbeat),
-        part("slows", slows).asking(text::WHAT_COMES_FIRST, next_will_be_late, what_came_first),
+        part("slows", slows).asking(
+            text::FIRST_EVENT_QUESTION,
+            next_will_be_late,
+            first_event_answer,
+        ),
         part("alert", alert),
         part("late", late),
-        part("crash", crash).asking(text::HOW_LONG, was_heard, how_long),
-        part("suspected", suspected).asking(text::WHAT_WILL_HELP, clients_wait, what_helped),
+        part("crash", crash).asking(
+            text::DETECTION_TIME_QUESTION,
+            was_heard,
+            detection_time_answer,
+        ),
+        part("suspected", suspected).asking(
+            text::RECOVERY_QUESTION,
+            are_clients_waiting,
+            recovery_answer,
+        ),
         part("failover", failover),
         part("start", start),
         part("instance", instance),
-        part("stays", stays),
+        part("stays", suspect_was_alive),
         part("restored", restored),
     ]
 }
@@ -57,7 +71,7 @@ pub(super) fn parts() -> Vec<Beat<FailureDetector>> {
 /// Alternative runs in which a question has a different answer than in the default story. Each
 /// entry gives the story part that asks the question, the index of the correct answer, and a link
 /// that opens the run at the question.
-pub(super) const ELSEWHERE: &[Elsewhere] = &[
+pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
     when("slows", 0, "slow=100ms&at=33"),
     when("slows", 2, "model=timeout&timeout=1.5s&at=33"),
     when("crash", 2, "pause=1s&at=73"),
@@ -74,21 +88,21 @@ fn watch<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m Watch> {
     watch.is_heard().then_some(watch)
 }
 
-fn account<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m Account> {
+fn service_history<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m ServiceHistory> {
     now.world.history().accounts.get(&service)
 }
 
 /// Returns the service whose process or machine stopped in this step.
 fn stopped(now: &Now) -> Option<NodeId> {
     let stopped = now.notes().find(|(_, note)| matches!(note, Note::Stopped)).map(|note| note.0);
-    let is_service = |node: &NodeId| account(now, *node).is_some();
+    let is_service = |node: &NodeId| service_history(now, *node).is_some();
     let service = stopped.or(crashed(now)).filter(is_service);
     service.filter(|node| now.world.history().is_dead(*node))
 }
 
 /// Returns whether the service is running and will send another heartbeat.
 fn is_sending_heartbeats(now: &Now, service: NodeId) -> bool {
-    let runs = account(now, service).is_some_and(|one| one.process == Process::Running);
+    let runs = service_history(now, service).is_some_and(|one| one.process == Process::Running);
     now.world.is_up(service) && runs
 }
 
@@ -113,10 +127,10 @@ fn first_heartbeat(now: &Now) -> Option<String> {
 fn slows(now: &Now) -> Option<String> {
     let FailureDetector { slow, jitter, .. } = *now.protocol;
     now.notes().find_map(|(service, note)| match note {
-        Note::Link { weather: Weather::Slow } if slow > Span(0) => {
+        Note::Link { weather: LinkQuality::Slow } if slow > Span(0) => {
             Some(text::slows(service, slow, is_sending_heartbeats(now, service)))
         }
-        Note::Link { weather: Weather::Jittery } if jitter > Span(0) => {
+        Note::Link { weather: LinkQuality::Jittery } if jitter > Span(0) => {
             Some(text::jitters(service, jitter))
         }
         _ => None,
@@ -134,7 +148,7 @@ fn alert(now: &Now) -> Option<String> {
 
 fn late(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
-        Note::Heard { service, gap, was, learning: Learning::Learns, .. }
+        Note::Heard { service, gap, was, learning: GapHandling::Learns, .. }
             if *was != Level::Trusted =>
         {
             let gaps = &watch(now, *service)?.gaps;
@@ -148,16 +162,16 @@ fn late(now: &Now) -> Option<String> {
 
 fn crash(now: &Now) -> Option<String> {
     let service = stopped(now)?;
-    let clients_wait = account(now, service)?.down.is_some();
+    let clients_wait = service_history(now, service)?.down.is_some();
     Some(text::crash(service, clients_wait, now.world.is_up(MONITOR)))
 }
 
 fn suspected(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Suspected { service, silence, since, gaps } => {
-            let is_wrong = account(now, *service)?.suspicions.last()?.truth == Truth::Wrong;
-            let judged = (*silence, *since, gaps);
-            Some(text::suspected(now.protocol, *service, judged, is_wrong))
+            let is_wrong = service_history(now, *service)?.suspicions.last()?.truth == Truth::Wrong;
+            let evidence = (*silence, *since, gaps);
+            Some(text::suspected(now.protocol, *service, evidence, is_wrong))
         }
         _ => None,
     })
@@ -166,7 +180,7 @@ fn suspected(now: &Now) -> Option<String> {
 fn failover(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::Moved { service, to: Site::Standby } => {
-            let account = account(now, *service)?;
+            let account = service_history(now, *service)?;
             Some(text::failover(*service, account.downtime, account.down.is_none()))
         }
         _ => None,
@@ -191,12 +205,13 @@ fn instance(now: &Now) -> Option<String> {
 }
 
 /// Narrates a heartbeat from a suspected instance that is already being replaced.
-fn stays(now: &Now) -> Option<String> {
+fn suspect_was_alive(now: &Now) -> Option<String> {
     let monitor = now.world.node(MONITOR).monitor()?;
     now.notes().find_map(|(_, note)| match note {
         Note::Heard { service, was: Level::Suspected, .. } => {
-            let case = monitor.cases.get(service).filter(|case| case.back == Back::No)?;
-            case.order.as_ref().map(|_| text::stays(*service))
+            let incident =
+                monitor.cases.get(service).filter(|incident| incident.back == Recovered::No)?;
+            incident.order.as_ref().map(|_| text::suspect_was_alive(*service))
         }
         _ => None,
     })
@@ -206,19 +221,19 @@ fn stays(now: &Now) -> Option<String> {
 /// replacement is pending.
 fn restored(now: &Now) -> Option<String> {
     let history = now.world.history();
-    let troubled =
-        |account: &Account| !account.failures.is_empty() || !account.suspicions.is_empty();
+    let had_incident =
+        |account: &ServiceHistory| !account.failures.is_empty() || !account.suspicions.is_empty();
     let monitor = now.world.node(MONITOR).monitor()?;
-    let well = |service: NodeId| {
+    let is_healthy = |service: NodeId| {
         let trusted = monitor.watches.get(&service).is_none_or(|one| one.level != Level::Suspected);
         trusted
-            && account(now, service)
+            && service_history(now, service)
                 .is_some_and(|one| one.site == Site::Own && history.serves(service, one))
     };
     let is_restored = now.world.is_up(MONITOR)
-        && monitor.cases.values().all(|case| case.back == Back::Yes)
-        && history.accounts.values().any(troubled)
-        && now.protocol.watched().all(well);
+        && monitor.cases.values().all(|incident| incident.back == Recovered::Yes)
+        && history.accounts.values().any(had_incident)
+        && now.protocol.watched().all(is_healthy);
     is_restored.then(|| {
         let waited = history.accounts.iter().filter(|(_, account)| account.downtime.0 > 0);
         let waited: Vec<(NodeId, Span)> =
@@ -232,18 +247,18 @@ fn restored(now: &Now) -> Option<String> {
 
 fn next_will_be_late(now: &Now) -> bool {
     now.notes().any(|(service, note)| {
-        let slow = matches!(note, Note::Link { weather: Weather::Slow });
+        let slow = matches!(note, Note::Link { weather: LinkQuality::Slow });
         slow && is_sending_heartbeats(now, service) && watch(now, service).is_some()
     })
 }
 
-fn what_came_first(now: &Now) -> Option<usize> {
+fn first_event_answer(now: &Now) -> Option<usize> {
     const THE_HEARTBEAT: usize = 0;
     const AN_ALERT: usize = 1;
     const A_SUSPICION: usize = 2;
     let is_slow = |service: &NodeId| {
         let node = now.world.node(*service).service();
-        node.is_some_and(|node| node.weather == Weather::Slow)
+        node.is_some_and(|node| node.weather == LinkQuality::Slow)
     };
     now.notes().find_map(|(_, note)| match note {
         Note::Heard { service, .. } if is_slow(service) => Some(THE_HEARTBEAT),
@@ -257,7 +272,7 @@ fn was_heard(now: &Now) -> bool {
     stopped(now).and_then(|service| watch(now, service)).is_some()
 }
 
-fn how_long(now: &Now) -> Option<usize> {
+fn detection_time_answer(now: &Now) -> Option<usize> {
     let period = now.protocol.heartbeat;
     now.notes().find_map(|(_, note)| match note {
         Note::Suspected { service, silence, .. } if now.world.history().is_dead(*service) => {
@@ -271,15 +286,16 @@ fn how_long(now: &Now) -> Option<usize> {
     })
 }
 
-fn clients_wait(now: &Now) -> bool {
-    let waits = |service| account(now, service).is_some_and(|account| account.down.is_some());
+fn are_clients_waiting(now: &Now) -> bool {
+    let waits =
+        |service| service_history(now, service).is_some_and(|account| account.down.is_some());
     now.notes().any(|(_, note)| match note {
         Note::Suspected { service, .. } => waits(*service),
         _ => false,
     })
 }
 
-fn what_helped(now: &Now) -> Option<usize> {
+fn recovery_answer(now: &Now) -> Option<usize> {
     const THE_STANDBY: usize = 0;
     const A_RESTART: usize = 1;
     const IT_RECOVERED: usize = 2;
@@ -297,15 +313,15 @@ pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some((who, command)) = now.command() {
         let idle = now.notes().any(|(_, note)| matches!(note, Note::Idle));
         let is_done = now.step.applied.outcome == Outcome::Done && !idle;
-        return is_done.then(|| text::asked(who, command));
+        return is_done.then(|| text::describe_command(who, command));
     }
-    let collects = now.world.node(MONITOR).monitor()?.inbox.is_some();
-    if collects && matches!(now.step.event, Some(Event::Timer { node: MONITOR, .. })) {
+    let is_collecting = now.world.node(MONITOR).monitor()?.inbox.is_some();
+    if is_collecting && matches!(now.step.event, Some(Event::Timer { node: MONITOR, .. })) {
         return Some(text::TIMER_UNNOTICED.to_string());
     }
     let (from, _, Message::Heartbeat { number, .. }) = now.arrived()? else { return None };
-    if collects {
-        return Some(text::has_to_wait(from, *number));
+    if is_collecting {
+        return Some(text::heartbeat_queued(from, *number));
     }
-    now.notes().next().is_none().then(|| text::not_counted(from, *number))
+    now.notes().next().is_none().then(|| text::heartbeat_ignored(from, *number))
 }

@@ -22,7 +22,7 @@ pub struct Fit {
 }
 
 /// The percentile of the recent gaps to which the adaptive timeout adds its margin.
-const QUANTILE: u32 = 99;
+const TIMEOUT_PERCENTILE: u32 = 99;
 
 impl FailureDetector {
     /// Returns the level at or above which a service is suspected.
@@ -57,7 +57,7 @@ impl FailureDetector {
         match self.model {
             Model::Timeout => Some(self.timeout),
             Model::Adaptive => {
-                let quantile = gaps.quantile(QUANTILE).0;
+                let quantile = gaps.quantile(TIMEOUT_PERCENTILE).0;
                 Some(Span((quantile * u64::from(100 + self.margin) / 100).max(1)))
             }
             Model::Normal | Model::Logistic | Model::Exponential => None,

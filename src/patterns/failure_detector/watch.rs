@@ -33,8 +33,11 @@
 use super::FailureDetector;
 use super::algorithm::Line;
 use super::gaps::Gaps;
-use super::message::{Learning, Level, Since};
+use super::message::{GapHandling, Level, SilenceStart};
 use crate::sim::{LocalTime, Span};
+
+#[doc(hidden)]
+pub use super::compat::renamed::watch::*;
 
 /// The detector state for one service. It is lost when the monitor crashes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -53,12 +56,12 @@ pub struct Watch {
     /// The time at which the suspicion level will reach the next threshold if no heartbeat arrives.
     pub due: Option<LocalTime>,
     /// Whether the current silence was corrected for a pause or clock jump of the monitor.
-    pub mended: Mended,
+    pub mended: Corrected,
 }
 
 /// Whether a silence was corrected for a pause or clock jump of the monitor.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Mended {
+pub enum Corrected {
     /// The silence is as measured.
     #[default]
     No,
@@ -68,11 +71,11 @@ pub enum Mended {
 
 /// The result of processing a heartbeat.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Heard {
+pub struct HeartbeatOutcome {
     /// The inter-arrival time, or zero for the first heartbeat.
     pub gap: Span,
     /// The heartbeat's effect on the sampling window, such as whether its gap was recorded.
-    pub learning: Learning,
+    pub learning: GapHandling,
     /// The service's previous classification.
     pub was: Level,
 }
@@ -98,8 +101,8 @@ impl Watch {
 
     /// Returns whether the silence is measured from the last heartbeat, or from the time at which
     /// the first one was due.
-    pub fn since(&self) -> Since {
-        if self.is_heard() { Since::Heard } else { Since::Due }
+    pub fn since(&self) -> SilenceStart {
+        if self.is_heard() { SilenceStart::Heard } else { SilenceStart::Due }
     }
 }
 
@@ -107,7 +110,7 @@ impl FailureDetector {
     /// Processes a heartbeat that arrives at `now`, and treats it as newer than all previous ones.
     /// The gap since the last heartbeat is recorded, unless it was long enough for the service to
     /// be suspected. Such a gap counts as an outage.
-    pub fn heartbeat(&self, watch: &mut Watch, now: LocalTime) -> Heard {
+    pub fn heartbeat(&self, watch: &mut Watch, now: LocalTime) -> HeartbeatOutcome {
         watch.level = self.judge(watch, now).max(watch.level);
         let newest = (1, watch.newest.1 + 1);
         self.process_heartbeat(watch, newest, now, |line| self.is_enabled(line))
@@ -140,32 +143,32 @@ impl FailureDetector {
         newest: (u32, u32),
         now: LocalTime,
         mut rule: impl FnMut(Line) -> bool,
-    ) -> Option<Heard> {
+    ) -> Option<HeartbeatOutcome> {
         if newest <= watch.newest && rule(Line::NewerOnly) {
             return None;
         }
         let heard = watch.silence(now).filter(|_| watch.is_heard());
         let outage = watch.level == Level::Suspected || newest.0 > watch.newest.0;
         let learning = match heard {
-            None => Learning::Invents,
-            Some(_) if watch.mended == Mended::Yes => Learning::Asleep,
-            Some(_) if outage && rule(Line::SkipOutage) => Learning::Outage,
-            Some(_) => Learning::Learns,
+            None => GapHandling::Invents,
+            Some(_) if watch.mended == Corrected::Yes => GapHandling::Asleep,
+            Some(_) if outage && rule(Line::SkipOutage) => GapHandling::Outage,
+            Some(_) => GapHandling::Learns,
         };
         let gap = heard.unwrap_or(Span(0));
         match learning {
-            Learning::Invents => watch.gaps = Gaps::around(self.heartbeat),
-            Learning::Learns => {
+            GapHandling::Invents => watch.gaps = Gaps::around(self.heartbeat),
+            GapHandling::Learns => {
                 rule(Line::LearnGap);
                 watch.gaps.push(gap, self.window);
             }
-            Learning::Outage | Learning::Asleep => {}
+            GapHandling::Outage | GapHandling::Asleep => {}
         }
         let was = watch.level;
         watch.newest = newest.max(watch.newest);
         watch.last = Some(now);
         watch.level = Level::Trusted;
-        watch.mended = Mended::No;
-        Some(Heard { gap, learning, was })
+        watch.mended = Corrected::No;
+        Some(HeartbeatOutcome { gap, learning, was })
     }
 }

@@ -2,11 +2,12 @@
 
 use super::engine::COPY_EVERY;
 use super::guarantees::{
-    BOUND, CRASHES, EQUAL, FORWARD, MOMENT, ONCE, ORDER, PAUSE, SAID, TRACED, TRIED, YOUNG,
+    BOUND, CRASHES, EQUAL, FORWARD, FRESH, MISSING_REPORTED, MOMENT, ONCE, ORDER, PAUSE, TRACED,
+    TRIED,
 };
 use super::text::{self, short};
 use super::{Execution, Federation, Hedge, Mistake, Moment};
-use crate::lesson::algorithm::{Pseudocode, words};
+use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Rule, Switch, lines};
 use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
@@ -134,7 +135,7 @@ on Update(newData, time):
 
 /// Returns the pseudocode for these settings.
 pub(super) fn algorithm(it: &Federation) -> Algorithm {
-    let mut code = Pseudocode::read("", &RULES, switched_off(it));
+    let mut code = Pseudocode::parse("", &RULES, switched_off(it));
     if it.centralised == Switch::On {
         code.append(&format!("## Central database\nevery {}: # +copy-tables", short(COPY_EVERY)));
         code.append(ON_QUERY_FROM_COPY);
@@ -185,7 +186,7 @@ fn append_sub_queries(it: &Federation, code: &mut Pseudocode<Line>) {
         &[
             (it.pushdown == Switch::On, Line::PushDown),
             (it.filters_left_join(), Line::FilterAboveLeftJoin),
-            (it.split.parts.iter().any(|part| !part.needs.is_empty()), Line::WaitForKeys),
+            (it.split.parts.iter().any(|part| !part.depends_on.is_empty()), Line::WaitForKeys),
             (it.cache.is_some(), Line::UseCache),
             (it.replicas > 1, Line::NextReplica),
         ],
@@ -200,7 +201,7 @@ fn remove_unless(code: &mut Pseudocode<Line>, lines: &[(bool, Line)]) {
 }
 
 /// Returns the rules that are deliberately switched off, through either `off` or `mistake`.
-pub(super) fn broken(it: &Federation) -> Lines {
+pub(super) fn broken_rules(it: &Federation) -> Lines {
     it.off.with(match it.mistake {
         Mistake::None => Lines::NONE,
         Mistake::Double => Line::CountOnce.into(),
@@ -218,11 +219,11 @@ pub(super) fn broken(it: &Federation) -> Lines {
 /// moment, because a source then has no reason to reject a sub-query.
 pub(super) fn switched_off(it: &Federation) -> Lines {
     let has_bound = it.freshness.is_some() || it.cut == Moment::Common;
-    broken(it).with(if has_bound { Lines::NONE } else { Line::RejectOld.into() })
+    broken_rules(it).with(if has_bound { Lines::NONE } else { Line::RejectOld.into() })
 }
 
 /// The values that `off` accepts in a link.
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 const WHY: Rules = Rules(text::RULES);
 
@@ -280,12 +281,12 @@ pub(super) static RULES: [Rule; 13] = [
             "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&off=say-missing",
             &["ask.M"],
             CRASHES,
-            SAID,
+            MISSING_REPORTED,
             13,
         ),
         ..WHY.rule(
             "say-missing",
-            SAID,
+            MISSING_REPORTED,
             "replicas=1&latency=constant&skip=all&do=1.9s.crash.FB1~2s.ask.M",
         )
     },
@@ -303,7 +304,7 @@ pub(super) static RULES: [Rule; 13] = [
     },
     Rule {
         on: Some(("freshness", "3s")),
-        ..WHY.rule("reject-old", YOUNG, "freshness=3s&latency=constant")
+        ..WHY.rule("reject-old", FRESH, "freshness=3s&latency=constant")
     },
     WHY.rule("time-at-source", TRACED, "latency=constant&skip=all&do=2s.cut.FB1-FB2~4s.ask.M"),
     WHY.rule(

@@ -1,7 +1,7 @@
 //! Defines the result of a federated query. A result holds its rows, their provenance (where they
 //! came from), and warnings about missing or stale data.
 
-use super::engine::Got;
+use super::engine::Reply;
 use super::relation::{Name, Relation};
 use super::text::NO_NAME;
 use crate::sim::{LocalTime, NodeId, Span};
@@ -11,7 +11,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Read {
     /// Index of the sub-query.
-    pub branch: u8,
+    pub sub_query: u8,
     /// Index of the source.
     pub source: u8,
     /// The node that served the rows.
@@ -24,20 +24,20 @@ pub struct Read {
     /// The latest moment at which this version is known to have been current.
     pub as_of: LocalTime,
     /// The time at which the engine received the rows.
-    pub came: LocalTime,
+    pub received_at: LocalTime,
     /// Number of rows.
     pub rows: u64,
 }
 
 /// Whether the prices in a result form a consistent snapshot.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Moments {
+pub enum Consistency {
     /// All prices were current at one common moment.
-    One,
+    Consistent,
     /// There is no moment at which all prices were current. Holds the skew, which is the latest
     /// `since` minus the earliest `as_of`. For that long, one price may already have been outdated
     /// while another was not current yet.
-    Apart(Span),
+    Skewed(Span),
 }
 
 /// The result of a query.
@@ -46,9 +46,9 @@ pub struct Answer {
     /// The query's number.
     pub number: u32,
     /// The time at which the engine received the query.
-    pub asked: LocalTime,
+    pub started_at: LocalTime,
     /// The time at which the engine computed the result.
-    pub done: LocalTime,
+    pub finished_at: LocalTime,
     /// The rows.
     pub rows: Relation,
     /// For each row, a bit mask in which bit `i` is set if sub-query `i` contributed to the row.
@@ -67,27 +67,27 @@ pub struct Answer {
     /// filled in even if the `say-missing` rule is off.
     pub absent: Vec<u8>,
     /// The snapshot consistency that the result claims for its prices.
-    pub moments: Moments,
+    pub moments: Consistency,
 }
 
 impl Read {
     /// Returns the provenance of the rows in a sub-query's reply.
-    pub(super) fn of(branch: u8, source: u8, got: &Got) -> Read {
-        let Got { from, version, since, as_of, came, .. } = *got;
-        let rows = got.rows.rows().len() as u64;
-        Read { branch, source, from, version, since, as_of, came, rows }
+    pub(super) fn of(sub_query: u8, source: u8, reply: &Reply) -> Read {
+        let Reply { from, version, since, as_of, received_at: came, .. } = *reply;
+        let rows = reply.rows.rows().len() as u64;
+        Read { sub_query, source, from, version, since, as_of, received_at: came, rows }
     }
 }
 
-impl Moments {
+impl Consistency {
     /// Checks whether these validity intervals share a moment. Each interval is a pair (start,
     /// end). They share a moment if the latest start is no later than the earliest end.
-    pub fn of(stood: &[(LocalTime, LocalTime)]) -> Moments {
-        let begins = stood.iter().map(|(since, _)| since).max();
-        let ends = stood.iter().map(|(_, as_of)| as_of).min();
+    pub fn of(intervals: &[(LocalTime, LocalTime)]) -> Consistency {
+        let begins = intervals.iter().map(|(since, _)| since).max();
+        let ends = intervals.iter().map(|(_, as_of)| as_of).min();
         match (begins, ends) {
-            (Some(begins), Some(ends)) if ends < begins => Moments::Apart(begins.since(*ends)),
-            _ => Moments::One,
+            (Some(begins), Some(ends)) if ends < begins => Consistency::Skewed(begins.since(*ends)),
+            _ => Consistency::Consistent,
         }
     }
 }
@@ -95,28 +95,28 @@ impl Moments {
 impl Answer {
     /// Returns the age of the oldest input when the result was computed.
     pub fn age(&self) -> Span {
-        let ages = self.reads.iter().map(|read| self.done.since(read.as_of));
+        let ages = self.reads.iter().map(|read| self.finished_at.since(read.as_of));
         ages.max().unwrap_or(Span(0))
     }
 
     /// Returns the reads that contributed to a row.
     pub fn reads_of(&self, row: usize) -> impl Iterator<Item = &Read> {
         let parts = self.origins.get(row).copied().unwrap_or(0);
-        self.reads.iter().filter(move |read| parts >> read.branch & 1 == 1)
+        self.reads.iter().filter(move |read| parts >> read.sub_query & 1 == 1)
     }
 
     /// Returns the query's latency at the engine.
-    pub fn took(&self) -> Span {
-        self.done.since(self.asked)
+    pub fn latency(&self) -> Span {
+        self.finished_at.since(self.started_at)
     }
 
     /// Returns whether the result reports no missing and no stale source.
-    pub fn is_whole(&self) -> bool {
+    pub fn is_complete(&self) -> bool {
         self.missing.is_empty() && self.stale.is_empty()
     }
 
     /// Returns the names of these sources.
-    pub(super) fn named(&self, sources: &[u8]) -> Vec<&str> {
+    pub(super) fn names_of(&self, sources: &[u8]) -> Vec<&str> {
         let name = |it: &u8| self.names.get(*it as usize).map_or(NO_NAME, |name| &**name);
         sources.iter().map(name).collect()
     }

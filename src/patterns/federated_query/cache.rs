@@ -4,7 +4,7 @@
 //! A cache key consists of the source, the version of its data, and the SQL of the sub-query.
 
 use super::Federation;
-use super::engine::{Engine, Got, Remembered};
+use super::engine::{CacheEntry, Engine, Reply};
 use super::message::SubId;
 use super::split::Request;
 use crate::lesson::Switch;
@@ -19,26 +19,26 @@ const CACHE_CAPACITY: usize = 64;
 impl Federation {
     /// Records a reply from `source`: updates the highest data version seen from that source, and
     /// adds the reply's latency to the source's samples.
-    pub(super) fn record_reply(&self, node: &mut Engine, source: u8, got: &Got, took: Span) {
+    pub(super) fn record_reply(&self, node: &mut Engine, source: u8, reply: &Reply, latency: Span) {
         let known = node.versions.entry(source).or_insert(0);
-        *known = (*known).max(got.version);
-        let times = node.times.entry(source).or_default();
-        times.push(u32::try_from(took.0).unwrap_or(u32::MAX));
+        *known = (*known).max(reply.version);
+        let times = node.latencies.entry(source).or_default();
+        times.push(u32::try_from(latency.0).unwrap_or(u32::MAX));
         if times.len() > LATENCY_SAMPLES {
             times.remove(0);
         }
     }
 
-    pub(super) fn cache_rows(&self, node: &mut Engine, id: SubId, got: &Got, now: LocalTime) {
+    pub(super) fn cache_rows(&self, node: &mut Engine, id: SubId, reply: &Reply, now: LocalTime) {
         // With a central copy, the cache is never read, so there is no need to fill it.
         if self.cache.is_none() || self.centralised == Switch::On {
             return;
         }
-        let Some(running) = node.running.get(&id.ask) else { return };
-        let query = &running.branches[id.branch as usize].query;
-        let key = (query.source, got.version, query.text.clone());
-        let got = Got { remembered: true, ..got.clone() };
-        node.cache.insert(key, Remembered { got, since: now });
+        let Some(running) = node.running.get(&id.query) else { return };
+        let query = &running.sub_queries[id.sub_query as usize].query;
+        let key = (query.source, reply.version, query.text.clone());
+        let reply = Reply { is_cached: true, ..reply.clone() };
+        node.cache.insert(key, CacheEntry { reply, inserted_at: now });
         while node.cache.len() > CACHE_CAPACITY {
             node.cache.pop_first();
         }
@@ -51,7 +51,7 @@ impl Federation {
         number: u32,
         query: &Rc<Request>,
         io: &Context<'_, Self>,
-    ) -> Option<Got> {
+    ) -> Option<Reply> {
         if self.centralised == Switch::On && number > 0 {
             return self.read_copies(node, query);
         }
@@ -61,8 +61,9 @@ impl Federation {
         let key = (query.source, version, query.text.clone());
         let it = node.cache.get(&key)?;
         let bound = node.running.get(&number).map(|running| running.bound).unwrap_or_default();
-        let fresh = self.freshness.is_none_or(|most| self.age_of(&it.got, io.now()) <= most);
-        let young = io.stopwatch().since(it.since) <= ttl;
-        (young && fresh && bound.at.is_none()).then(|| it.got.clone())
+        let fresh =
+            self.freshness.is_none_or(|max_age| self.age_of(&it.reply, io.now()) <= max_age);
+        let is_within_ttl = io.stopwatch().since(it.inserted_at) <= ttl;
+        (is_within_ttl && fresh && bound.at.is_none()).then(|| it.reply.clone())
     }
 }

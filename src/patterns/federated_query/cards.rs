@@ -3,7 +3,7 @@
 //! ongoing states, such as a running query.
 
 use super::cast::Node;
-use super::engine::{Branch, Engine, Running, Stage};
+use super::engine::{Engine, RunningQuery, Stage, SubQueryRun};
 use super::manager::Manager;
 use super::source::Source;
 use super::text::{bytes, cards as words, money, short};
@@ -23,7 +23,7 @@ pub(super) fn badge(it: &Federation, world: &Cluster, id: NodeId) -> (String, To
             (words::WAITING.to_string(), Tone::Plain)
         }
         Node::Manager(Manager { last: Some(result), .. }) => {
-            let tone = if result.is_whole() { Tone::Good } else { Tone::Warn };
+            let tone = if result.is_complete() { Tone::Good } else { Tone::Warn };
             (words::badge(result), tone)
         }
         Node::Manager(_) => (String::new(), Tone::Plain),
@@ -107,7 +107,7 @@ fn manager_card(it: &Federation, manager: &Manager) -> Card {
     if let Some(result) = &manager.last {
         let name = if manager.open.is_empty() { words::RESULT } else { words::PREVIOUS };
         rows.extend(result.total.map(|total| Row::volatile(name, money(total))));
-        rows.push(Row::volatile(words::TOOK, short(result.took())));
+        rows.push(Row::volatile(words::TOOK, short(result.latency())));
         rows.push(Row::volatile(words::OLDEST, short(result.age())));
         for (name, sources) in
             [(words::MISSING, &result.missing), (words::OVER_BOUND, &result.stale)]
@@ -117,8 +117,8 @@ fn manager_card(it: &Federation, manager: &Manager) -> Card {
             }
         }
     }
-    let tone = if manager.lost > 0 { Tone::Bad } else { Tone::Plain };
-    rows.push(Row::durable(words::LOST, money(manager.lost)).tone(tone));
+    let tone = if manager.loss > 0 { Tone::Bad } else { Tone::Plain };
+    rows.push(Row::durable(words::LOST, money(manager.loss)).tone(tone));
     let line = manager.last.as_ref().map(|result| words::result(result));
     Card { line: line.unwrap_or_else(|| words::NO_RESULT.to_string()), rows, ..Card::default() }
 }
@@ -138,7 +138,7 @@ fn engine_card(it: &Federation, engine: &Engine) -> Card {
     }
     for (number, running) in engine.running.iter().take(4) {
         let name = if *number == 0 { words::COPYING.to_string() } else { words::query(*number) };
-        let cells = running.branches.iter().map(|branch| branch_cell(it, branch)).collect();
+        let cells = running.sub_queries.iter().map(|sub| sub_query_cell(it, sub)).collect();
         rows.push(Row::volatile(&name, progress_label(running)).cells(cells));
     }
     if it.cache.is_some() {
@@ -157,21 +157,21 @@ fn engine_card(it: &Federation, engine: &Engine) -> Card {
     Card { line, tone, rows, ..Card::default() }
 }
 
-fn progress_label(running: &Running) -> String {
-    let done = running.branches.iter().filter(|branch| branch.is_closed()).count();
-    words::back(done, running.branches.len())
+fn progress_label(running: &RunningQuery) -> String {
+    let done = running.sub_queries.iter().filter(|sub| sub.is_closed()).count();
+    words::progress(done, running.sub_queries.len())
 }
 
-fn branch_cell(it: &Federation, branch: &Branch) -> Cell {
-    let (value, tone) = match &branch.stage {
+fn sub_query_cell(it: &Federation, sub: &SubQueryRun) -> Cell {
+    let (value, tone) = match &sub.stage {
         Stage::Waiting => (words::WAITS.to_string(), Tone::Plain),
-        Stage::Asked => (words::ASKED.to_string(), Tone::Active),
-        Stage::Done(got) if got.remembered => (words::CACHED.to_string(), Tone::Good),
-        Stage::Done(got) => (words::rows(got.rows.rows().len()), Tone::Good),
+        Stage::Sent => (words::ASKED.to_string(), Tone::Active),
+        Stage::Done(reply) if reply.is_cached => (words::CACHED.to_string(), Tone::Good),
+        Stage::Done(reply) => (words::rows(reply.rows.rows().len()), Tone::Good),
         Stage::Missing => (words::MISSING.to_string(), Tone::Bad),
-        Stage::Needless => (words::NO_KEYS.to_string(), Tone::Plain),
+        Stage::Skipped => (words::NO_KEYS.to_string(), Tone::Plain),
     };
-    Cell { tone, ..Cell::new(it.source_name(branch.query.source), value) }
+    Cell { tone, ..Cell::new(it.source_name(sub.query.source), value) }
 }
 
 fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) -> Card {
@@ -191,12 +191,12 @@ fn source_card(it: &Federation, world: &Cluster, id: NodeId, source: &Source) ->
         rows.push(Row::durable(words::UPDATES, source.ticks.len()));
     }
     match (is_primary, source.ticks.last()) {
-        (false, _) => rows.push(Row::durable(words::TRUE_AT, source.as_of).tone(staleness_tone)),
+        (false, _) => rows.push(Row::durable(words::AS_OF, source.as_of).tone(staleness_tone)),
         (true, Some(tick)) => rows.push(Row::durable(words::LAST_UPDATE, tick.at)),
         (true, None) => {}
     }
     let waiting = source.queue.len() + usize::from(source.serving.is_some());
-    rows.push(Row::volatile(words::HERE, waiting));
+    rows.push(Row::volatile(words::PENDING, waiting));
     rows.push(Row::volatile(words::SERVED, source.served));
     if source.speed != 0 && source.speed != 100 {
         let speed = words::percent(source.speed);

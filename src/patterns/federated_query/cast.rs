@@ -4,7 +4,7 @@
 
 use super::algorithm::{Line, switched_off};
 use super::engine::Engine;
-use super::history::{FIRST, History};
+use super::history::{History, INITIAL_TICK};
 use super::manager::Manager;
 use super::message::{Command, Message, Note, Timer};
 use super::relation::Tables;
@@ -13,7 +13,8 @@ use super::{Federation, guarantees, text};
 use crate::patterns::kit::names::letter;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Fault, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
+    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
+    World,
 };
 use std::rc::Rc;
 
@@ -85,7 +86,7 @@ impl Protocol for Federation {
                 MANAGER => Node::Manager(Manager::default()),
                 ENGINE => Node::Engine(Engine::default()),
                 _ if self.feed_of(me).is_some() => {
-                    Node::Source(Source { ticks: Rc::new(vec![FIRST]), ..Source::default() })
+                    Node::Source(Source { ticks: Rc::new(vec![INITIAL_TICK]), ..Source::default() })
                 }
                 _ => Node::Source(Source::default()),
             },
@@ -109,7 +110,7 @@ impl Protocol for Federation {
     }
 
     fn announces(history: &mut History) {
-        history.said.clear();
+        history.events.clear();
     }
 
     fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
@@ -134,10 +135,10 @@ impl Protocol for Federation {
         usize::from(matches!(message, Message::Replicate { .. }))
     }
 
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
-            Routine::Timer(timer) => matches!(timer, Timer::Tick | Timer::Copy),
-            Routine::Message(message) => matches!(message, Message::Replicate { .. }),
+            PendingActivity::Timer(timer) => matches!(timer, Timer::Tick | Timer::Copy),
+            PendingActivity::Message(message) => matches!(message, Message::Replicate { .. }),
         }
     }
 }
@@ -164,13 +165,13 @@ impl Federation {
     }
 
     /// Returns whether a source has this table.
-    pub(super) fn has(&self, source: u8, table: &str) -> bool {
+    pub(super) fn has_table(&self, source: u8, table: &str) -> bool {
         self.data.sources.get(source as usize).is_some_and(|it| it.table(table).is_some())
     }
 
     /// Returns whether a source is a market feed.
     pub(super) fn is_feed(&self, source: u8) -> bool {
-        self.has(source, "quotes")
+        self.has_table(source, "quotes")
     }
 
     /// Returns all sources, in order.
@@ -190,15 +191,15 @@ impl Federation {
 
     /// Returns the portfolio databases, in order.
     pub(super) fn portfolios(&self) -> Vec<u8> {
-        self.all_sources().filter(|source| self.has(*source, "positions")).collect()
+        self.all_sources().filter(|source| self.has_table(*source, "positions")).collect()
     }
 
     /// Returns a source's code: `P` (or `PA`, `PB`, … if there are several) for portfolios, `FA`
     /// and `FB` for feeds, and `R` for risk.
     fn code(&self, source: u8) -> String {
-        let place = |all: &[u8]| all.iter().position(|it| *it == source).map(|at| at as u16);
+        let index_in = |all: &[u8]| all.iter().position(|it| *it == source).map(|at| at as u16);
         let portfolios = self.portfolios();
-        match (place(&portfolios), place(&self.feeds())) {
+        match (index_in(&portfolios), index_in(&self.feeds())) {
             (Some(_), _) if portfolios.len() == 1 => "P".to_string(),
             (Some(at), _) => format!("P{}", letter(at)),
             (None, Some(at)) => format!("F{}", letter(at)),
@@ -224,7 +225,7 @@ impl Federation {
 
     /// Returns the name of a primary or a replica, worded for use in a sentence.
     pub(super) fn node_in_sentence(&self, id: NodeId) -> String {
-        text::replica_said(
+        text::replica_in_sentence(
             &self.source_name(self.source_of(id)),
             self.replica_of(id),
             self.replicas,

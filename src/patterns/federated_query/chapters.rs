@@ -5,7 +5,7 @@
 //! No chapter starts at time 0. Like every run of this pattern on the page, a chapter opens at the
 //! first query, or when the first central copy is made.
 
-use super::scene::cue::{LEGEND, PRICE, ROWS, WANTED};
+use super::scene::cue::{LEGEND, PRICE, ROWS, SUB_QUERIES};
 use crate::draw::Color;
 use crate::lesson::storyboard::{Chapter, Part, Quiz, Storyboard, Word};
 
@@ -58,8 +58,8 @@ const PROBLEM: Chapter = Chapter {
              and SAGE. The data is in four systems, the sources. A [[central database]] copies all \
              of it every 10 seconds.",
         )
-        .about(ENGINE)
-        .detailed(
+        .with_focus(ENGINE)
+        .with_detail(
             "Portfolio DB lists the holdings, two feeds supply the prices, and Analytics has the \
              client's risk profile, which the query also asks for. A central database like this \
              is called a data warehouse. It suits heavy queries that run all day, because they \
@@ -74,8 +74,8 @@ const PROBLEM: Chapter = Chapter {
              sources, fall by 8%. SAGE now trades at [[$166.24]], but the copy is stale: it still \
              says [[$180.00]].",
         )
-        .about(&["primary-2", "inset"])
-        .asking(Quiz {
+        .with_focus(&["primary-2", "inset"])
+        .with_quiz(Quiz {
             question: "The manager asks again 2.6\u{a0}s from now. Which price will she see for \
                        SAGE?",
             options: &["About $166", "Still $180.00", "None, only an error"],
@@ -91,7 +91,7 @@ const PROBLEM: Chapter = Chapter {
              for SAGE, [[$180.00]], is 6.4 seconds old and $14.64 too high, so the total is wrong \
              too.",
         )
-        .about(SCREEN),
+        .with_focus(SCREEN),
         Part::new(
             "costly-sale",
             48,
@@ -100,7 +100,7 @@ const PROBLEM: Chapter = Chapter {
              [[$165.36]], so the sale brings $1,976.40 less than she planned. A copy misses every \
              change made after it was taken.",
         )
-        .about(&["manager", "inset"]),
+        .with_focus(&["manager", "inset"]),
     ],
 };
 
@@ -118,8 +118,8 @@ const PATTERN: Chapter = Chapter {
             "Now there is no central copy. For each query, a [[query engine]] scans (reads) the \
              sources and joins (combines) their rows. This is called a federated query.",
         )
-        .about(ENGINE)
-        .detailed(
+        .with_focus(ENGINE)
+        .with_detail(
             "Each source runs on two machines. The primary has the live data. The replica has a \
              copy, which the primary updates every 2 seconds.",
         ),
@@ -131,9 +131,9 @@ const PATTERN: Chapter = Chapter {
              primary with the live data, and a replica that copies it. Replicas answer, so the \
              primaries have less work.",
         )
-        .about(ENGINE)
-        .cued(&[WANTED])
-        .detailed(
+        .with_focus(ENGINE)
+        .with_cues(&[SUB_QUERIES])
+        .with_detail(
             "The engine's catalog lists which source holds which rows. A source that cannot have \
              any of the rows is skipped. Sending requests to many nodes and combining their \
              replies is also called scatter-gather.",
@@ -145,10 +145,10 @@ const PATTERN: Chapter = Chapter {
             "[[Portfolio DB]] has 200 rows, with the holdings of all clients. It sends only the 7 \
              rows of client 1. Running a filter at the source is called predicate pushdown.",
         )
-        .cued(&[ROWS])
+        .with_cues(&[ROWS])
         .lasting()
-        .about(&["replica-0-1"])
-        .detailed(
+        .with_focus(&["replica-0-1"])
+        .with_detail(
             "A source can also add up rows, or send only its top 5, instead of sending them all. \
              For an average, each source sends a sum and a count, because an average of averages \
              would be wrong.",
@@ -160,8 +160,8 @@ const PATTERN: Chapter = Chapter {
             "[[Feed B]] and [[Analytics]] have answered. The join needs the rows of all four \
              sources, so it still waits for [[Portfolio DB]] and [[Feed A]].",
         )
-        .about(ENGINE)
-        .asking(Quiz {
+        .with_focus(ENGINE)
+        .with_quiz(Quiz {
             question: "The four sub-queries take 34, 34, 30 and 32\u{a0}ms. How long does the \
                        engine wait in all?",
             options: &["34\u{a0}ms", "68\u{a0}ms", "130\u{a0}ms"],
@@ -176,7 +176,7 @@ const PATTERN: Chapter = Chapter {
             "The sub-queries ran in parallel and took [[34\u{a0}ms]]. One by one, they would take \
              130\u{a0}ms. A federated query is as slow as its slowest source.",
         )
-        .about(INSET),
+        .with_focus(INSET),
         Part::new(
             "join-and-sum",
             23,
@@ -185,14 +185,14 @@ const PATTERN: Chapter = Chapter {
              [[manager]] waited 57\u{a0}ms: [[34\u{a0}ms]] for the sources, and 23\u{a0}ms for the \
              trip to the engine and back.",
         )
-        .about(&["engine", "screen"])
-        .detailed(
+        .with_focus(&["engine", "screen"])
+        .with_detail(
             "Each row says how old its price was when the engine read it. The prices come from \
              different moments, so the holdings may never have been worth exactly this total. If \
              the sources keep past versions, the engine can ask them all for the same past \
              moment. That result is consistent, but a little older.",
         )
-        .offering(&[("Read all prices as of one moment", "moment=common")]),
+        .with_runs(&[("Read all prices as of one moment", "moment=common")]),
         Part::new(
             "falls-behind",
             32,
@@ -201,9 +201,9 @@ const PATTERN: Chapter = Chapter {
              gets no more updates. SAGE falls to [[$166.24]], but the replica still says \
              [[$181.79]].",
         )
-        .about(FEED_B)
-        .cued(&[PRICE])
-        .asking(Quiz {
+        .with_focus(FEED_B)
+        .with_cues(&[PRICE])
+        .with_quiz(Quiz {
             question: "The manager sends the same query again. What does she get?",
             options: &[
                 "A result with the primary's price",
@@ -222,10 +222,10 @@ const PATTERN: Chapter = Chapter {
              hint for the [[manager]] is the age beside the price, 5.2 seconds. A stale replica \
              gives a stale result.",
         )
-        .about(SCREEN)
-        .cued(&[PRICE])
+        .with_focus(SCREEN)
+        .with_cues(&[PRICE])
         .lasting()
-        .detailed(
+        .with_detail(
             "If the manager now sells her 135 shares, she gets $2,218.05 less than her screen \
              shows. The next chapter keeps such a replica out of the result.",
         ),
@@ -247,7 +247,7 @@ const LIMIT: Chapter = Chapter {
              seconds old. A replica normally gets an update every 2 seconds, so it meets the \
              bound.",
         )
-        .about(ENGINE),
+        .with_focus(ENGINE),
         Part::new(
             "behind-again",
             44,
@@ -255,7 +255,7 @@ const LIMIT: Chapter = Chapter {
             "As before, the [[replica]] of [[Feed B]] misses its updates while prices fall. Its \
              data is 5.2 seconds old when the [[manager]] sends her next query.",
         )
-        .about(FEED_B),
+        .with_focus(FEED_B),
         Part::new(
             "too-old",
             50,
@@ -264,7 +264,7 @@ const LIMIT: Chapter = Chapter {
              bound is 3 seconds. The engine then sends the sub-query to the primary of \
              [[Feed B]].",
         )
-        .about(&["replica-2-1"]),
+        .with_focus(&["replica-2-1"]),
         Part::new(
             "from-primary",
             60,
@@ -272,7 +272,7 @@ const LIMIT: Chapter = Chapter {
             "The primary of [[Feed B]] returns the real price, [[$165.36]]. Freshness costs an \
              extra round trip and puts more load on the primary.",
         )
-        .about(&["screen", "primary-2"]),
+        .with_focus(&["screen", "primary-2"]),
         Part::new(
             "primary-down",
             87,
@@ -280,8 +280,8 @@ const LIMIT: Chapter = Chapter {
             "The primary of [[Feed B]] crashes, and its [[replica]] is still too old. Three \
              sources answer the next query within 33\u{a0}ms, but the join waits for the fourth.",
         )
-        .about(FEED_B)
-        .asking(Quiz {
+        .with_focus(FEED_B)
+        .with_quiz(Quiz {
             question: "Neither Feed B's primary nor its replica can send fresh prices. What does \
                        the manager get?",
             options: &[
@@ -301,13 +301,13 @@ const LIMIT: Chapter = Chapter {
              holdings. It warns that [[Feed B]] is [[missing]]. A second replica with fresh data \
              would have made the result complete.",
         )
-        .about(SCREEN)
-        .detailed(
+        .with_focus(SCREEN)
+        .with_detail(
             "If another replica has fresh data, the engine asks it, and the result is complete. \
              The worst choice is to leave a source out silently, because the total then looks \
              complete but is too low.",
         )
-        .offering(&[
+        .with_runs(&[
             (
                 "Play it with a second replica that stays fresh",
                 "freshness=3s&replicas=3&skip=2~6&do=2.8s.cut.FB1-FB2~8.2s.crash.FB1",

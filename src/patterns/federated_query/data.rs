@@ -133,7 +133,7 @@ impl Data {
             let held = |fragment: &Fragment| self.tables(fragment.source).table(&table.name);
             let rows: Vec<Row> =
                 table.fragments.iter().filter_map(held).flat_map(|r| r.rows().to_vec()).collect();
-            all.set(&table.name, Relation::trusted(table.schema.clone(), rows));
+            all.set(&table.name, Relation::new_unchecked(table.schema.clone(), rows));
         }
         all
     }
@@ -153,7 +153,7 @@ pub fn with_quote(quotes: &Relation, symbol: &str, price: Decimal, as_of_us: i64
         }
         _ => row.clone(),
     };
-    Relation::trusted(quotes.schema().clone(), quotes.rows().iter().map(changed).collect())
+    Relation::new_unchecked(quotes.schema().clone(), quotes.rows().iter().map(changed).collect())
 }
 
 /// Returns the stock symbol at this index. A symbol at an even index starts with a letter from A to
@@ -209,9 +209,9 @@ impl Generator {
         let at = self.data.sources.len() as u32;
         if at < shards {
             let (first, last) = (at * clients / shards + 1, (at + 1) * clients / shards);
-            self.portfolios(at, shards, (first, last), symbols, rows);
+            self.add_portfolio_db(at, shards, (first, last), symbols, rows);
         } else if at < shards + feeds {
-            self.feed(at - shards, feeds, symbols, rows);
+            self.add_feed(at - shards, feeds, symbols, rows);
         }
         // `profiles` and `sectors` come last. With fewer than four sources there is no analytics
         // source, so the first portfolio database holds them.
@@ -219,17 +219,17 @@ impl Generator {
             let home = if sources < 4 {
                 SourceId(0)
             } else {
-                self.source("Analytics", ANALYTICS.0, ANALYTICS.1)
+                self.add_source("Analytics", ANALYTICS.0, ANALYTICS.1)
             };
-            self.analytics(home, clients, symbols);
+            self.add_analytics_tables(home, clients, symbols);
         }
     }
 
-    fn rng(&self, what: u64, which: u32) -> Pcg32 {
-        Random::stream(self.setup.seed, Tag::Test, [what, u64::from(which), 0])
+    fn rng(&self, purpose: u64, index: u32) -> Pcg32 {
+        Random::stream(self.setup.seed, Tag::Test, [purpose, u64::from(index), 0])
     }
 
-    fn source(&mut self, name: &str, latency_us: u64, bytes_per_ms: u64) -> SourceId {
+    fn add_source(&mut self, name: &str, latency_us: u64, bytes_per_ms: u64) -> SourceId {
         let replicas = (0..self.setup.replicas.clamp(1, 3)).map(|at| {
             let behind = u64::from(at) * self.setup.lag_us;
             Replica { latency_us: latency_us + u64::from(at) * 1_000, lag_us: behind }
@@ -247,7 +247,7 @@ impl Generator {
     }
 
     /// Adds a table fragment to a source and to the catalog.
-    fn put(
+    fn add_fragment(
         &mut self,
         source: SourceId,
         name: &str,
@@ -255,7 +255,7 @@ impl Generator {
         range: Option<Range>,
         abilities: Abilities,
     ) {
-        let relation = Relation::trusted(schema(name), rows);
+        let relation = Relation::new_unchecked(schema(name), rows);
         let fragment = Fragment { source, abilities, range, statistics: Statistics::default() };
         self.data.sources[source.0 as usize].set(name, relation);
         let tables = &mut self.data.catalog.tables;
@@ -268,7 +268,7 @@ impl Generator {
         tables[table].fragments.push(fragment);
     }
 
-    fn portfolios(
+    fn add_portfolio_db(
         &mut self,
         shard: u32,
         shards: u32,
@@ -280,7 +280,7 @@ impl Generator {
             1 => "Portfolio DB".to_string(),
             _ => format!("Portfolio DB {}", shard + 1),
         };
-        let source = self.source(&name, PORTFOLIOS.0, PORTFOLIOS.1);
+        let source = self.add_source(&name, PORTFOLIOS.0, PORTFOLIOS.1);
         let range = Some(Range::new("client_id", i64::from(first), i64::from(last)));
         let client = |id: u32| -> Row {
             let family = NAMES[id as usize % NAMES.len()];
@@ -288,27 +288,27 @@ impl Generator {
             [Value::from(i64::from(id)), Value::from(format!("{given}. {family}").as_str())].into()
         };
         let clients = (first..=last).map(client).collect();
-        self.put(source, "clients", clients, range.clone(), Abilities::all());
+        self.add_fragment(source, "clients", clients, range.clone(), Abilities::all());
         let names: Vec<Name> = (0..symbols).map(symbol).collect();
         let mut rng = self.rng(1, shard);
         let mut draw = |sides: u32| below(&mut rng, u64::from(sides)) as u32;
         let positions = (0..rows).map(|at| -> Row {
             // Every client gets one position, and the rest are assigned at random.
-            let among = last - first + 1;
-            let client = first + if at < among { at } else { draw(among) };
+            let client_count = last - first + 1;
+            let client = first + if at < client_count { at } else { draw(client_count) };
             let quantity = i64::from(draw(40) + 1) * 5;
             let symbol = names[draw(symbols) as usize].clone();
             [i64::from(client).into(), Value::Text(symbol), quantity.into()].into()
         });
         let positions = positions.collect();
-        self.put(source, "positions", positions, range, Abilities::all());
+        self.add_fragment(source, "positions", positions, range, Abilities::all());
     }
 
-    fn feed(&mut self, feed: u32, feeds: u32, symbols: u32, rows: u32) {
+    fn add_feed(&mut self, feed: u32, feeds: u32, symbols: u32, rows: u32) {
         let name = ["Feed A", "Feed B"][feed as usize];
-        let source = self.source(name, FEED.0, FEED.1);
-        let mine: Vec<Name> = (feed..symbols).step_by(feeds as usize).map(symbol).collect();
-        let (least, greatest) = (mine.iter().min(), mine.iter().max());
+        let source = self.add_source(name, FEED.0, FEED.1);
+        let feed_symbols: Vec<Name> = (feed..symbols).step_by(feeds as usize).map(symbol).collect();
+        let (least, greatest) = (feed_symbols.iter().min(), feed_symbols.iter().max());
         let bound =
             |name: Option<&Name>| name.map_or(Value::Null, |name| Value::Text(name.clone()));
         let nulls = super::relation::Nullable::WithoutNull;
@@ -320,27 +320,34 @@ impl Generator {
         };
         let mut rng = self.rng(2, feed);
         let mut draw = |sides: u64| below(&mut rng, sides) as i64;
-        let mut prices: Vec<i64> = mine.iter().map(|_| 20 + draw(1_980)).collect();
+        let mut prices: Vec<i64> = feed_symbols.iter().map(|_| 20 + draw(1_980)).collect();
         // Ticks of the last minute, oldest first. Every symbol has at least one.
         let span = 60_000_000 / i64::from(rows);
-        let mut as_of = vec![0; mine.len()];
+        let mut as_of = vec![0; feed_symbols.len()];
         let mut ticks: Vec<Row> = Vec::new();
         for at in 0..rows as usize {
-            let which = if at < mine.len() { at } else { draw(mine.len() as u64) as usize };
+            let which =
+                if at < feed_symbols.len() { at } else { draw(feed_symbols.len() as u64) as usize };
             let step = prices[which] / 50 + 1;
             prices[which] = (prices[which] + draw(2 * step as u64 + 1) - step).max(1);
             as_of[which] = self.setup.now_us - (i64::from(rows) - 1 - at as i64) * span;
-            ticks.push(tick(&mine[which], prices[which], as_of[which]));
+            ticks.push(tick(&feed_symbols[which], prices[which], as_of[which]));
         }
-        let quote = |at: usize| tick(&mine[at], prices[at], as_of[at]);
-        let quotes = (0..mine.len()).map(quote).collect();
-        self.put(source, "quotes", quotes, Some(range.clone()), Abilities::by_key("symbol"));
+        let quote = |at: usize| tick(&feed_symbols[at], prices[at], as_of[at]);
+        let quotes = (0..feed_symbols.len()).map(quote).collect();
+        self.add_fragment(
+            source,
+            "quotes",
+            quotes,
+            Some(range.clone()),
+            Abilities::by_key("symbol"),
+        );
         let operations = vec![Operation::Project, Operation::Aggregate, Operation::Limit];
         let archive = Abilities { operations, ..Abilities::all() };
-        self.put(source, "ticks", ticks, Some(range), archive);
+        self.add_fragment(source, "ticks", ticks, Some(range), archive);
     }
 
-    fn analytics(&mut self, source: SourceId, clients: u32, symbols: u32) {
+    fn add_analytics_tables(&mut self, source: SourceId, clients: u32, symbols: u32) {
         let mut rng = self.rng(3, 0);
         let mut draw = |sides: u64| below(&mut rng, sides);
         let mut profiles: Vec<Row> = Vec::new();
@@ -356,8 +363,8 @@ impl Generator {
         let sector =
             |at: u32| -> Row { [Value::Text(symbol(at)), SECTORS[draw(6) as usize].into()].into() };
         let known = (0..symbols).filter(|at| at % 11 != 10).map(sector).collect();
-        self.put(source, "profiles", profiles, None, Abilities::all());
-        self.put(source, "sectors", known, None, Abilities::all());
+        self.add_fragment(source, "profiles", profiles, None, Abilities::all());
+        self.add_fragment(source, "sectors", known, None, Abilities::all());
     }
 }
 

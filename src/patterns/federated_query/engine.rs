@@ -8,11 +8,11 @@
 //! 4. The worker combines the rows of the sub-queries into a result.
 
 use super::algorithm::Line;
-use super::answer::{Answer, Moments, Read};
+use super::answer::{Answer, Consistency, Read};
 use super::cast::MANAGER;
 use super::message::{Bound, Message, Note, SubId, Timer, Why};
 use super::relation::{Name, Relation};
-use super::split::{Part, Request, Split};
+use super::split::{Part, Request, SplitQuery};
 use super::{Execution, Federation, Moment, tables};
 use crate::lesson::Switch;
 use crate::sim::sorted::SortedMap;
@@ -32,42 +32,42 @@ pub struct Engine {
     /// Queries that wait for a worker, each as its number and its arrival time.
     pub queue: Vec<(u32, LocalTime)>,
     /// Running queries by number. Number 0 is the refresh of the central copy.
-    pub running: SortedMap<u32, Running>,
+    pub running: SortedMap<u32, RunningQuery>,
     /// Cached sub-query results, by source, version and normalized SQL.
-    pub cache: SortedMap<(u8, u32, Rc<str>), Remembered>,
+    pub cache: SortedMap<(u8, u32, Rc<str>), CacheEntry>,
     /// The highest version seen of each source.
     pub versions: SortedMap<u8, u32>,
     /// Recent sub-query latencies in microseconds, by source.
-    pub times: SortedMap<u8, Vec<u32>>,
+    pub latencies: SortedMap<u8, Vec<u32>>,
     /// The central copy, by source and table.
-    pub copies: SortedMap<(u8, Name), Got>,
+    pub copies: SortedMap<(u8, Name), Reply>,
     /// Total number of rows copied so far.
     pub copied: u64,
     /// A bit mask for each finished query, by query number. Bit `i` is set if sub-query `i`
     /// returned rows.
-    pub over: SortedMap<u32, u32>,
+    pub finished: SortedMap<u32, u32>,
     /// The most recently finished query, which the page's plan tree shows.
-    pub last: Option<Rc<Finished>>,
+    pub last: Option<Rc<FinishedQuery>>,
 }
 
 /// A cache entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Remembered {
+pub struct CacheEntry {
     /// The rows and their provenance.
-    pub got: Got,
+    pub reply: Reply,
     /// The time of insertion, on the monotonic clock.
-    pub since: LocalTime,
+    pub inserted_at: LocalTime,
 }
 
 /// A running query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Running {
+pub struct RunningQuery {
     /// The time at which the query arrived.
-    pub asked: LocalTime,
+    pub arrived_at: LocalTime,
     /// The time at which a worker took the query.
-    pub begun: LocalTime,
+    pub started_at: LocalTime,
     /// The query's sub-queries.
-    pub branches: Vec<Branch>,
+    pub sub_queries: Vec<SubQueryRun>,
     /// The freshness requirement of the sub-queries.
     pub bound: Bound,
 }
@@ -78,18 +78,18 @@ pub enum Stage {
     /// Not sent yet, because it waits for other sub-queries.
     Waiting,
     /// Sent to a replica.
-    Asked,
+    Sent,
     /// Its rows have arrived.
-    Done(Got),
+    Done(Reply),
     /// No replica returned rows.
     Missing,
     /// Skipped, because the bind join has no keys to send.
-    Needless,
+    Skipped,
 }
 
 /// A sub-query of a running query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Branch {
+pub struct SubQueryRun {
     /// The sub-query's state.
     pub stage: Stage,
     /// The request, including the bind join's keys once they are known.
@@ -98,7 +98,7 @@ pub struct Branch {
     pub attempts: Vec<Attempt>,
     /// Extra replies that the engine wrongly counts in addition to the first one. They answer other
     /// attempts of this sub-query. Empty unless the `count-once` rule is off.
-    pub doubled: Vec<Got>,
+    pub extra_replies: Vec<Reply>,
 }
 
 /// One attempt to run a sub-query at a replica.
@@ -109,12 +109,12 @@ pub struct Attempt {
     /// The send time, on the monotonic clock.
     pub sent: LocalTime,
     /// Whether the attempt has been answered or abandoned.
-    pub over: bool,
+    pub is_closed: bool,
 }
 
 /// A sub-query's rows and their provenance.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Got {
+pub struct Reply {
     /// The node that served the rows.
     pub from: NodeId,
     /// The version that was read.
@@ -125,49 +125,54 @@ pub struct Got {
     /// clock. Age is measured from this moment.
     pub as_of: LocalTime,
     /// The time at which the source finished the sub-query, on its clock.
-    pub done: LocalTime,
+    pub served_at: LocalTime,
     /// The time at which the engine received the rows.
-    pub came: LocalTime,
+    pub received_at: LocalTime,
     /// The time from sending the sub-query's first attempt to receiving these rows.
-    pub took: Span,
+    pub latency: Span,
     /// The rows.
     pub rows: Relation,
     /// Whether the rows come from the cache or the central copy.
-    pub remembered: bool,
+    pub is_cached: bool,
 }
 
 /// A finished query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Finished {
+pub struct FinishedQuery {
     /// The final state of its execution.
-    pub running: Running,
+    pub running: RunningQuery,
     /// Its result.
     pub answer: Rc<Answer>,
 }
 
-impl Branch {
+impl SubQueryRun {
     /// Creates a sub-query that has not been sent.
-    fn new(part: &Part) -> Branch {
+    fn new(part: &Part) -> SubQueryRun {
         let (attempts, doubled) = (Vec::new(), Vec::new());
-        Branch { stage: Stage::Waiting, query: part.query.clone(), attempts, doubled }
+        SubQueryRun {
+            stage: Stage::Waiting,
+            query: part.query.clone(),
+            attempts,
+            extra_replies: doubled,
+        }
     }
 
     /// Returns the rows, if they have arrived.
-    pub fn got(&self) -> Option<&Got> {
+    pub fn reply(&self) -> Option<&Reply> {
         match &self.stage {
-            Stage::Done(got) => Some(got),
+            Stage::Done(reply) => Some(reply),
             _ => None,
         }
     }
 
     /// Returns all replies that are counted: the first one, and any that are wrongly counted too.
-    pub fn all(&self) -> impl Iterator<Item = &Got> {
-        self.got().into_iter().chain(&self.doubled)
+    pub fn counted_replies(&self) -> impl Iterator<Item = &Reply> {
+        self.reply().into_iter().chain(&self.extra_replies)
     }
 
     /// Returns whether the sub-query is in a final state.
     pub fn is_closed(&self) -> bool {
-        matches!(self.stage, Stage::Done(_) | Stage::Missing | Stage::Needless)
+        matches!(self.stage, Stage::Done(_) | Stage::Missing | Stage::Skipped)
     }
 }
 
@@ -179,9 +184,9 @@ impl Federation {
         io: &mut Context<'_, Self>,
     ) {
         match input {
-            Input::Boot if self.centralised == Switch::On => self.copy(node, io),
-            Input::Timer(Timer::Copy) => self.copy(node, io),
-            Input::Timer(Timer::Patience(id)) => self.on_timeout(node, id, io),
+            Input::Boot if self.centralised == Switch::On => self.start_copy(node, io),
+            Input::Timer(Timer::Copy) => self.start_copy(node, io),
+            Input::Timer(Timer::Timeout(id)) => self.on_timeout(node, id, io),
             Input::Timer(Timer::Hedge(id)) => self.send_hedge(node, id, io),
             Input::Message { from, message } => match message {
                 Message::Ask { number } => {
@@ -189,15 +194,24 @@ impl Federation {
                         || node.queue.iter().any(|(queued, _)| *queued == number);
                     if !known {
                         node.queue.push((number, io.now()));
-                        self.take_next(node, io);
+                        self.dispatch_queued(node, io);
                     }
                 }
                 Message::Rows { id, version, since, as_of, done, rows } => {
                     let came = io.now();
                     let (took, remembered) = (Span(0), false);
-                    let got =
-                        Got { from, version, since, as_of, done, came, took, rows, remembered };
-                    self.rows(node, id, got, io);
+                    let reply = Reply {
+                        from,
+                        version,
+                        since,
+                        as_of,
+                        served_at: done,
+                        received_at: came,
+                        latency: took,
+                        rows,
+                        is_cached: remembered,
+                    };
+                    self.on_rows(node, id, reply, io);
                 }
                 Message::TooOld { id, .. } => self.on_rejection(node, id, from, io),
                 _ => {}
@@ -207,26 +221,35 @@ impl Federation {
     }
 
     /// Assigns queued queries to idle workers.
-    fn take_next(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
+    fn dispatch_queued(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
         let ready = self.centralised == Switch::Off || !node.copies.is_empty();
         let busy = |node: &Engine| node.running.keys().filter(|number| **number > 0).count();
         while ready && busy(node) < self.workers as usize && !node.queue.is_empty() {
             let (number, asked) = node.queue.remove(0);
-            self.begin(node, number, asked, io);
+            self.start_query(node, number, asked, io);
         }
     }
 
-    fn begin(&self, node: &mut Engine, number: u32, asked: LocalTime, io: &mut Context<'_, Self>) {
+    fn start_query(
+        &self,
+        node: &mut Engine,
+        number: u32,
+        asked: LocalTime,
+        io: &mut Context<'_, Self>,
+    ) {
         self.mark_plan_lines(io);
         let now = io.now();
         let snapshot_lag = i64::try_from(self.snapshot_lag().0).unwrap_or(i64::MAX);
         let at =
             (self.cut == Moment::Common).then(|| LocalTime(now.0.saturating_sub(snapshot_lag)));
         let bound = Bound { age: self.freshness.filter(|_| at.is_none()), at };
-        let Split { asked: sources, pruned, parts, .. } = &*self.split;
+        let SplitQuery { queried: sources, pruned, parts, .. } = &*self.split;
         io.note(Note::Planned { number, asked: sources.clone(), pruned: pruned.clone() });
-        let branches = parts.iter().map(Branch::new).collect();
-        node.running.insert(number, Running { asked, begun: now, branches, bound });
+        let sub_queries = parts.iter().map(SubQueryRun::new).collect();
+        node.running.insert(
+            number,
+            RunningQuery { arrived_at: asked, started_at: now, sub_queries, bound },
+        );
         self.advance(node, number, io);
     }
 
@@ -258,18 +281,18 @@ impl Federation {
     pub(super) fn advance(&self, node: &mut Engine, number: u32, io: &mut Context<'_, Self>) {
         loop {
             let Some(running) = node.running.get(&number) else { return };
-            let asked = |branch: &Branch| branch.stage == Stage::Asked;
+            let asked = |sub: &SubQueryRun| sub.stage == Stage::Sent;
             let sequential = self.execution == Execution::Sequential;
-            let busy = sequential && running.branches.iter().any(asked);
+            let busy = sequential && running.sub_queries.iter().any(asked);
             let ready = |at: &usize| {
-                let closed = |it: &u8| running.branches[*it as usize].is_closed();
-                running.branches[*at].stage == Stage::Waiting
-                    && self.needs(number, *at).iter().all(closed)
+                let closed = |it: &u8| running.sub_queries[*it as usize].is_closed();
+                running.sub_queries[*at].stage == Stage::Waiting
+                    && self.dependencies(number, *at).iter().all(closed)
             };
-            let next = (0..running.branches.len()).find(ready).filter(|_| !busy);
+            let next = (0..running.sub_queries.len()).find(ready).filter(|_| !busy);
             match next {
                 Some(at) => self.issue(node, number, at as u8, io),
-                None if running.branches.iter().all(Branch::is_closed) => {
+                None if running.sub_queries.iter().all(SubQueryRun::is_closed) => {
                     return self.finish(node, number, io);
                 }
                 None => return,
@@ -280,29 +303,29 @@ impl Federation {
     /// Serves a sub-query from the cache or the central copy, or sends it to a source.
     fn issue(&self, node: &mut Engine, number: u32, at: u8, io: &mut Context<'_, Self>) {
         let Some(running) = node.running.get_mut(&number) else { return };
-        let needs = self.needs(number, at as usize);
-        let inputs: Vec<_> = needs.iter().map(|it| &running.branches[*it as usize]).collect();
-        let rows: Vec<_> = inputs.iter().map(|branch| branch.got().map(|got| &got.rows)).collect();
+        let needs = self.dependencies(number, at as usize);
+        let inputs: Vec<_> = needs.iter().map(|it| &running.sub_queries[*it as usize]).collect();
+        let rows: Vec<_> = inputs.iter().map(|sub| sub.reply().map(|reply| &reply.rows)).collect();
         let query = match number {
-            0 => running.branches[at as usize].query.clone(),
-            _ => self.split.bound(at, &rows, self),
+            0 => running.sub_queries[at as usize].query.clone(),
+            _ => self.split.bind_request(at, &rows, self),
         };
-        running.branches[at as usize].query = query.clone();
+        running.sub_queries[at as usize].query = query.clone();
         if !needs.is_empty() {
             io.line(Line::WaitForKeys);
         }
         let source = query.source;
         if query.keys == Some(0) {
-            return self.close(node, number, at, Stage::Needless);
+            return self.close(node, number, at, Stage::Skipped);
         }
-        if let Some(got) = self.cached_rows(node, number, &query, io) {
-            let age = self.age_of(&got, io.now());
-            let id = SubId { ask: number, branch: at, attempt: 1 };
+        if let Some(reply) = self.cached_rows(node, number, &query, io) {
+            let age = self.age_of(&reply, io.now());
+            let id = SubId { query: number, sub_query: at, attempt: 1 };
             if self.centralised == Switch::Off {
                 io.line(Line::UseCache);
             }
-            io.note(Note::Remembered { id, source, age });
-            self.close(node, number, at, Stage::Done(got));
+            io.note(Note::CacheHit { id, source, age });
+            self.close(node, number, at, Stage::Done(reply));
         } else {
             self.send_next(node, number, at, Why::First, io);
         }
@@ -310,81 +333,86 @@ impl Federation {
 
     /// Returns the indices of the sub-queries that sub-query `at` depends on. Query number 0, which
     /// refreshes the central copy, has no dependencies.
-    fn needs(&self, number: u32, at: usize) -> &[u8] {
-        if number == 0 { &[] } else { &self.split.parts[at].needs }
+    fn dependencies(&self, number: u32, at: usize) -> &[u8] {
+        if number == 0 { &[] } else { &self.split.parts[at].depends_on }
     }
 
     /// Returns the age of rows. With the `age-of-data` rule off, age counts from their arrival.
-    pub(super) fn age_of(&self, got: &Got, now: LocalTime) -> Span {
-        now.since(if self.is_enabled(Line::AgeOfData) { got.as_of } else { got.came })
+    pub(super) fn age_of(&self, reply: &Reply, now: LocalTime) -> Span {
+        now.since(if self.is_enabled(Line::AgeOfData) { reply.as_of } else { reply.received_at })
     }
 
-    fn rows(&self, node: &mut Engine, id: SubId, mut got: Got, io: &mut Context<'_, Self>) {
+    fn on_rows(&self, node: &mut Engine, id: SubId, mut reply: Reply, io: &mut Context<'_, Self>) {
         let now = io.stopwatch();
         let once = io.line(Line::CountOnce);
-        let Some(running) = node.running.get_mut(&id.ask) else {
-            let had = node.over.get(&id.ask).is_some_and(|had| had >> id.branch & 1 == 1);
-            return io.note(Note::Ignored { id, from: got.from, had });
+        let Some(running) = node.running.get_mut(&id.query) else {
+            let had = node.finished.get(&id.query).is_some_and(|had| had >> id.sub_query & 1 == 1);
+            return io.note(Note::Ignored { id, from: reply.from, had });
         };
-        let Some(branch) = running.branches.get_mut(id.branch as usize) else { return };
-        let Some(attempt) = branch.attempts.get_mut(id.place()) else { return };
-        let again = std::mem::replace(&mut attempt.over, true);
+        let Some(sub) = running.sub_queries.get_mut(id.sub_query as usize) else { return };
+        let Some(attempt) = sub.attempts.get_mut(id.attempt_index()) else { return };
+        let is_duplicate = std::mem::replace(&mut attempt.is_closed, true);
         let took = now.since(attempt.sent);
-        if branch.stage != Stage::Asked {
+        if sub.stage != Stage::Sent {
             // With `count-once` off, a reply to another attempt is counted too. A duplicate of the
             // same reply is always ignored.
-            if !once && !again && branch.got().is_some() {
-                io.note(Note::Doubled { id, from: got.from });
-                branch.doubled.push(got);
+            if !once && !is_duplicate && sub.reply().is_some() {
+                io.note(Note::CountedTwice { id, from: reply.from });
+                sub.extra_replies.push(reply);
             } else {
-                let had = branch.got().is_some();
-                io.note(Note::Ignored { id, from: got.from, had });
+                let had = sub.reply().is_some();
+                io.note(Note::Ignored { id, from: reply.from, had });
             }
             return;
         }
-        got.took = now.since(branch.attempts[0].sent);
-        let (source, count) = (branch.query.source, got.rows.rows().len() as u64);
-        for (at, attempt) in (1..).zip(&branch.attempts) {
+        reply.latency = now.since(sub.attempts[0].sent);
+        let (source, count) = (sub.query.source, reply.rows.rows().len() as u64);
+        for (at, attempt) in (1..).zip(&sub.attempts) {
             let id = SubId { attempt: at, ..id };
-            if !attempt.over || at == id.attempt {
-                io.disarm(Timer::Patience(id));
+            if !attempt.is_closed || at == id.attempt {
+                io.disarm(Timer::Timeout(id));
             }
             io.disarm(Timer::Hedge(id));
         }
-        let age = io.now().since(got.as_of);
-        io.note(Note::Got { id, source, from: got.from, age, rows: count });
-        self.record_reply(node, source, &got, took);
-        if id.ask > 0 {
-            self.cache_rows(node, id, &got, now);
+        let age = io.now().since(reply.as_of);
+        io.note(Note::RowsReceived { id, source, from: reply.from, age, rows: count });
+        self.record_reply(node, source, &reply, took);
+        if id.query > 0 {
+            self.cache_rows(node, id, &reply, now);
         }
-        self.close(node, id.ask, id.branch, Stage::Done(got));
-        self.advance(node, id.ask, io);
+        self.close(node, id.query, id.sub_query, Stage::Done(reply));
+        self.advance(node, id.query, io);
     }
 
     fn close(&self, node: &mut Engine, number: u32, at: u8, stage: Stage) {
         if let Some(running) = node.running.get_mut(&number) {
-            running.branches[at as usize].stage = stage;
+            running.sub_queries[at as usize].stage = stage;
         }
     }
 
     /// Completes a query whose sub-queries are all in a final state, and sends the result.
     fn finish(&self, node: &mut Engine, number: u32, io: &mut Context<'_, Self>) {
         let Some(running) = node.running.remove(&number) else { return };
-        let bit = |(at, branch): (u32, &Branch)| u32::from(branch.got().is_some()) << at;
-        node.over.insert(number, (0..).zip(&running.branches).map(bit).sum());
+        let bit = |(at, sub): (u32, &SubQueryRun)| u32::from(sub.reply().is_some()) << at;
+        node.finished.insert(number, (0..).zip(&running.sub_queries).map(bit).sum());
         if number == 0 {
-            self.copied(node, running, io);
-            return self.take_next(node, io);
+            self.finish_copy(node, running, io);
+            return self.dispatch_queued(node, io);
         }
-        let answer = Rc::new(self.answer(number, &running, io));
+        let answer = Rc::new(self.build_answer(number, &running, io));
         io.line(Line::SendAnswer);
         io.note(Note::Answered { answer: answer.clone() });
         io.send(MANAGER, Message::Answer(answer.clone()));
-        node.last = Some(Rc::new(Finished { running, answer }));
-        self.take_next(node, io);
+        node.last = Some(Rc::new(FinishedQuery { running, answer }));
+        self.dispatch_queued(node, io);
     }
 
-    fn answer(&self, number: u32, running: &Running, io: &mut Context<'_, Self>) -> Answer {
+    fn build_answer(
+        &self,
+        number: u32,
+        running: &RunningQuery,
+        io: &mut Context<'_, Self>,
+    ) -> Answer {
         let now = io.now();
         let (rows, origins) = self.combine_rows(running, io);
         io.line(Line::AgeOfData);
@@ -395,17 +423,17 @@ impl Federation {
                 list.push(source);
             }
         };
-        for (at, branch) in (0..).zip(&running.branches) {
-            let source = branch.query.source;
-            reads.extend(branch.all().map(|got| Read::of(at, source, got)));
-            match branch.got() {
-                Some(got) => {
-                    let old = self.freshness.is_some_and(|bound| self.age_of(got, now) > bound);
+        for (at, sub) in (0..).zip(&running.sub_queries) {
+            let source = sub.query.source;
+            reads.extend(sub.counted_replies().map(|reply| Read::of(at, source, reply)));
+            match sub.reply() {
+                Some(reply) => {
+                    let old = self.freshness.is_some_and(|bound| self.age_of(reply, now) > bound);
                     if old {
                         add(&mut stale, source);
                     }
                 }
-                None if branch.stage == Stage::Missing => {
+                None if sub.stage == Stage::Missing => {
                     absent.push(at);
                     if io.line(Line::SayMissing) {
                         add(&mut missing, source);
@@ -415,16 +443,16 @@ impl Federation {
             }
         }
         let prices = reads.iter().filter(|read| self.is_feed(read.source));
-        let stood: Vec<_> = prices.map(|read| (read.since, read.as_of)).collect();
-        let moments = match stood.len() < 2 || io.line(Line::OneMoment) {
-            true => Moments::of(&stood),
-            false => Moments::One,
+        let intervals: Vec<_> = prices.map(|read| (read.since, read.as_of)).collect();
+        let moments = match intervals.len() < 2 || io.line(Line::OneMoment) {
+            true => Consistency::of(&intervals),
+            false => Consistency::Consistent,
         };
         let names = self.data.catalog.sources.iter().map(|source| source.name.clone()).collect();
         Answer {
             number,
-            asked: running.asked,
-            done: now,
+            started_at: running.arrived_at,
+            finished_at: now,
             total: tables::total(&rows),
             rows,
             origins,
@@ -439,7 +467,11 @@ impl Federation {
 
     /// Combines the rows of all sub-queries. Also returns each row's bit mask of contributing
     /// sub-queries.
-    fn combine_rows(&self, running: &Running, io: &mut Context<'_, Self>) -> (Relation, Rc<[u32]>) {
+    fn combine_rows(
+        &self,
+        running: &RunningQuery,
+        io: &mut Context<'_, Self>,
+    ) -> (Relation, Rc<[u32]>) {
         io.line(Line::JoinRows);
         if self.is_limited_twice() {
             io.line(Line::LimitAgain);
@@ -447,36 +479,39 @@ impl Federation {
         if self.averages_sources() {
             io.line(Line::SumAndCount);
         }
-        let inputs = |branch: &Branch| branch.all().map(|got| got.rows.clone()).collect();
-        let inputs: Vec<Vec<_>> = running.branches.iter().map(inputs).collect();
+        let inputs =
+            |sub: &SubQueryRun| sub.counted_replies().map(|reply| reply.rows.clone()).collect();
+        let inputs: Vec<Vec<_>> = running.sub_queries.iter().map(inputs).collect();
         self.split.finish(&inputs)
     }
 
     /// Starts a refresh of the central copy, unless one is still running.
-    fn copy(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
+    fn start_copy(&self, node: &mut Engine, io: &mut Context<'_, Self>) {
         if node.copied >= COPIED_ROWS_MAX {
-            return io.note(Note::LastCopy);
+            return io.note(Note::CopyLimitReached);
         }
         io.arm(Timer::Copy, COPY_EVERY);
         if node.running.contains_key(&0) {
             return;
         }
         io.line(Line::CopyTables);
-        let branches = Split::whole(&self.known).parts.iter().map(Branch::new).collect();
+        let sub_queries =
+            SplitQuery::full_copy(&self.known).parts.iter().map(SubQueryRun::new).collect();
         let (asked, begun, bound) = (io.now(), io.now(), Bound::default());
-        node.running.insert(0, Running { asked, begun, branches, bound });
+        node.running
+            .insert(0, RunningQuery { arrived_at: asked, started_at: begun, sub_queries, bound });
         self.advance(node, 0, io);
     }
 
-    fn copied(&self, node: &mut Engine, running: Running, io: &mut Context<'_, Self>) {
+    fn finish_copy(&self, node: &mut Engine, running: RunningQuery, io: &mut Context<'_, Self>) {
         let (mut bytes, mut missing) = (0, Vec::new());
-        for branch in running.branches {
-            let Some(table) = branch.query.tables.first().cloned() else { continue };
-            let key = (branch.query.source, table);
-            if let Stage::Done(got) = branch.stage {
-                bytes += got.rows.bytes();
-                node.copied += got.rows.rows().len() as u64;
-                node.copies.insert(key, Got { remembered: true, ..got });
+        for sub in running.sub_queries {
+            let Some(table) = sub.query.tables.first().cloned() else { continue };
+            let key = (sub.query.source, table);
+            if let Stage::Done(reply) = sub.stage {
+                bytes += reply.rows.bytes();
+                node.copied += reply.rows.rows().len() as u64;
+                node.copies.insert(key, Reply { is_cached: true, ..reply });
             } else if !missing.contains(&key.0) {
                 missing.push(key.0);
             }

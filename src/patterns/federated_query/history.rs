@@ -1,15 +1,15 @@
 //! Records what happens on all nodes in a run: price updates, sub-queries and query results. The
 //! guarantees and metrics are computed from this record.
 
-use super::answer::{Answer, Moments};
+use super::answer::{Answer, Consistency};
 use super::message::{Note, SubId, Tick, Why};
-use crate::patterns::kit::history::Shown;
+use crate::patterns::kit::history::DisplayOnly;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{LocalTime, NodeId, Span, Time};
 use std::rc::Rc;
 
 /// The entry that stands for a feed's initial prices. Every feed's list of updates starts with it.
-pub const FIRST: Tick = Tick { at: LocalTime(0), jump: 0 };
+pub const INITIAL_TICK: Tick = Tick { at: LocalTime(0), jump: 0 };
 
 /// The global history that the guarantees and metrics are computed from.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -18,37 +18,37 @@ pub struct History {
     pub ticks: SortedMap<u8, Vec<Tick>>,
     /// The events that the guarantees check. They all come from one step: the most recent step that
     /// emitted a note.
-    pub said: Vec<Said>,
+    pub events: Vec<Event>,
     /// Statistics of the run so far.
-    pub figures: Figures,
+    pub stats: Stats,
     /// Whether a clock has been changed, so that the times of two nodes are not comparable.
     pub skewed: bool,
     /// The time of the latest note. Cards use it as the current time when they compute ages.
-    pub now: Shown<Time>,
+    pub now: DisplayOnly<Time>,
 }
 
 /// An event that the guarantees check.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Said {
+pub enum Event {
     /// A sub-query was sent to the source with this index.
     Sent(SubId, u8),
     /// A query has a result.
     Answered(Rc<Answer>),
     /// A source served data of this age, which violates the bound.
-    SentOld(NodeId, Span),
+    ServedStale(NodeId, Span),
     /// A replica went back to older data.
-    WentBack(NodeId),
+    Regressed(NodeId),
     /// A feed's primary, which acts as the stock exchange, executed a sell order a second time.
     SoldAgain(NodeId),
 }
 
 /// Statistics of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Figures {
+pub struct Stats {
     /// The send time of each unanswered query, in simulation time, by query number.
     pub open: SortedMap<u32, Time>,
     /// The latency of each finished query, as seen by the manager.
-    pub took: Vec<Span>,
+    pub latencies: Vec<Span>,
     /// The age of each result's oldest input.
     pub ages: Vec<Span>,
     /// The time at which the first query was sent.
@@ -62,13 +62,13 @@ pub struct Figures {
     /// Number of attempts that followed a timeout or a rejection.
     pub failed_over: u32,
     /// Number of sub-queries served from the cache or the central copy.
-    pub remembered: u32,
+    pub cache_hits: u32,
     /// Number of partial results.
     pub partial: u32,
     /// Number of results that report stale data.
     pub stale: u32,
     /// Number of results that claim a consistent snapshot.
-    pub one_moment: u32,
+    pub consistent: u32,
     /// Number of sales.
     pub sold: u32,
     /// The manager's total loss in cents: the amount that she expected from her sales minus the
@@ -80,70 +80,70 @@ pub struct Figures {
 
 impl History {
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
-        self.now = Shown(now);
-        let figures = &mut self.figures;
+        self.now = DisplayOnly(now);
+        let stats = &mut self.stats;
         match note {
             Note::Ticked { source, jump, at, .. } => {
                 let tick = Tick { at: *at, jump: *jump };
                 self.ticks.entry(*source).or_default().push(tick);
             }
             Note::Asked { op } => {
-                figures.open.insert(op.number, now);
-                figures.first.get_or_insert(now);
+                stats.open.insert(op.number, now);
+                stats.first.get_or_insert(now);
             }
             Note::Sent { id, source, why, .. } => {
-                figures.sent += 1;
-                figures.hedged += u32::from(*why == Why::Hedged);
-                figures.failed_over += u32::from(matches!(why, Why::Silent | Why::Rejected));
-                self.said.push(Said::Sent(*id, *source));
+                stats.sent += 1;
+                stats.hedged += u32::from(*why == Why::Hedged);
+                stats.failed_over += u32::from(matches!(why, Why::TimedOut | Why::Rejected));
+                self.events.push(Event::Sent(*id, *source));
             }
-            Note::Remembered { .. } => figures.remembered += 1,
+            Note::CacheHit { .. } => stats.cache_hits += 1,
             Note::Answered { answer } => {
-                figures.answered(answer);
-                self.said.push(Said::Answered(answer.clone()));
+                stats.record_answer(answer);
+                self.events.push(Event::Answered(answer.clone()));
             }
             Note::Received { op, .. } => {
-                if let Some(asked) = figures.open.remove(&op.number) {
-                    figures.took.push(now.since(asked));
+                if let Some(asked) = stats.open.remove(&op.number) {
+                    stats.latencies.push(now.since(asked));
                 }
-                figures.last = Some(now);
+                stats.last = Some(now);
             }
             Note::Sold { shares, seen, paid, .. } => {
-                figures.sold += 1;
-                figures.lost += (seen - paid) * shares;
+                stats.sold += 1;
+                stats.lost += (seen - paid) * shares;
             }
-            Note::Copied { bytes, .. } => figures.copied = *bytes,
-            Note::SentOld { age, .. } => self.said.push(Said::SentOld(who, *age)),
-            Note::WentBack { .. } => self.said.push(Said::WentBack(who)),
-            Note::SoldAgain { .. } => self.said.push(Said::SoldAgain(who)),
+            Note::Copied { bytes, .. } => stats.copied = *bytes,
+            Note::ServedStale { age, .. } => self.events.push(Event::ServedStale(who, *age)),
+            Note::Regressed { .. } => self.events.push(Event::Regressed(who)),
+            Note::SoldAgain { .. } => self.events.push(Event::SoldAgain(who)),
             _ => {}
         }
     }
 
-    /// Returns the price updates that make up a version of a source: `FIRST`, followed by `version`
+    /// Returns the price updates that make up a version of a source: `INITIAL_TICK`, followed by `version`
     /// − 1 later updates. Returns fewer if the source never reached that version.
     pub fn version(&self, source: u8, version: u32) -> Vec<Tick> {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
-        let all = [FIRST].into_iter().chain(later.iter().copied());
+        let all = [INITIAL_TICK].into_iter().chain(later.iter().copied());
         all.take(version as usize).collect()
     }
 
     /// Returns the start and the end of the interval in which a version of a source was current.
     /// The first version starts at `i64::MIN`, and the newest one ends at `i64::MAX`.
-    pub fn stood(&self, source: u8, version: u32) -> (LocalTime, LocalTime) {
+    pub fn validity(&self, source: u8, version: u32) -> (LocalTime, LocalTime) {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
-        let at = |place: usize| later.get(place).map(|tick| tick.at);
+        let at = |index: usize| later.get(index).map(|tick| tick.at);
         let from = (version as usize).checked_sub(2).and_then(at).unwrap_or(LocalTime(i64::MIN));
         let to = (version as usize).checked_sub(1).and_then(at).unwrap_or(LocalTime(i64::MAX));
         (from, to)
     }
 
     /// Returns whether all these `(source, version)` pairs were current at one common moment.
-    pub fn one_moment(&self, versions: impl Iterator<Item = (u8, u32)>) -> bool {
+    pub fn is_consistent(&self, versions: impl Iterator<Item = (u8, u32)>) -> bool {
         let (mut from, mut to) = (LocalTime(i64::MIN), LocalTime(i64::MAX));
         for (source, version) in versions {
-            let stood = self.stood(source, version);
-            (from, to) = (from.max(stood.0), to.min(stood.1));
+            let validity = self.validity(source, version);
+            (from, to) = (from.max(validity.0), to.min(validity.1));
         }
         // The intervals are closed: at the instant of an update, a source may read either the old
         // or the new price.
@@ -151,11 +151,11 @@ impl History {
     }
 }
 
-impl Figures {
-    fn answered(&mut self, answer: &Answer) {
+impl Stats {
+    fn record_answer(&mut self, answer: &Answer) {
         self.ages.push(answer.age());
         self.partial += u32::from(!answer.missing.is_empty());
         self.stale += u32::from(!answer.stale.is_empty());
-        self.one_moment += u32::from(answer.moments == Moments::One);
+        self.consistent += u32::from(answer.moments == Consistency::Consistent);
     }
 }

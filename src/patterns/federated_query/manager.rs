@@ -31,17 +31,17 @@ pub struct Manager {
     pub orders: u32,
     /// Pending sell orders by number. Each holds the symbol, the number of shares, the expected
     /// price in cents, and the result that showed this price.
-    pub selling: SortedMap<u32, (Rc<str>, i64, i64, Rc<Answer>)>,
+    pub pending_orders: SortedMap<u32, (Rc<str>, i64, i64, Rc<Answer>)>,
     /// The total loss in cents: the amount expected from all sales minus the amount received. The
     /// expected amount is based on the prices in the query results. Negative for a gain. Durable.
-    pub lost: i64,
+    pub loss: i64,
 }
 
 impl Manager {
     /// Returns the state that survives a crash.
     pub(super) fn after_crash(&self) -> Manager {
-        let Manager { asked, orders, lost, .. } = *self;
-        Manager { asked, orders, lost, ..Manager::default() }
+        let Manager { asked, orders, loss: lost, .. } = *self;
+        Manager { asked, orders, loss: lost, ..Manager::default() }
     }
 }
 
@@ -65,15 +65,15 @@ impl Federation {
                 let asks = if self.workload == Workload::Burst { self.asks } else { 1 };
                 (0..asks).for_each(|_| self.ask(node, io));
             }
-            Input::Timer(Timer::Again(number)) => self.retry(node, number, io),
+            Input::Timer(Timer::Retry(number)) => self.retry(node, number, io),
             Input::Command(Command::Ask) => self.ask(node, io),
             Input::Command(Command::Sell(at)) => self.sell(node, at, io),
             Input::Message { message: Message::Answer(answer), .. } => {
                 self.receive(node, answer, io);
             }
             Input::Message { message: Message::Sold { number, paid }, .. } => {
-                if let Some((symbol, shares, seen, answer)) = node.selling.remove(&number) {
-                    node.lost += (seen - paid) * shares;
+                if let Some((symbol, shares, seen, answer)) = node.pending_orders.remove(&number) {
+                    node.loss += (seen - paid) * shares;
                     io.note(Note::Sold { shares, symbol, seen, paid, answer });
                 }
             }
@@ -82,16 +82,16 @@ impl Federation {
     }
 
     fn ask(&self, node: &mut Manager, io: &mut Context<'_, Self>) {
-        let most = self.queries_max();
-        if node.asked >= most {
-            return io.note(Note::Enough { most });
+        let limit = self.queries_max();
+        if node.asked >= limit {
+            return io.note(Note::QueryLimitReached { most: limit });
         }
         node.asked += 1;
         let number = node.asked;
         node.open.insert(number, (1, io.now()));
         io.note(Note::Asked { op: OpId { at: io.me(), number } });
         io.send(ENGINE, Message::Ask { number });
-        io.arm(Timer::Again(number), self.manager_timeout());
+        io.arm(Timer::Retry(number), self.manager_timeout());
     }
 
     fn retry(&self, node: &mut Manager, number: u32, io: &mut Context<'_, Self>) {
@@ -99,10 +99,10 @@ impl Federation {
         if *tries < MAX_ATTEMPTS {
             *tries += 1;
             io.send(ENGINE, Message::Ask { number });
-            io.arm(Timer::Again(number), self.manager_timeout());
+            io.arm(Timer::Retry(number), self.manager_timeout());
         } else {
             node.open.remove(&number);
-            self.next(node, io);
+            self.schedule_next_query(node, io);
         }
     }
 
@@ -110,16 +110,16 @@ impl Federation {
         if node.open.remove(&answer.number).is_none() {
             return;
         }
-        io.disarm(Timer::Again(answer.number));
+        io.disarm(Timer::Retry(answer.number));
         let op = OpId { at: io.me(), number: answer.number };
         io.note(Note::Received { op, answer: answer.clone() });
         node.last = Some(answer);
-        self.next(node, io);
+        self.schedule_next_query(node, io);
     }
 
     /// In the `probe` workload, schedules the next query after a pause, in which the sources can
     /// become idle again.
-    fn next(&self, node: &Manager, io: &mut Context<'_, Self>) {
+    fn schedule_next_query(&self, node: &Manager, io: &mut Context<'_, Self>) {
         if self.workload == Workload::Probe && node.asked < self.asks && node.open.is_empty() {
             io.arm(Timer::Begin, self.work.times(PAUSE));
         }
@@ -129,20 +129,21 @@ impl Federation {
     /// that this feed has a price for, it sells the most valuable one.
     fn sell(&self, node: &mut Manager, at: NodeId, io: &mut Context<'_, Self>) {
         let source = self.source_of(at);
-        let holding = |answer: &Rc<Answer>| Some((self.largest(answer, source)?, answer.clone()));
+        let holding =
+            |answer: &Rc<Answer>| Some((self.largest_holding(answer, source)?, answer.clone()));
         let Some(((symbol, shares, seen), answer)) = node.last.as_ref().and_then(holding) else {
             return io.note(Note::NothingToSell);
         };
         node.orders += 1;
         let number = node.orders;
-        node.selling.insert(number, (symbol.clone(), shares, seen, answer));
+        node.pending_orders.insert(number, (symbol.clone(), shares, seen, answer));
         io.note(Note::Sells { shares, symbol: symbol.clone(), seen });
         io.send(self.replica(source, 0), Message::Sell { number, symbol, shares, seen });
     }
 
     /// Finds the most valuable holding in `answer` that feed `source` has a price for. Returns its
     /// symbol, its number of shares, and its price in `answer`, in cents.
-    fn largest(&self, answer: &Answer, source: u8) -> Option<(Rc<str>, i64, i64)> {
+    fn largest_holding(&self, answer: &Answer, source: u8) -> Option<(Rc<str>, i64, i64)> {
         let schema = answer.rows.schema();
         let find = |name| schema.find(name).ok();
         let (symbol, shares, price) = (find("symbol")?, find("quantity")?, find("price")?);

@@ -2,7 +2,7 @@
 
 use super::message::Message;
 use super::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{
     Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Switch, Theory, sort_by_key,
 };
@@ -10,44 +10,46 @@ use crate::sim::Span;
 
 /// Returns the metrics of a run.
 pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
-    let it = &run.world.history().figures;
+    let it = &run.world.history().stats;
     let mean = |all: &[Span]| {
         let sum: f64 = all.iter().map(|span| span.as_ms()).sum();
         (!all.is_empty()).then(|| sum / all.len() as f64)
     };
-    let mut sorted = it.took.clone();
+    let mut sorted = it.latencies.clone();
     sort_by_key(&mut sorted, |span| *span);
     let rank = (sorted.len() * 99).div_ceil(100).checked_sub(1);
     let tail = rank.map(|rank| sorted[rank].as_ms());
-    let whole = it.first.zip(it.last).map(|(first, last)| last.since(first).as_ms());
+    let duration_ms = it.first.zip(it.last).map(|(first, last)| last.since(first).as_ms());
     let count = |count: u32| Some(f64::from(count));
     let originals = run.flights.iter().filter(|flight| flight.copy_of.is_none());
     let rows = originals.filter_map(|flight| match &flight.message {
-        Message::Rows { id, rows, .. } if id.ask > 0 => Some(rows.bytes()),
+        Message::Rows { id, rows, .. } if id.query > 0 => Some(rows.bytes()),
         _ => None,
     });
     let (sent, replies) = rows.fold((0, 0), |(bytes, count), more| (bytes + more, count + 1));
-    let finished = it.took.len() as f64;
+    let finished = it.latencies.len() as f64;
     let values = [
-        mean(&it.took),
+        mean(&it.latencies),
         tail,
         (finished > 0.0).then(|| sent as f64 / finished),
         mean(&it.ages),
-        whole.filter(|whole| *whole > 0.0).map(|whole| finished * 1_000.0 / whole),
+        duration_ms
+            .filter(|duration_ms| *duration_ms > 0.0)
+            .map(|duration_ms| finished * 1_000.0 / duration_ms),
         Some(finished),
         count(it.partial),
         count(it.stale),
-        count(it.one_moment),
+        count(it.consistent),
         count(it.sent),
         count(replies),
         count(it.hedged),
         count(it.failed_over),
-        count(it.remembered),
+        count(it.cache_hits),
         Some(it.copied as f64),
         Some(it.lost as f64 / 100.0),
     ];
-    let figures = text::FIGURES.iter().zip(values);
-    figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+    let labeled = text::METRICS.iter().zip(values);
+    labeled.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
 /// Returns the theoretical mean latency, or nothing if the settings do not match the following
@@ -57,8 +59,8 @@ pub(super) fn metrics(run: &Run<'_, Federation>) -> Vec<Metric> {
 /// exponential with mean m. With parallel sub-queries, the query waits for the slowest source,
 /// which takes m · (1 + 1/2 + … + 1/n) on average. With sequential sub-queries, it waits for the
 /// sum, m · n. The network delays are added in both cases.
-pub(super) fn expected(it: &Federation) -> Vec<Theory> {
-    let plain = it.service == Service::Exponential
+pub(super) fn theory(it: &Federation) -> Vec<Theory> {
+    let fits_model = it.service == Service::Exponential
         && it.latency == Latency::Constant
         && it.workload == Workload::Probe
         && it.join == Join::Hash
@@ -69,16 +71,16 @@ pub(super) fn expected(it: &Federation) -> Vec<Theory> {
         && it.freshness.is_none()
         && it.mistake == Mistake::None
         && it.off.is_empty()
-        && it.split.parts.len() == it.needed().len()
+        && it.split.parts.len() == it.relevant_sources().len()
         // The model also needs scan and transfer times to be negligible, and no request to time
         // out.
         && it.rows <= 100
         && it.work.0 >= 5_000
         && it.timeout.0 > 20 * it.work.0;
-    if !plain {
+    if !fits_model {
         return Vec::new();
     }
-    let (n, m) = (it.needed().len() as u32, it.work.as_ms());
+    let (n, m) = (it.relevant_sources().len() as u32, it.work.as_ms());
     let (mean, legs, source) = match it.execution {
         Execution::Parallel => {
             let harmonic: f64 = (1..=n).map(|k| 1.0 / f64::from(k)).sum();
@@ -95,8 +97,8 @@ pub(super) fn expected(it: &Federation) -> Vec<Theory> {
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "sources",
-        title: said_of("sources", text::SWEEPS).title,
-        watch: said_of("sources", text::SWEEPS).text,
+        title: phrase_by_id("sources", text::SWEEPS).title,
+        watch: phrase_by_id("sources", text::SWEEPS).text,
         claim: 3,
         base: "query=sectors&join=hash&latency=constant&delay=1ms&service=exponential&rows=40&\
                workload=probe&asks=40",
@@ -113,8 +115,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "pushdown",
-        title: said_of("pushdown", text::SWEEPS).title,
-        watch: said_of("pushdown", text::SWEEPS).text,
+        title: phrase_by_id("pushdown", text::SWEEPS).title,
+        watch: phrase_by_id("pushdown", text::SWEEPS).text,
         claim: 4,
         base: "query=crowded&latency=constant&skip=all&do=2s.ask.M",
         over: "rows",
@@ -129,8 +131,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "cache",
-        title: said_of("cache", text::SWEEPS).title,
-        watch: said_of("cache", text::SWEEPS).text,
+        title: phrase_by_id("cache", text::SWEEPS).title,
+        watch: phrase_by_id("cache", text::SWEEPS).text,
         claim: 5,
         base: "latency=constant&rows=40&workload=probe&asks=100",
         over: "cache",
@@ -145,8 +147,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "workers",
-        title: said_of("workers", text::SWEEPS).title,
-        watch: said_of("workers", text::SWEEPS).text,
+        title: phrase_by_id("workers", text::SWEEPS).title,
+        watch: phrase_by_id("workers", text::SWEEPS).text,
         claim: 9,
         base: "latency=constant&join=hash&service=exponential&rows=40&workload=burst&asks=60",
         over: "workers",

@@ -11,16 +11,16 @@ use std::rc::Rc;
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SubId {
     /// The query's number, or 0 for a refresh of the central copy.
-    pub ask: u32,
+    pub query: u32,
     /// Index of the sub-query within the query.
-    pub branch: u8,
+    pub sub_query: u8,
     /// The attempt number, starting at 1.
     pub attempt: u8,
 }
 
 impl SubId {
     /// Returns the zero-based index of the attempt.
-    pub fn place(self) -> usize {
+    pub fn attempt_index(self) -> usize {
         usize::from(self.attempt.max(1) - 1)
     }
 }
@@ -78,12 +78,12 @@ pub enum Message {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// Manager: this query has timed out.
-    Again(u32),
+    Retry(u32),
     /// Manager: send the next query of the `probe` workload, or all queries of the `burst`
     /// workload.
     Begin,
     /// Engine: this attempt has timed out.
-    Patience(SubId),
+    Timeout(SubId),
     /// Engine: this attempt is slower than most, so send a hedged request.
     Hedge(SubId),
     /// Engine: refresh the central copy.
@@ -116,7 +116,7 @@ pub enum Why {
     /// The previous replica rejected the sub-query, because its data is too stale.
     Rejected,
     /// The previous attempt timed out.
-    Silent,
+    TimedOut,
     /// The previous attempt is slower than most, so this is a hedged request.
     Hedged,
 }
@@ -132,14 +132,14 @@ pub enum Note {
     /// The engine sends a sub-query to a replica.
     Sent { id: SubId, source: u8, to: NodeId, why: Why },
     /// The engine has received a sub-query's rows.
-    Got { id: SubId, source: u8, from: NodeId, age: Span, rows: u64 },
+    RowsReceived { id: SubId, source: u8, from: NodeId, age: Span, rows: u64 },
     /// The engine ignores a late reply. `had` is true if the sub-query already had its rows, and
     /// false if the engine had given up on it.
     Ignored { id: SubId, from: NodeId, had: bool },
     /// With `count-once` off, the engine also counts a second reply to a sub-query.
-    Doubled { id: SubId, from: NodeId },
+    CountedTwice { id: SubId, from: NodeId },
     /// The engine serves a sub-query from its cache or the central copy.
-    Remembered { id: SubId, source: u8, age: Span },
+    CacheHit { id: SubId, source: u8, age: Span },
     /// No replica returned rows for a sub-query.
     Missing { id: SubId, source: u8 },
     /// The engine has computed the result.
@@ -160,17 +160,17 @@ pub enum Note {
     /// A command to change prices was ignored, because only the primary of a feed sets prices.
     NoFeed,
     /// The lab's limit on the number of queries has been reached.
-    Enough { most: u32 },
+    QueryLimitReached { most: u32 },
     /// The lab's limit on the number of copied rows has been reached.
-    LastCopy,
+    CopyLimitReached,
     /// A source now runs at this percentage of its normal speed.
     Speed(i32),
     /// The engine has refreshed the central copy, except for tables of the `missing` sources.
     Copied { bytes: u64, missing: Vec<u8> },
     /// With `reject-old` off, a source reads data that is older than the freshness bound.
-    SentOld { id: SubId, age: Span },
+    ServedStale { id: SubId, age: Span },
     /// With `only-forward` off, a replica applies an update that is older than its data.
-    WentBack { from: LocalTime, to: LocalTime },
+    Regressed { from: LocalTime, to: LocalTime },
     /// With `sell-once` off, a feed's primary executes a sell order a second time.
     SoldAgain { symbol: Rc<str>, paid: i64 },
 }
@@ -183,12 +183,12 @@ impl Note {
             Note::Planned { .. } => "plans",
             Note::Sent { why: Why::First, .. } => "sends",
             Note::Sent { why: Why::Rejected, .. } => "asks-for-newer",
-            Note::Sent { why: Why::Silent, .. } => "asks-next",
+            Note::Sent { why: Why::TimedOut, .. } => "asks-next",
             Note::Sent { why: Why::Hedged, .. } => "hedges",
-            Note::Got { .. } => "gets-rows",
+            Note::RowsReceived { .. } => "gets-rows",
             Note::Ignored { .. } => "ignores-rows",
-            Note::Doubled { .. } => "counts-twice",
-            Note::Remembered { .. } => "uses-cache",
+            Note::CountedTwice { .. } => "counts-twice",
+            Note::CacheHit { .. } => "uses-cache",
             Note::Missing { .. } => "misses-source",
             Note::Answered { .. } => "has-result",
             Note::Received { .. } => "receives-result",
@@ -198,12 +198,12 @@ impl Note {
             Note::Sold { .. } => "sold",
             Note::NothingToSell => "nothing-to-sell",
             Note::NoFeed => "no-own-prices",
-            Note::Enough { .. } => "sends-no-more",
-            Note::LastCopy => "copies-no-more",
+            Note::QueryLimitReached { .. } => "sends-no-more",
+            Note::CopyLimitReached => "copies-no-more",
             Note::Speed(_) => "changes-speed",
             Note::Copied { .. } => "copied",
-            Note::SentOld { .. } => "reads-old-data",
-            Note::WentBack { .. } => "goes-back",
+            Note::ServedStale { .. } => "reads-old-data",
+            Note::Regressed { .. } => "goes-back",
             Note::SoldAgain { .. } => "sells-again",
         }
     }

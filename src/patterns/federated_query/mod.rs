@@ -44,7 +44,7 @@
 //!
 //! The modules `relation`, `plan`, `sql`, `data` and `queries` form a self-contained database that
 //! is independent of simulated time. `split` turns the database's plans into sub-queries that can
-//! be sent as messages. `cast`, `manager`, `engine`, `replicas`, `cache` and `source` implement the
+//! be sent as messages. `cast`, `manager`, `engine`, `failover`, `cache` and `source` implement the
 //! protocol.
 //!
 //! The planner does not reorder joins. The query language omits INTERSECT ALL, EXCEPT ALL,
@@ -60,11 +60,12 @@ mod answer;
 mod cache;
 mod cards;
 mod cast;
-mod central;
+mod compat;
+mod oracle;
 mod chapters;
 pub mod data;
 mod engine;
-mod evaluation;
+mod plan_cache;
 mod fingerprint;
 pub mod guarantees;
 pub(super) mod guide;
@@ -75,7 +76,7 @@ mod message;
 pub mod plan;
 pub mod queries;
 pub mod relation;
-mod replicas;
+mod failover;
 mod scene;
 mod setup;
 mod source;
@@ -89,6 +90,9 @@ mod text;
 mod tree;
 mod verdicts;
 
+#[doc(hidden)]
+pub use compat::*;
+
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::choice;
@@ -97,7 +101,7 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
-    Detail, Group, Latency, Lesson, Look, Metric, Milestone, Param, Params, Phrase, Phrases,
+    Detail, Group, Latency, Lesson, MessageRole, Metric, Milestone, Param, Params, Phrase, Phrases,
     Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Tree, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
@@ -109,7 +113,7 @@ use message::{Command, Message, Note};
 use plan::Catalog;
 use queries::Question;
 use relation::Name;
-use split::Split;
+use split::SplitQuery;
 use std::rc::Rc;
 use text::{
     ASKED, EXECUTION, EXPERIMENTS, HEDGE, JOIN, KNOWN, MISTAKE, MOMENT, RISK, SECTOR, SERVICE,
@@ -126,14 +130,14 @@ settings! {
         query: Asked;
         /// The client whose holdings are valued.
         client: u32, range(|_| (1, 4)), default(|_| Value::Number(1)),
-            when(|values| asked(values) == Asked::Holdings);
+            when(|values| selected_query(values) == Asked::Holdings);
         /// The sector whose holdings are summed.
-        sector: Sector, when(|values| asked(values) == Asked::Sectors);
+        sector: Sector, when(|values| selected_query(values) == Asked::Sectors);
         /// The risk profile of the clients to check.
-        risk: Risk, when(|values| asked(values) == Asked::Limits);
+        risk: Risk, when(|values| selected_query(values) == Asked::Limits);
         /// Maximum number of rows in a result.
         top: u32, range(|_| (2, 20)), default(|_| Value::Number(5)),
-            when(|values| asked(values).has_limit());
+            when(|values| selected_query(values).has_limit());
         /// Maximum age of data when it is read.
         freshness: Option<Span>, range(|_| (0, 60_000_000)), default(|_| Value::Off);
         /// Whether all prices must come from one consistent snapshot.
@@ -157,9 +161,9 @@ settings! {
         replicas: u16, range(|_| (1, 3)), default(|_| Value::Number(2));
         /// The replication lag.
         lag: Span, range(|_| (0, 60_000_000)), default(|_| Value::Span(Span::ms(300))),
-            when(replicated);
+            when(is_replicated);
         /// The policy for hedged requests.
-        hedge: Hedge, when(replicated);
+        hedge: Hedge, when(is_replicated);
         /// Number of rows per source.
         rows: u32, range(|_| (10, 10_000)), default(|_| Value::Number(200));
         /// Whether the catalog is up to date.
@@ -190,10 +194,10 @@ settings! {
             |it: &Values| it.span("delay");
         /// A rule to break on purpose. This setting is older than the more general `off`, and its
         /// values keep their names from the first release.
-        mistake: Mistake = Param::mistake::<Mistake>().offering(matters),
+        mistake: Mistake = Param::mistake::<Mistake>().offering(mistake_applies),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
         /// The seed of the generated data.
@@ -206,25 +210,25 @@ settings! {
         /// The engine's catalog, which may be stale.
         known: Rc<Catalog> = |_| Rc::default();
         /// The query, split into sub-queries.
-        split: Rc<Split> = |_| Rc::new(Split::nothing());
+        split: Rc<SplitQuery> = |_| Rc::new(SplitQuery::empty());
         /// For each feed, the symbol whose price appears on its card.
         shown: Rc<[Option<Name>]> = |_| Rc::new([]);
     }
 }
 
 /// Returns the selected query.
-fn asked(values: &Values) -> Asked {
+fn selected_query(values: &Values) -> Asked {
     values.choice("query")
 }
 
 /// Returns whether sources have replicas.
-fn replicated(values: &Values) -> bool {
+fn is_replicated(values: &Values) -> bool {
     values.count("replicas") > 1
 }
 
 /// Returns whether the mistake named `word` can have an effect under these settings.
-fn matters(values: &Values, word: &str) -> bool {
-    Mistake::read(word).is_some_and(|it| it.matters(values))
+fn mistake_applies(values: &Values, word: &str) -> bool {
+    Mistake::read(word).is_some_and(|it| it.has_effect(values))
 }
 
 /// Returns the maximum of the `asks` setting. It shrinks as `rows` grows, because many queries over
@@ -372,12 +376,12 @@ impl Asked {
 
 impl Mistake {
     /// Returns whether this mistake can have an effect under these settings.
-    fn matters(self, values: &Values) -> bool {
-        let (asked, sources) = (asked(values), values.count("sources"));
+    fn has_effect(self, values: &Values) -> bool {
+        let (asked, sources) = (selected_query(values), values.count("sources"));
         let pushes = values.is_on("pushdown");
         match self {
             Mistake::None | Mistake::Silent => true,
-            Mistake::Double => replicated(values),
+            Mistake::Double => is_replicated(values),
             Mistake::Prune => values.choice::<Known>("catalog") == Known::Stale,
             Mistake::AgeOfRequest => {
                 let caches = values.span_or_off("cache").is_some();
@@ -581,7 +585,7 @@ impl Lesson for Federation {
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
-        crate::check::begin_counted::<Federation>(check)
+        crate::check::begin_timed::<Federation>(check)
     }
 
     fn new(values: &Values) -> Federation {
@@ -655,14 +659,14 @@ impl Lesson for Federation {
         }
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
-            Message::Ask { .. } | Message::Query { .. } => Look::Question,
-            Message::Sell { .. } | Message::Replicate { .. } => Look::Request,
+            Message::Ask { .. } | Message::Query { .. } => MessageRole::Question,
+            Message::Sell { .. } | Message::Replicate { .. } => MessageRole::Request,
             Message::Rows { .. }
             | Message::TooOld { .. }
             | Message::Answer(_)
-            | Message::Sold { .. } => Look::Answer,
+            | Message::Sold { .. } => MessageRole::Answer,
         }
     }
 
@@ -747,26 +751,6 @@ impl Lesson for Federation {
     }
 
     fn theory(&self) -> Vec<Theory> {
-        measures::expected(self)
+        measures::theory(self)
     }
-}
-
-/// Re-exports of items that have moved to `federated_query`.
-#[deprecated(note = "now in `federated_query` itself")]
-pub mod params {
-    pub use super::{
-        Asked, Execution, Hedge, Join, Known, Mistake, Moment, Risk, Sector, Service, Workload,
-    };
-}
-
-/// Re-exports of items that have moved to `federated_query`.
-#[deprecated(note = "now in `federated_query` itself")]
-pub mod protocol {
-    pub use super::Federation;
-    pub use super::cast::{ENGINE, MANAGER};
-
-    /// An input to a node of this pattern.
-    pub type Input = crate::sim::Input<Federation>;
-    /// A node's interface to the simulator.
-    pub type Out<'a> = crate::sim::Context<'a, Federation>;
 }

@@ -92,8 +92,8 @@ impl Question {
                     Some(sector) => known.filter(col("s.sector").eq(Value::Text(sector.clone()))),
                     None => known,
                 };
-                let made = [count_rows().named("positions"), value()];
-                chosen.group_by(["s.sector"], made).order_by([col("value").desc()]).build()
+                let aggregates = [count_rows().named("positions"), value()];
+                chosen.group_by(["s.sector"], aggregates).order_by([col("value").desc()]).build()
             }
             Question::OverLimit { risk } => scan("profiles", "r")
                 .join(

@@ -7,7 +7,7 @@ use super::plan::{self, Catalog, Federated, JoinChoice, Options};
 use super::queries::Question;
 use super::relation::{Name, Row, Tables, Value};
 use super::source::BYTES_PER_US;
-use super::split::Split;
+use super::split::SplitQuery;
 use super::tables::cents;
 use super::{Asked, Execution, Federation, Join, Known, Risk, Sector, text};
 use crate::lesson::{Choice, Switch, Values};
@@ -28,7 +28,7 @@ pub(super) fn question(values: &Values) -> Question {
     let limit = u64::from(values.count("top"));
     match values.choice("query") {
         Asked::Holdings => Question::Portfolio { client },
-        Asked::Sectors => Question::Exposure { sector: sector.named() },
+        Asked::Sectors => Question::Exposure { sector: sector.table_value() },
         Asked::Limits => Question::OverLimit { risk: risk.word().into() },
         Asked::Movers => Question::Movers { since_us: MOVERS_SINCE_US, limit },
         Asked::Largest => Question::Largest { limit },
@@ -53,9 +53,9 @@ pub(super) fn federation(values: &Values) -> Federation {
     };
     (it.data, it.known) = cached_sources(DataKey(setup, it.catalog, it.delay.0 * 2 + it.work.0));
     if let Some(plan) = it.federated(&it.options()) {
-        it.split = Rc::new(Split::new(plan, &it.known));
+        it.split = Rc::new(SplitQuery::new(plan, &it.known));
     }
-    it.shown = it.all_sources().map(|source| it.shown_at(source)).collect();
+    it.shown = it.all_sources().map(|source| it.displayed_symbol(source)).collect();
     it
 }
 
@@ -77,16 +77,16 @@ thread_local! {
     static GENERATOR: RefCell<Option<(Setup, Generator)>> = const { RefCell::new(None) };
 }
 
-fn cached_sources(from: DataKey) -> Sources {
-    let known = LAST.with_borrow(|last| last.clone().filter(|(key, _)| *key == from));
+fn cached_sources(data_key: DataKey) -> Sources {
+    let known = LAST.with_borrow(|last| last.clone().filter(|(key, _)| *key == data_key));
     if let Some((_, sources)) = known {
         return sources;
     }
-    let generator = GENERATOR.take().filter(|(setup, _)| *setup == from.0);
+    let generator = GENERATOR.take().filter(|(setup, _)| *setup == data_key.0);
     let mut generator =
-        generator.map_or_else(|| Generator::new(&from.0), |(_, generator)| generator);
-    if !in_slices(u64::from(from.0.rows), || generator.advance()) {
-        GENERATOR.set(Some((from.0, generator)));
+        generator.map_or_else(|| Generator::new(&data_key.0), |(_, generator)| generator);
+    if !in_slices(u64::from(data_key.0.rows), || generator.advance()) {
+        GENERATOR.set(Some((data_key.0, generator)));
         return (Rc::new(Data::empty()), Rc::default());
     }
     let mut data = generator.data;
@@ -94,19 +94,19 @@ fn cached_sources(from: DataKey) -> Sources {
         // Give the catalog the speeds that the simulated sources really have. The time to read a
         // row is negligible, so it is entered as 0.
         (source.row_us, source.bytes_per_ms) = (0, BYTES_PER_US * 1_000);
-        source.replicas.iter_mut().for_each(|replica| replica.latency_us = from.2);
+        source.replicas.iter_mut().for_each(|replica| replica.latency_us = data_key.2);
     }
-    let known = Federation::catalog_of(&mut data, from.1);
+    let known = Federation::planning_catalog(&mut data, data_key.1);
     let sources = (Rc::new(data), Rc::new(known));
-    LAST.set(Some((from, sources.clone())));
+    LAST.set(Some((data_key, sources.clone())));
     sources
 }
 
 impl Sector {
     /// Returns the name used in the `sectors` table, or `None` for all sectors.
-    fn named(self) -> Option<Name> {
-        let is = |name: &&&str| name.eq_ignore_ascii_case(self.word());
-        SECTORS.iter().find(is).map(|name| (*name).into())
+    fn table_value(self) -> Option<Name> {
+        let is_match = |name: &&&str| name.eq_ignore_ascii_case(self.word());
+        SECTORS.iter().find(is_match).map(|name| (*name).into())
     }
 }
 
@@ -148,7 +148,7 @@ impl Federation {
     /// Returns the alternative plans that the user can compare: every combination of bind or hash
     /// join with pushdown on or off. Each tuple holds a label, the planner options, and the link
     /// parameters that select the plan (always both `join` and `pushdown`).
-    pub(super) fn choices(&self) -> Vec<(String, Options, String)> {
+    pub(super) fn alternative_plans(&self) -> Vec<(String, Options, String)> {
         let joins = [(JoinChoice::Bind, Join::Bind), (JoinChoice::Hash, Join::Hash)];
         let mut all = Vec::new();
         for (join, choice) in joins {
@@ -182,7 +182,7 @@ impl Federation {
 
 impl Federation {
     /// Returns whether the query reads prices.
-    pub(super) fn is_priced(&self) -> bool {
+    pub(super) fn reads_prices(&self) -> bool {
         let tables = self.split.plan.query.tables();
         tables.iter().any(|table| matches!(&**table, "quotes" | "ticks"))
     }
@@ -203,22 +203,22 @@ impl Federation {
     /// Returns the feed that the story follows: the last one that is relevant to the query.
     pub(super) fn last_feed(&self) -> u8 {
         let mut feeds = self.feeds();
-        feeds.retain(|feed| self.may_matter(*feed));
+        feeds.retain(|feed| self.is_relevant(*feed));
         feeds.last().copied().unwrap_or(1)
     }
 
     /// Returns whether a source has rows that may be relevant to the query, judged from the actual
     /// data.
-    pub(super) fn may_matter(&self, source: u8) -> bool {
+    pub(super) fn is_relevant(&self, source: u8) -> bool {
         let tables = self.split.plan.query.tables();
-        tables.iter().filter(|table| self.has(source, table)).any(|table| {
+        tables.iter().filter(|table| self.has_table(source, table)).any(|table| {
             let Some(client) = self.asked_client() else { return true };
             match &**table {
                 "positions" | "clients" => self.holdings(source, client).next().is_some(),
-                "quotes" if self.by_keys(source) => {
+                "quotes" if self.is_read_by_keys(source) => {
                     let portfolios = self.portfolios();
-                    let mut mine = portfolios.iter().flat_map(|it| self.holdings(*it, client));
-                    mine.any(|(symbol, _)| self.price(source, symbol, &[]).is_some())
+                    let mut holdings = portfolios.iter().flat_map(|it| self.holdings(*it, client));
+                    holdings.any(|(symbol, _)| self.price(source, symbol, &[]).is_some())
                 }
                 _ => true,
             }
@@ -227,14 +227,14 @@ impl Federation {
 
     /// Returns whether every sub-query to this source is the second half of a bind join, so that it
     /// fetches only the rows for given keys.
-    fn by_keys(&self, source: u8) -> bool {
+    fn is_read_by_keys(&self, source: u8) -> bool {
         let mut parts = self.split.parts.iter().filter(|part| part.query.source == source);
-        parts.all(|part| !part.needs.is_empty())
+        parts.all(|part| !part.depends_on.is_empty())
     }
 
     /// Returns the sources that are relevant to the query.
-    pub(super) fn needed(&self) -> Vec<u8> {
-        self.all_sources().filter(|source| self.may_matter(*source)).collect()
+    pub(super) fn relevant_sources(&self) -> Vec<u8> {
+        self.all_sources().filter(|source| self.is_relevant(*source)).collect()
     }
 
     /// Returns a client's symbols and share counts in one portfolio database.
@@ -251,7 +251,7 @@ impl Federation {
 
     /// Returns the symbol whose price is displayed for a feed: the queried client's most valuable
     /// holding among the feed's symbols, or else the feed's first symbol.
-    fn shown_at(&self, feed: u8) -> Option<Name> {
+    fn displayed_symbol(&self, feed: u8) -> Option<Name> {
         let quotes = self.data.sources.get(feed as usize)?.table("quotes")?;
         let mut held: SortedMap<&Name, i64> = SortedMap::new();
         let portfolios = self.portfolios();
@@ -262,9 +262,10 @@ impl Federation {
         for (symbol, shares) in all {
             *held.entry(symbol).or_insert(0) += shares;
         }
-        let is = |row: &&Row, symbol: &Name| matches!(&row[0], Value::Text(text) if text == symbol);
+        let has_symbol =
+            |row: &&Row, symbol: &Name| matches!(&row[0], Value::Text(text) if text == symbol);
         let value = |(symbol, shares): (&&Name, &i64)| {
-            let quote = quotes.rows().iter().find(|row| is(row, symbol))?;
+            let quote = quotes.rows().iter().find(|row| has_symbol(row, symbol))?;
             Some((cents(&quote[1])?.saturating_mul(*shares), (*symbol).clone()))
         };
         let largest = held.iter().filter_map(value).max_by_key(|(value, _)| *value);

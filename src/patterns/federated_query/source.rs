@@ -5,7 +5,7 @@
 //! serve that sub-query.
 
 use super::algorithm::Line;
-use super::history::FIRST;
+use super::history::INITIAL_TICK;
 use super::message::{Bound, Command, Message, Note, SubId, Tick, Timer};
 use super::relation::Relation;
 use super::split::Request;
@@ -27,7 +27,7 @@ pub struct Source {
     /// Sub-queries that wait for service.
     pub queue: Vec<Job>,
     /// The sub-query in service, with its result.
-    pub serving: Option<(Job, Served)>,
+    pub serving: Option<(Job, JobResult)>,
     /// Speed as a percentage of normal. The default value 0 stands for 100%.
     pub speed: i32,
     /// Number of sub-queries served.
@@ -52,7 +52,7 @@ pub struct Job {
 
 /// The result of the sub-query in service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Served {
+pub struct JobResult {
     /// The rows.
     pub rows: Relation,
     /// The version that was read, as a number of price updates.
@@ -97,7 +97,7 @@ impl Federation {
         match input {
             Input::Boot if is_primary => self.arm_first_tick(io),
             Input::Timer(Timer::Tick) => self.tick(node, 0, io),
-            Input::Timer(Timer::Served) => self.served(node, io),
+            Input::Timer(Timer::Served) => self.finish_job(node, io),
             Input::Command(Command::Tick(jump)) => {
                 match is_primary && self.feed_of(io.me()).is_some() {
                     true => self.tick(node, jump, io),
@@ -112,13 +112,13 @@ impl Federation {
                 Message::Query { id, query, bound } => {
                     io.line(Line::OnQuery);
                     node.queue.push(Job { from, id, query, bound });
-                    self.serve(node, io);
+                    self.start_next_job(node, io);
                 }
                 Message::Replicate { ticks, as_of } if !is_primary => {
                     self.apply_update(node, ticks, as_of, io);
                 }
                 Message::Sell { number, symbol, .. } => {
-                    self.execute(node, (from, number), &symbol, io);
+                    self.execute_order(node, (from, number), &symbol, io);
                 }
                 _ => {}
             },
@@ -162,14 +162,14 @@ impl Federation {
             return;
         }
         if as_of < node.as_of {
-            io.note(Note::WentBack { from: node.as_of, to: as_of });
+            io.note(Note::Regressed { from: node.as_of, to: as_of });
         }
         (node.ticks, node.as_of) = (ticks, as_of);
     }
 
     /// Executes a sell order at this feed's current price. The network may deliver an order twice.
     /// With the `sell-once` rule on, a duplicate gets the original reply and is not executed again.
-    fn execute(
+    fn execute_order(
         &self,
         node: &mut Source,
         order: (NodeId, u32),
@@ -200,14 +200,14 @@ impl Federation {
 
     /// Returns the version that a job may read, or an error if the node's data is too old for the
     /// job. The error holds the latest moment at which the data is known to have been current.
-    fn readable(
+    fn readable_version(
         &self,
         node: &Source,
         job: &Job,
         io: &mut Context<'_, Self>,
     ) -> Result<Version, LocalTime> {
         let current_as_of = self.current_as_of(node, io);
-        let old = io.now().since(current_as_of);
+        let age = io.now().since(current_as_of);
         let (version, is_fresh) = match job.bound.at {
             // Read the snapshot as of the moment `at`. Always include the first tick, because a
             // feed's initial prices also apply to any moment before the run began.
@@ -217,23 +217,23 @@ impl Federation {
                 ((ticks, at.min(current_as_of)), current_as_of >= at)
             }
             None => {
-                ((node.ticks.len(), current_as_of), job.bound.age.is_none_or(|bound| old <= bound))
+                ((node.ticks.len(), current_as_of), job.bound.age.is_none_or(|bound| age <= bound))
             }
         };
         if !is_fresh {
             if io.line(Line::RejectOld) {
                 return Err(current_as_of);
             }
-            io.note(Note::SentOld { id: job.id, age: old });
+            io.note(Note::ServedStale { id: job.id, age });
         }
         Ok(version)
     }
 
     /// Starts serving the next queued job, unless one is already in service.
-    fn serve(&self, node: &mut Source, io: &mut Context<'_, Self>) {
+    fn start_next_job(&self, node: &mut Source, io: &mut Context<'_, Self>) {
         while node.serving.is_none() && !node.queue.is_empty() {
             let job = node.queue.remove(0);
-            match self.readable(node, &job, io) {
+            match self.readable_version(node, &job, io) {
                 Err(as_of) => {
                     let age = io.now().since(as_of);
                     io.note(Note::TooOld { id: job.id, age, bound: job.bound });
@@ -242,29 +242,35 @@ impl Federation {
                 Ok((version, as_of)) => {
                     let ticks = &node.ticks[..version];
                     let (rows, scanned) = self.read(self.source_of(io.me()), ticks, &job.query);
-                    let takes = self.service(node, scanned, rows.bytes(), io);
-                    let since = ticks.last().map_or(FIRST.at, |tick| tick.at).min(as_of);
+                    let duration = self.service_time(node, scanned, rows.bytes(), io);
+                    let since = ticks.last().map_or(INITIAL_TICK.at, |tick| tick.at).min(as_of);
                     let version = version as u32;
-                    node.serving = Some((job, Served { rows, version, since, as_of }));
-                    io.arm(Timer::Served, takes);
+                    node.serving = Some((job, JobResult { rows, version, since, as_of }));
+                    io.arm(Timer::Served, duration);
                 }
             }
         }
     }
 
-    fn served(&self, node: &mut Source, io: &mut Context<'_, Self>) {
-        if let Some((job, Served { rows, version, since, as_of })) = node.serving.take() {
+    fn finish_job(&self, node: &mut Source, io: &mut Context<'_, Self>) {
+        if let Some((job, JobResult { rows, version, since, as_of })) = node.serving.take() {
             node.served += 1;
             let (id, done) = (job.id, io.now());
             let as_of = if io.line(Line::TimeAtSource) { as_of } else { done };
             io.send(job.from, Message::Rows { id, version, since, as_of, done, rows });
         }
-        self.serve(node, io);
+        self.start_next_job(node, io);
     }
 
     /// Returns the service time: a base time drawn from the configured distribution, plus 0.1 µs
     /// per scanned row, plus the transfer time, all scaled by the node's speed.
-    fn service(&self, node: &Source, scanned: u64, bytes: u64, io: &mut Context<'_, Self>) -> Span {
+    fn service_time(
+        &self,
+        node: &Source,
+        scanned: u64,
+        bytes: u64,
+        io: &mut Context<'_, Self>,
+    ) -> Span {
         let mean = self.work.0;
         let drawn = match self.service {
             Service::Constant => mean,
@@ -278,8 +284,8 @@ impl Federation {
             Service::Tail if io.roll(50) == 0 => mean * 1_000 / 118,
             Service::Tail => mean * u64::from(50 + io.roll(101)) / 118,
         };
-        let takes = drawn + scanned / 10 + bytes / BYTES_PER_US;
+        let duration = drawn + scanned / 10 + bytes / BYTES_PER_US;
         let speed = if node.speed == 0 { 100 } else { node.speed.unsigned_abs() };
-        Span(takes * 100 / u64::from(speed).max(1))
+        Span(duration * 100 / u64::from(speed).max(1))
     }
 }

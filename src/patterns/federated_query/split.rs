@@ -2,16 +2,16 @@
 //! sub-queries (called *parts*), their dependencies, and a final step that combines their rows.
 //! This module does three conversions:
 //!
-//! 1. `Split::new` turns a physical plan (`Federated`) into a `Split`, which lists the parts, their
+//! 1. `SplitQuery::new` turns a physical plan (`Federated`) into a `SplitQuery`, which lists the parts, their
 //!    dependencies and the pruned sources.
-//! 2. `Split::bound` turns a part, with any join keys that it needs, into the `Request` that is
+//! 2. `SplitQuery::bind_request` turns a part, with any join keys that it needs, into the `Request` that is
 //!    sent to a source.
-//! 3. `Split::finish` turns the rows of all parts into the query's result.
+//! 3. `SplitQuery::finish` turns the rows of all parts into the query's result.
 
 use super::Federation;
 use super::algorithm::Line;
-use super::evaluation::{self, evaluate};
 use super::plan::{Catalog, Federated, Lineage, Plan, Range, Scan, SourceId};
+use super::plan_cache::{self, evaluate};
 use super::relation::{Name, Relation, Row, Schema, Snapshot, Value};
 use super::sql::sql;
 use std::rc::Rc;
@@ -41,18 +41,18 @@ pub struct Part {
     pub query: Rc<Request>,
     /// Indices of the parts that must finish first, because their rows provide this part's bind
     /// join keys.
-    pub needs: Vec<u8>,
+    pub depends_on: Vec<u8>,
 }
 
 /// A query that has been split into sub-queries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Split {
+pub struct SplitQuery {
     /// The physical plan.
     pub plan: Rc<Federated>,
     /// The sub-queries.
     pub parts: Vec<Part>,
     /// The sources that are queried.
-    pub asked: Vec<u8>,
+    pub queried: Vec<u8>,
     /// Sources that are not queried, although they hold fragments of the query's tables, because
     /// none of their rows can contribute to the result.
     pub pruned: Vec<u8>,
@@ -61,9 +61,9 @@ pub struct Split {
     lineage: Option<Rc<Lineage>>,
 }
 
-impl Split {
+impl SplitQuery {
     /// Prepares a physical plan for execution with the engine's `catalog`.
-    pub fn new(plan: Federated, catalog: &Catalog) -> Split {
+    pub fn new(plan: Federated, catalog: &Catalog) -> SplitQuery {
         let request = |part: &super::plan::SubQuery| Request {
             source: part.source.0 as u8,
             tables: part.fragments.iter().map(|(table, _)| table.clone()).collect(),
@@ -74,7 +74,7 @@ impl Split {
         };
         let part = |part: &super::plan::SubQuery| Part {
             query: Rc::new(request(part)),
-            needs: part.bind.iter().flat_map(|bind| &bind.after).map(|at| *at as u8).collect(),
+            depends_on: part.bind.iter().flat_map(|bind| &bind.after).map(|at| *at as u8).collect(),
         };
         let parts = plan.parts.iter().map(part).collect();
         let sources = |ids: Vec<SourceId>| ids.into_iter().map(|id| id.0 as u8).collect();
@@ -90,12 +90,12 @@ impl Split {
             }
         }
         let lineage = Lineage::of(&plan.finish).ok().map(Rc::new);
-        Split { plan: Rc::new(plan), parts, asked, pruned, lineage }
+        SplitQuery { plan: Rc::new(plan), parts, queried: asked, pruned, lineage }
     }
 
     /// Returns the sub-queries that build the central copy: a full scan of every table at every
     /// source.
-    pub fn whole(catalog: &Catalog) -> Split {
+    pub fn full_copy(catalog: &Catalog) -> SplitQuery {
         let mut parts = Vec::new();
         for table in &catalog.tables {
             for fragment in &table.fragments {
@@ -110,14 +110,14 @@ impl Split {
                     keys: None,
                     replicas: (0..3).collect(),
                 });
-                parts.push(Part { query, needs: Vec::new() });
+                parts.push(Part { query, depends_on: Vec::new() });
             }
         }
-        Split { parts, ..Split::nothing() }
+        SplitQuery { parts, ..SplitQuery::empty() }
     }
 
     /// Returns a split without sub-queries.
-    pub fn nothing() -> Split {
+    pub fn empty() -> SplitQuery {
         let plan = Federated {
             query: Plan::Union(Rc::new([])),
             parts: Vec::new(),
@@ -127,12 +127,17 @@ impl Split {
         };
         let plan = Rc::new(plan);
         let (parts, asked, pruned) = (Vec::new(), Vec::new(), Vec::new());
-        Split { plan, parts, asked, pruned, lineage: None }
+        SplitQuery { plan, parts, queried: asked, pruned, lineage: None }
     }
 
     /// Returns the request for the part at index `at`. For a bind join, it computes the keys from
     /// `rows` and fills them in. `rows` holds the replies of the parts that this one depends on.
-    pub fn bound(&self, at: u8, rows: &[Option<&Relation>], protocol: &Federation) -> Rc<Request> {
+    pub fn bind_request(
+        &self,
+        at: u8,
+        rows: &[Option<&Relation>],
+        protocol: &Federation,
+    ) -> Rc<Request> {
         let part = &self.parts[at as usize];
         let Some(sub) = self.plan.parts.get(at as usize) else { return part.query.clone() };
         let Some(bind) = &sub.bind else { return part.query.clone() };
@@ -162,13 +167,20 @@ impl Split {
     /// none or several. Returns the rows and, for each row, a bit mask of the parts that
     /// contributed to it.
     pub fn finish(&self, inputs: &[Vec<Relation>]) -> (Relation, Rc<[u32]>) {
-        let traced = self.lineage.as_ref().and_then(|it| self.traced(it, &self.answers(inputs)));
-        traced.unwrap_or_else(|| (nothing(), Rc::new([])))
+        let traced = self
+            .lineage
+            .as_ref()
+            .and_then(|it| self.evaluate_lineage(it, &self.input_tables(inputs)));
+        traced.unwrap_or_else(|| (empty_relation(), Rc::new([])))
     }
 
     /// Evaluates an instrumented plan over the parts' results. Returns the rows, and each row's bit
     /// mask of contributing parts.
-    pub fn traced(&self, lineage: &Lineage, answers: &Snapshot) -> Option<(Relation, Rc<[u32]>)> {
+    pub fn evaluate_lineage(
+        &self,
+        lineage: &Lineage,
+        answers: &Snapshot,
+    ) -> Option<(Relation, Rc<[u32]>)> {
         let (rows, marks) = lineage.read(&evaluate(lineage.plan(), answers).ok()?);
         let bit = |table: &Name| {
             let part = self.plan.parts.iter().find(|part| part.table() == **table);
@@ -183,11 +195,11 @@ impl Split {
     }
 
     /// Returns the parts' replies as the input tables of the final step.
-    pub fn answers(&self, inputs: &[Vec<Relation>]) -> Snapshot {
+    pub fn input_tables(&self, inputs: &[Vec<Relation>]) -> Snapshot {
         let mut tables = Snapshot::new();
         for (part, rows) in self.plan.parts.iter().zip(inputs) {
             let all = match rows.first() {
-                Some(first) => evaluation::concatenated(first.schema().clone(), rows),
+                Some(first) => plan_cache::concatenated(first.schema().clone(), rows),
                 None => rows_or_empty(None, part),
             };
             tables.set(&part.table(), all);
@@ -196,18 +208,18 @@ impl Split {
     }
 
     /// Returns the output so far of each of the engine's operators, indexed by operator number.
-    pub fn handed_on(&self, inputs: &[Vec<Relation>]) -> Vec<Vec<Row>> {
-        evaluation::handed_on(&self.plan.finish, &self.answers(inputs))
+    pub fn operator_outputs(&self, inputs: &[Vec<Relation>]) -> Vec<Vec<Row>> {
+        plan_cache::operator_outputs(&self.plan.finish, &self.input_tables(inputs))
     }
 }
 
 /// Returns `rows`, or else an empty relation with the part's schema.
 fn rows_or_empty(rows: Option<&Relation>, part: &super::plan::SubQuery) -> Relation {
-    let empty = || part.schema().map_or_else(|_| nothing(), Relation::empty);
+    let empty = || part.schema().map_or_else(|_| empty_relation(), Relation::empty);
     rows.cloned().unwrap_or_else(empty)
 }
 
-fn nothing() -> Relation {
+fn empty_relation() -> Relation {
     Relation::empty(Schema::new(&[]))
 }
 

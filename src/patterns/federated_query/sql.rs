@@ -20,11 +20,11 @@
 //! output column is named by its unqualified label, or `table_column` if that is not unique.
 
 use super::plan::{Join, JoinKind, Plan, Scan, Window};
-use super::relation::{Aggregate, Expr, Name, Named, Schema, bare};
+use super::relation::{Aggregate, Expr, Name, Named, Schema, unqualified};
 
 /// Returns the plan as a SELECT statement, with one clause per line.
 pub fn sql(plan: &Plan) -> String {
-    block(plan, &mut 0).select()
+    block(plan, &mut 0).to_sql()
 }
 
 /// Returns the SQL names of a result's columns, in order.
@@ -34,9 +34,9 @@ pub fn column_names(schema: &Schema) -> Vec<String> {
 }
 
 fn names(labels: &[Name]) -> Vec<String> {
-    let unique = |name: &str| labels.iter().filter(|label| bare(label) == name).count() == 1;
-    let name = |label: &Name| match unique(bare(label)) {
-        true => bare(label).to_string(),
+    let unique = |name: &str| labels.iter().filter(|label| unqualified(label) == name).count() == 1;
+    let name = |label: &Name| match unique(unqualified(label)) {
+        true => unqualified(label).to_string(),
         false => label.replace('.', "_"),
     };
     labels.iter().map(name).collect()
@@ -45,7 +45,7 @@ fn names(labels: &[Name]) -> Vec<String> {
 /// Returns a name as an SQL identifier, quoted if it is a keyword or not a plain identifier.
 pub fn quoted(name: &str) -> String {
     // Keywords that SQLite or other databases do not accept as identifiers.
-    const WORDS: &str = "add all alter and as asc autoincrement between by case cast check collate \
+    const KEYWORDS: &str = "add all alter and as asc autoincrement between by case cast check collate \
         commit constraint create cross default deferrable delete desc distinct drop else end \
         escape except exists false foreign from full group having in index indexed inner insert \
         intersect into is isnull join left limit natural not nothing notnull null offset on or \
@@ -53,7 +53,7 @@ pub fn quoted(name: &str) -> String {
         union unique update using values when where";
     let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let plain = name.chars().all(word) && name.starts_with(|c: char| c.is_ascii_alphabetic());
-    let taken = WORDS.split(' ').any(|word| word.eq_ignore_ascii_case(name));
+    let taken = KEYWORDS.split(' ').any(|word| word.eq_ignore_ascii_case(name));
     match plain && !taken {
         true => name.to_string(),
         false => format!("\"{}\"", name.replace('"', "\"\"")),
@@ -63,7 +63,7 @@ pub fn quoted(name: &str) -> String {
 /// A query block (one SELECT) under construction.
 struct Block {
     /// The SQL expression for each output label.
-    columns: Vec<(Name, Text)>,
+    columns: Vec<(Name, SqlExpr)>,
     from: String,
     /// The names of the tables in FROM.
     aliases: Vec<Name>,
@@ -74,21 +74,21 @@ struct Block {
     order: Vec<(String, &'static str)>,
     window: Option<Window>,
     /// Whether the select list is `*`, meaning all columns of the only table in FROM.
-    list: List,
+    list: SelectList,
     /// The block's complete SQL if it is a union to which no further operator has been applied.
     /// Such a union is printed as is, without a surrounding SELECT.
-    whole: Option<String>,
+    union_sql: Option<String>,
 }
 
 /// The SQL expression for a label.
 #[derive(Clone)]
-struct Text {
+struct SqlExpr {
     sql: String,
-    shape: Shape,
+    kind: ExprKind,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]
-enum Shape {
+enum ExprKind {
     /// A column of a table in FROM.
     Plain,
     /// An aggregate, or another expression that needs no parentheses.
@@ -98,7 +98,7 @@ enum Shape {
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]
-enum List {
+enum SelectList {
     Star,
     Columns,
 }
@@ -121,47 +121,51 @@ fn block(plan: &Plan, nested: &mut u32) -> Block {
         Plan::Filter(input, predicate) => {
             let mut block = block(input, nested);
             if block.window.is_some() {
-                block = block.nested(nested);
+                block = block.into_subquery(nested);
             }
-            let condition = block.part(predicate);
+            let condition = block.render_conjunct(predicate);
             let grouped = block.groups.is_some();
             let clause = if grouped { &mut block.havings } else { &mut block.filters };
             clause.push(condition);
-            block.whole = None;
+            block.union_sql = None;
             block
         }
         Plan::Project(input, columns) => block(input, nested).project(columns, nested),
-        Plan::Join(join) => joined(join, nested),
-        Plan::Aggregate(input, keys, made) => block(input, nested).aggregate(keys, made, nested),
+        Plan::Join(join) => join_block(join, nested),
+        Plan::Aggregate(input, keys, aggregates) => {
+            block(input, nested).aggregate(keys, aggregates, nested)
+        }
         Plan::Sort(input, keys) => {
             let mut block = block(input, nested);
             if block.window.is_some() {
-                block = block.nested(nested);
+                block = block.into_subquery(nested);
             }
-            let mut order: Vec<_> =
-                keys.iter().map(|key| (block.written(&key.expr).sql, key.words())).collect();
+            let mut order: Vec<_> = keys
+                .iter()
+                .map(|key| (block.render_expr(&key.expr).sql, key.modifiers()))
+                .collect();
             // Keep the earlier sort keys as tie-breakers, because the sort is stable.
             order.append(&mut block.order);
-            Block { order, whole: None, ..block }
+            Block { order, union_sql: None, ..block }
         }
         Plan::Limit(input, window) => {
             let block = block(input, nested);
-            let window = block.window.map_or(*window, |inner| inside(inner, *window));
-            Block { window: Some(window), whole: None, ..block }
+            let window = block.window.map_or(*window, |inner| compose_windows(inner, *window));
+            Block { window: Some(window), union_sql: None, ..block }
         }
         Plan::Distinct(input) => {
             let mut block = block(input, nested);
             if block.window.is_some() || !block.order.is_empty() {
-                block = block.nested(nested);
+                block = block.into_subquery(nested);
             }
-            Block { distinct: Distinct::Yes, whole: None, ..block }
+            Block { distinct: Distinct::Yes, union_sql: None, ..block }
         }
         Plan::Union(branches) => union(branches, nested),
     }
 }
 
 /// Composes two nested LIMIT/OFFSET clauses into one.
-fn inside(inner: Window, outer: Window) -> Window {
+fn compose_windows(inner: Window, outer: Window) -> Window {
     let left = match inner.take {
         Window::ALL => Window::ALL,
         take => take.saturating_sub(outer.skip),
@@ -169,33 +173,34 @@ fn inside(inner: Window, outer: Window) -> Window {
     Window { skip: inner.skip.saturating_add(outer.skip), take: left.min(outer.take) }
 }
 
-fn joined(join: &Join, nested: &mut u32) -> Block {
+fn join_block(join: &Join, nested: &mut u32) -> Block {
     let free = |block: &Block| block.groups.is_none() && block.has_no_modifiers();
     let (mut left, mut right) = (block(&join.left, nested), block(&join.right, nested));
     if !free(&left) {
-        left = left.nested(nested);
+        left = left.into_subquery(nested);
     }
     // A left join must return NULL in all right-hand columns of an unmatched row. An expression
     // that is inlined into the select list would be evaluated after the join and might not be NULL,
     // so a right side with computed columns must become a derived table.
-    let computed = right.columns.iter().any(|(_, text)| text.shape != Shape::Plain);
+    let computed = right.columns.iter().any(|(_, text)| text.kind != ExprKind::Plain);
     let filled = join.kind == JoinKind::Left && computed;
     let clash = right.aliases.iter().any(|alias| left.aliases.contains(alias));
     if !free(&right) || right.aliases.len() > 1 || filled || clash {
-        right = right.nested(nested);
+        right = right.into_subquery(nested);
     }
     left.columns.append(&mut right.columns);
-    let mut on: Vec<String> = join.on.conjuncts().iter().map(|part| left.part(part)).collect();
+    let mut on: Vec<String> =
+        join.on.conjuncts().iter().map(|part| left.render_conjunct(part)).collect();
     match join.kind {
         JoinKind::Inner => left.filters.append(&mut right.filters),
         JoinKind::Left => on.append(&mut right.filters),
     }
-    let word = if join.kind == JoinKind::Inner { "JOIN" } else { "LEFT JOIN" };
+    let keyword = if join.kind == JoinKind::Inner { "JOIN" } else { "LEFT JOIN" };
     let on = if on.is_empty() { "TRUE".to_string() } else { on.join(" AND ") };
-    left.from = format!("{}\n{word} {} ON {on}", left.from, right.from);
+    left.from = format!("{}\n{keyword} {} ON {on}", left.from, right.from);
     left.aliases.append(&mut right.aliases);
-    left.list = List::Columns;
-    left.whole = None;
+    left.list = SelectList::Columns;
+    left.union_sql = None;
     left
 }
 
@@ -205,16 +210,16 @@ fn union(branches: &[Plan], nested: &mut u32) -> Block {
     for branch in branches {
         let mut block = block(branch, nested);
         if !block.order.is_empty() || block.window.is_some() {
-            block = block.nested(nested);
+            block = block.into_subquery(nested);
         }
         if labels.is_empty() {
             labels = block.columns.iter().map(|(label, _)| label.clone()).collect();
         }
-        texts.push(block.select());
+        texts.push(block.to_sql());
     }
     let text = texts.join("\nUNION ALL\n");
     let mut block = Block::of(&text, &labels, nested);
-    block.whole = Some(text);
+    block.union_sql = Some(text);
     block
 }
 
@@ -233,7 +238,7 @@ impl Block {
     fn over(from: String, alias: &str, labels: &[Name]) -> Block {
         let text = |name: String| {
             let sql = format!("{}.{}", quoted(alias), quoted(&name));
-            Text { sql, shape: Shape::Plain }
+            SqlExpr { sql, kind: ExprKind::Plain }
         };
         let columns = labels.iter().cloned().zip(names(labels).into_iter().map(text)).collect();
         Block {
@@ -246,8 +251,8 @@ impl Block {
             distinct: Distinct::No,
             order: Vec::new(),
             window: None,
-            list: List::Star,
-            whole: None,
+            list: SelectList::Star,
+            union_sql: None,
         }
     }
 
@@ -261,9 +266,9 @@ impl Block {
     }
 
     /// Wraps this block as the derived table of a new block.
-    fn nested(self, nested: &mut u32) -> Block {
+    fn into_subquery(self, nested: &mut u32) -> Block {
         let labels: Vec<Name> = self.columns.iter().map(|(label, _)| label.clone()).collect();
-        Block::of(&self.select(), &labels, nested)
+        Block::of(&self.to_sql(), &labels, nested)
     }
 
     /// Returns whether the block has no DISTINCT, ORDER BY or LIMIT.
@@ -272,7 +277,7 @@ impl Block {
     }
 
     /// Renders an expression over this block's labels.
-    fn written(&self, expr: &Expr) -> Text {
+    fn render_expr(&self, expr: &Expr) -> SqlExpr {
         let found = |label: &str| self.columns.iter().find(|(other, _)| **other == *label);
         if let Expr::Column(label) = expr
             && let Some((_, text)) = found(label)
@@ -281,66 +286,67 @@ impl Block {
         }
         let mut sql = String::new();
         expr.write(&mut sql, &|label| match found(label) {
-            Some((_, text)) if text.shape == Shape::Computed => format!("({})", text.sql),
+            Some((_, text)) if text.kind == ExprKind::Computed => format!("({})", text.sql),
             Some((_, text)) => text.sql.clone(),
             None => quoted(label),
         });
-        Text { sql, shape: Shape::Computed }
+        SqlExpr { sql, kind: ExprKind::Computed }
     }
 
     /// Renders an expression as an operand of AND, with parentheses if it is an OR.
-    fn part(&self, expr: &Expr) -> String {
-        let text = self.written(expr).sql;
+    fn render_conjunct(&self, expr: &Expr) -> String {
+        let text = self.render_expr(expr).sql;
         if matches!(expr, Expr::Or(_)) { format!("({text})") } else { text }
     }
 
     fn project(mut self, columns: &[Named], nested: &mut u32) -> Block {
         let bare_row = self.groups.as_ref().is_some_and(Vec::is_empty);
         if self.distinct == Distinct::Yes || bare_row {
-            self = self.nested(nested);
+            self = self.into_subquery(nested);
         }
-        let column = |named: &Named| (named.name.clone(), self.written(&named.expr));
+        let column = |named: &Named| (named.name.clone(), self.render_expr(&named.expr));
         let columns = columns.iter().map(column).collect();
-        Block { columns, list: List::Columns, whole: None, ..self }
+        Block { columns, list: SelectList::Columns, union_sql: None, ..self }
     }
 
-    fn aggregate(mut self, keys: &[Named], made: &[Aggregate], nested: &mut u32) -> Block {
+    fn aggregate(mut self, keys: &[Named], aggregates: &[Aggregate], nested: &mut u32) -> Block {
         if self.groups.is_some() || self.window.is_some() || self.distinct == Distinct::Yes {
-            self = self.nested(nested);
+            self = self.into_subquery(nested);
         }
         // The order of rows within a group is irrelevant.
         self.order.clear();
         let mut columns = Vec::new();
         let mut groups = Vec::new();
         for key in keys {
-            let text = self.written(&key.expr);
+            let text = self.render_expr(&key.expr);
             groups.push(avoid_ordinal(&text.sql));
             columns.push((key.name.clone(), text));
         }
-        for aggregate in made {
-            let argument = aggregate.argument.as_ref().map(|argument| self.written(argument).sql);
+        for aggregate in aggregates {
+            let argument =
+                aggregate.argument.as_ref().map(|argument| self.render_expr(argument).sql);
             let argument = argument.unwrap_or_else(|| "*".to_string());
-            let sql = aggregate.written(&argument);
-            columns.push((aggregate.name.clone(), Text { sql, shape: Shape::Aggregate }));
+            let sql = aggregate.to_sql(&argument);
+            columns.push((aggregate.name.clone(), SqlExpr { sql, kind: ExprKind::Aggregate }));
         }
-        Block { columns, groups: Some(groups), list: List::Columns, whole: None, ..self }
+        Block { columns, groups: Some(groups), list: SelectList::Columns, union_sql: None, ..self }
     }
 
     /// Renders the block as SQL.
-    fn select(&self) -> String {
-        if let Some(whole) = &self.whole {
-            return whole.clone();
+    fn to_sql(&self) -> String {
+        if let Some(union_sql) = &self.union_sql {
+            return union_sql.clone();
         }
         let labels: Vec<Name> = self.columns.iter().map(|(label, _)| label.clone()).collect();
         let names = names(&labels);
-        let column = |((_, text), name): (&(Name, Text), &String)| {
+        let column = |((_, text), name): (&(Name, SqlExpr), &String)| {
             let name = quoted(name);
-            let own = text.shape == Shape::Plain && text.sql.ends_with(&format!(".{name}"));
+            let own = text.kind == ExprKind::Plain && text.sql.ends_with(&format!(".{name}"));
             if own { text.sql.clone() } else { format!("{} AS {name}", text.sql) }
         };
         let listed = match self.list {
-            List::Star => "*".to_string(),
-            List::Columns => {
+            SelectList::Star => "*".to_string(),
+            SelectList::Columns => {
                 self.columns.iter().zip(&names).map(column).collect::<Vec<_>>().join(", ")
             }
         };
@@ -349,20 +355,20 @@ impl Block {
         sql.push_str(&listed);
         sql.push_str("\nFROM ");
         sql.push_str(&self.from);
-        let mut clause = |word: &str, parts: &[String], between: &str| {
+        let mut clause = |keyword: &str, parts: &[String], between: &str| {
             if !parts.is_empty() {
-                sql.push_str(&format!("\n{word} {}", parts.join(between)));
+                sql.push_str(&format!("\n{keyword} {}", parts.join(between)));
             }
         };
         clause("WHERE", &self.filters, " AND ");
         clause("GROUP BY", self.groups.as_deref().unwrap_or_default(), ", ");
         clause("HAVING", &self.havings, " AND ");
-        let key = |(sql, words): &(String, &'static str)| {
+        let key = |(sql, modifiers): &(String, &'static str)| {
             // Sort by the output alias if the key is a computed output column.
             let own = self.columns.iter().position(|(_, text)| text.sql == *sql);
-            match own.filter(|at| self.columns[*at].1.shape != Shape::Plain) {
-                Some(at) => format!("{}{words}", quoted(&names[at])),
-                None => format!("{}{words}", avoid_ordinal(sql)),
+            match own.filter(|at| self.columns[*at].1.kind != ExprKind::Plain) {
+                Some(at) => format!("{}{modifiers}", quoted(&names[at])),
+                None => format!("{}{modifiers}", avoid_ordinal(sql)),
             }
         };
         clause("ORDER BY", &self.order.iter().map(key).collect::<Vec<_>>(), ", ");

@@ -5,19 +5,19 @@
 //! A story part is triggered by what happens in the run, not by the script, so the story can
 //! narrate any run. The wording is in `text`.
 
-use super::algorithm::broken;
-use super::answer::{Answer, Moments};
+use super::algorithm::broken_rules;
+use super::answer::{Answer, Consistency};
 use super::cast::{ENGINE, MANAGER};
-use super::engine::Finished;
-use super::guarantees::{breach, one_moment};
+use super::engine::FinishedQuery;
+use super::guarantees::{check_snapshot, current_violation};
 use super::message::{Command, Message, Note, Why};
 use super::relation::Name;
-use super::text::{self, Arrives, Catalog, Has, Prices, Turns};
+use super::text::{self, CatalogState, CopyCoverage, Parallelism, PriceConsistency, ResultFacts};
 use super::{Execution, Federation, Hedge, Known, Line, Moment, Workload};
-use crate::lesson::{Beat, Cue, Elsewhere, Switch};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Switch};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::{Event, Fault, Intervention, Journey, Lines, NodeId, Outcome, Span, Time};
+use crate::sim::{DeliveryStatus, Event, Fault, Intervention, Lines, NodeId, Outcome, Span, Time};
 
 pub(super) type Now<'m> = crate::lesson::Moment<'m, Federation>;
 
@@ -40,7 +40,7 @@ pub(super) fn script(it: &Federation) -> Vec<Cue<Federation>> {
     let replicas = (1..it.replicas).map(|replica| it.replica(feed, replica));
     let links: Vec<(NodeId, NodeId)> = replicas.map(|replica| (primary, replica)).collect();
     let mut cues = vec![at(10, ask())];
-    if !it.is_priced() {
+    if !it.reads_prices() {
         return cues;
     }
     if !links.is_empty() {
@@ -65,7 +65,11 @@ pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
     if copies {
         all.push(part("from-copy", from_copy));
     } else {
-        all.push(part("split", split).asking(text::IS_IT_FASTER, has_several, is_faster));
+        all.push(part("split", split).asking(
+            text::IS_IT_FASTER,
+            has_several_sub_queries,
+            is_faster,
+        ));
     }
     if it.workload == Workload::Burst {
         all.push(part("queue", queue));
@@ -74,11 +78,11 @@ pub(super) fn parts(it: &Federation) -> Vec<Beat<Federation>> {
         all.extend(fallback_parts(it));
     }
     all.push(part("result", result));
-    if !broken(it).is_empty() {
+    if !broken_rules(it).is_empty() {
         all.push(part("rule-off", rule_off));
     }
     match it.workload {
-        Workload::Story if it.is_priced() => all.extend(market(it)),
+        Workload::Story if it.reads_prices() => all.extend(market_parts(it)),
         Workload::Story => {}
         Workload::Probe | Workload::Burst => all.push(part("all-results", all_results)),
     }
@@ -117,7 +121,7 @@ fn fallback_parts(it: &Federation) -> Vec<Beat<Federation>> {
 }
 
 /// Returns the story parts about price changes and the sale.
-fn market(it: &Federation) -> Vec<Beat<Federation>> {
+fn market_parts(it: &Federation) -> Vec<Beat<Federation>> {
     let (is_replicated, is_sellable) = (it.replicas > 1, it.is_sellable());
     let mut all = Vec::new();
     if is_replicated {
@@ -145,7 +149,7 @@ fn market(it: &Federation) -> Vec<Beat<Federation>> {
 
 /// Runs in which a prediction question has a different answer than in the default story. Each link
 /// opens at the event where the question is asked.
-pub(super) const ELSEWHERE: &[Elsewhere] = &[
+pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
     when("split", 1, "execution=sequential&at=10"),
     when("hedge", 2, "hedge=p95&skip=all&do=1.9s.crash.FB2~1.95s.crash.FB1~2s.ask.M&at=23"),
     when("update-lost", 1, "freshness=3s&at=30"),
@@ -191,27 +195,31 @@ fn query(now: &Now) -> Option<String> {
     let it = now.protocol;
     let tables = it.split.plan.query.tables();
     let holders = |table: &str| -> Vec<u8> {
-        it.all_sources().filter(|source| it.has(*source, table)).collect()
+        it.all_sources().filter(|source| it.has_table(*source, table)).collect()
     };
-    let mut places: Vec<text::Place> = Vec::new();
+    let mut locations: Vec<text::TableLocation> = Vec::new();
     for table in &tables {
         let (content, sources) = (text::content(table), it.names(&holders(table)));
-        match places.iter_mut().find(|(_, same)| *same == sources) {
+        match locations.iter_mut().find(|(_, same)| *same == sources) {
             Some((contents, _)) => contents.push(content),
-            None => places.push((vec![content], sources)),
+            None => locations.push((vec![content], sources)),
         }
     }
-    let has = match it.centralised {
-        Switch::Off => Has::Nothing,
+    let coverage = match it.centralised {
+        Switch::Off => CopyCoverage::NoCopy,
         Switch::On => {
             let copies = &now.world.node(ENGINE).engine()?.copies;
             let is_copied = |table: &Name| {
                 holders(table).iter().all(|source| copies.contains_key(&(*source, table.clone())))
             };
-            if tables.iter().all(is_copied) { Has::All } else { Has::Some }
+            if tables.iter().all(is_copied) {
+                CopyCoverage::Complete
+            } else {
+                CopyCoverage::Partial
+            }
         }
     };
-    Some(text::query(&text::asks(&it.question), &places, has))
+    Some(text::query(&text::question_text(&it.question), &locations, coverage))
 }
 
 /// Returns the number of the query that a worker has just taken.
@@ -225,15 +233,15 @@ fn planned(now: &Now) -> Option<u32> {
 fn split(now: &Now) -> Option<String> {
     planned(now)?;
     let it = now.protocol;
-    Some(text::split(&text::Splits {
+    Some(text::split(&text::SplitFacts {
         count: it.split.parts.len(),
-        asked: &it.names(&it.split.asked),
-        left_out: &it.names(&it.split.pruned),
-        pushes: it.pushdown == Switch::On,
+        asked: &it.names(&it.split.queried),
+        pruned: &it.names(&it.split.pruned),
+        has_pushdown: it.pushdown == Switch::On,
         catalog: match (it.catalog, it.is_enabled(Line::ProveFirst)) {
-            (Known::Fresh, _) => Catalog::Fresh,
-            (Known::Stale, true) => Catalog::Stale,
-            (Known::Stale, false) => Catalog::Trusted,
+            (Known::Fresh, _) => CatalogState::Fresh,
+            (Known::Stale, true) => CatalogState::Stale,
+            (Known::Stale, false) => CatalogState::Trusted,
         },
     }))
 }
@@ -260,7 +268,7 @@ fn queue(now: &Now) -> Option<String> {
 
 fn uses_cache(now: &Now) -> Option<String> {
     let found = |(_, note)| match note {
-        &Note::Remembered { source, age, .. } => Some((source, age)),
+        &Note::CacheHit { source, age, .. } => Some((source, age)),
         _ => None,
     };
     let all: Vec<(u8, Span)> = now.notes().filter_map(found).collect();
@@ -283,7 +291,7 @@ fn rejects(now: &Now) -> Option<String> {
 fn next_replica(now: &Now) -> Option<String> {
     let it = now.protocol;
     note(now, |_, note| match note {
-        Note::Sent { to, why: Why::Silent, .. } => {
+        Note::Sent { to, why: Why::TimedOut, .. } => {
             Some(text::times_out(it.timeout, &it.node_in_sentence(*to)))
         }
         Note::Sent { to, why: Why::Rejected, .. } => {
@@ -314,7 +322,9 @@ fn late(now: &Now) -> Option<String> {
 
 fn doubled(now: &Now) -> Option<String> {
     note(now, |_, note| match note {
-        Note::Doubled { from, .. } => Some(text::doubled(&now.protocol.node_in_sentence(*from))),
+        Note::CountedTwice { from, .. } => {
+            Some(text::doubled(&now.protocol.node_in_sentence(*from)))
+        }
         _ => None,
     })
 }
@@ -322,7 +332,7 @@ fn doubled(now: &Now) -> Option<String> {
 fn missing(now: &Now) -> Option<String> {
     let it = now.protocol;
     note(now, |_, note| match note {
-        Note::Missing { id, source } if id.ask > 0 => {
+        Note::Missing { id, source } if id.query > 0 => {
             Some(text::missing(&it.source_name(*source), it.is_enabled(Line::SayMissing)))
         }
         _ => None,
@@ -333,20 +343,22 @@ fn missing(now: &Now) -> Option<String> {
 
 /// Returns the caption for a result: its rows, latency and age, what it reports as missing or
 /// stale, and whether its prices are really from one moment.
-fn result_caption(now: &Now, result: &Answer, turns: Turns) -> String {
+fn result_caption(now: &Now, result: &Answer, parallelism: Parallelism) -> String {
     let it = now.protocol;
     let prices = result.reads.iter().filter(|read| it.is_feed(read.source)).count();
-    text::result(&Arrives {
+    text::result(&ResultFacts {
         rows: result.rows.rows().len() as u64,
         total: result.total,
-        took: took(now),
-        turns,
+        latency: last_latency(now),
+        parallelism,
         age: (!result.reads.is_empty()).then(|| result.age()),
         prices: match result.moments {
-            _ if prices < 2 => Prices::Few,
-            Moments::Apart(span) => Prices::Apart(span),
-            Moments::One if one_moment(it, now.world, result).is_ok() => Prices::OneMoment,
-            Moments::One => Prices::NotOneMoment,
+            _ if prices < 2 => PriceConsistency::AtMostOneFeed,
+            Consistency::Skewed(span) => PriceConsistency::Skewed(span),
+            Consistency::Consistent if check_snapshot(it, now.world, result).is_ok() => {
+                PriceConsistency::Consistent
+            }
+            Consistency::Consistent => PriceConsistency::FalselyConsistent,
         },
         missing: it.names(&result.missing),
         stale: it.names(&result.stale),
@@ -354,38 +366,38 @@ fn result_caption(now: &Now, result: &Answer, turns: Turns) -> String {
 }
 
 /// Returns the latency of the query whose result has just arrived.
-fn took(now: &Now) -> Span {
-    now.world.history().figures.took.last().copied().unwrap_or_default()
+fn last_latency(now: &Now) -> Span {
+    now.world.history().stats.latencies.last().copied().unwrap_or_default()
 }
 
 fn result(now: &Now) -> Option<String> {
-    received_result(now).map(|result| result_caption(now, result, turns(now, result)))
+    received_result(now).map(|result| result_caption(now, result, parallelism(now, result)))
 }
 
 /// Returns the sum of a result's sub-query latencies, and the time that the engine actually waited.
-fn waits(now: &Now, result: &Answer) -> Option<(Span, Span)> {
-    let last: Option<&Finished> = now.world.node(ENGINE).engine()?.last.as_deref();
-    let Finished { running, .. } = last.filter(|it| it.answer.number == result.number)?;
+fn wait_times(now: &Now, result: &Answer) -> Option<(Span, Span)> {
+    let last: Option<&FinishedQuery> = now.world.node(ENGINE).engine()?.last.as_deref();
+    let FinishedQuery { running, .. } = last.filter(|it| it.answer.number == result.number)?;
     // A sub-query that returned no rows counts as lasting until the result was computed.
-    let took = running.branches.iter().filter_map(|branch| match branch.got() {
-        Some(got) => Some(got.took.0),
-        None => branch.attempts.first().map(|attempt| result.done.since(attempt.sent).0),
+    let took = running.sub_queries.iter().filter_map(|sub| match sub.reply() {
+        Some(reply) => Some(reply.latency.0),
+        None => sub.attempts.first().map(|attempt| result.finished_at.since(attempt.sent).0),
     });
-    Some((Span(took.sum()), result.done.since(running.begun)))
+    Some((Span(took.sum()), result.finished_at.since(running.started_at)))
 }
 
 /// Returns the caption's remark on whether the sub-queries ran in parallel or sequentially. Only a
 /// complete result gets one. A burst gets none, because the latency of its queries also includes
 /// waiting for each other.
-fn turns(now: &Now, result: &Answer) -> Turns {
+fn parallelism(now: &Now, result: &Answer) -> Parallelism {
     let it = now.protocol;
     let is_alone = it.centralised == Switch::Off && it.workload != Workload::Burst;
-    let is_explained = is_alone && has_several(now) && result.is_whole();
-    match (waits(now, result).filter(|_| is_explained), it.execution) {
-        (None, _) => Turns::Unsaid,
-        (Some(_), Execution::Sequential) => Turns::Taken,
-        (Some((together, waited)), Execution::Parallel) => {
-            Turns::Spared(together, Span(took(now).0 + together.0.saturating_sub(waited.0)))
+    let is_explained = is_alone && has_several_sub_queries(now) && result.is_complete();
+    match (wait_times(now, result).filter(|_| is_explained), it.execution) {
+        (None, _) => Parallelism::NoRemark,
+        (Some(_), Execution::Sequential) => Parallelism::Sequential,
+        (Some((sum, waited)), Execution::Parallel) => {
+            Parallelism::Parallel(sum, Span(last_latency(now).0 + sum.0.saturating_sub(waited.0)))
         }
     }
 }
@@ -393,26 +405,26 @@ fn turns(now: &Now, result: &Answer) -> Turns {
 /// Narrates the first violation of a guarantee that the settings promise.
 fn rule_off(now: &Now) -> Option<String> {
     now.notes().next()?;
-    breach(now.protocol, now.world).map(|why| text::rule_off(&why))
+    current_violation(now.protocol, now.world).map(|why| text::rule_off(&why))
 }
 
 fn all_results(now: &Now) -> Option<String> {
     received_result(now)?;
-    let it = &now.world.history().figures;
+    let it = &now.world.history().stats;
     let (first, last) = it.first.zip(it.last)?;
-    let (whole, count) = (last.since(first), it.took.len() as u64);
+    let (duration, count) = (last.since(first), it.latencies.len() as u64);
     let is_open = !it.open.is_empty() || count < u64::from(now.protocol.asks);
-    if is_open || whole == Span(0) {
+    if is_open || duration == Span(0) {
         return None;
     }
-    let sum: u64 = it.took.iter().map(|took| took.0).sum();
+    let sum: u64 = it.latencies.iter().map(|took| took.0).sum();
     let is_burst = now.protocol.workload == Workload::Burst;
-    Some(text::all_results(&text::Took {
+    Some(text::all_results(&text::LatencyStats {
         count,
-        whole,
-        rate: is_burst.then_some(count * 1_000_000 / whole.0),
+        duration,
+        rate: is_burst.then_some(count * 1_000_000 / duration.0),
         mean: Span(sum / count),
-        longest: it.took.iter().max().copied().unwrap_or_default(),
+        longest: it.latencies.iter().max().copied().unwrap_or_default(),
     }))
 }
 
@@ -423,8 +435,8 @@ fn update_lost(now: &Now) -> Option<String> {
     let (_, to, message) = now.lost()?;
     let Message::Replicate { ticks, .. } = message else { return None };
     let feed = now.protocol.feed_of(to)?;
-    let has = now.world.node(to).source()?.ticks.len();
-    let is_missed = now.world.is_up(to) && ticks.len() > has;
+    let version = now.world.node(to).source()?.ticks.len();
+    let is_missed = now.world.is_up(to) && ticks.len() > version;
     is_missed.then(|| text::update_lost(&now.protocol.source_name(feed)))
 }
 
@@ -438,29 +450,34 @@ fn jump(now: &Now) -> Option<String> {
 }
 
 /// If a result has prices from before a price jump, returns their feed and their age.
-fn behind(now: &Now, result: &Answer) -> Option<(u8, Span)> {
+fn outdated_feed(now: &Now, result: &Answer) -> Option<(u8, Span)> {
     let history = now.world.history();
     result.reads.iter().find_map(|read| {
         let latest = history.version(read.source, u32::MAX);
         let since = latest.get(read.version as usize..)?;
         let has_jumped = since.iter().any(|tick| tick.jump != 0);
         (now.protocol.is_feed(read.source) && has_jumped)
-            .then(|| (read.source, result.done.since(read.as_of)))
+            .then(|| (read.source, result.finished_at.since(read.as_of)))
     })
 }
 
 fn old_prices(now: &Now) -> Option<String> {
     let (result, (feed, age)) = note(now, |_, note| match note {
-        Note::Answered { answer } => Some((&**answer, behind(now, answer)?)),
+        Note::Answered { answer } => Some((&**answer, outdated_feed(now, answer)?)),
         _ => None,
     })?;
     let history = now.world.history();
     // Compare the total with the total at current prices only if the result has no other error.
     // Otherwise, old prices would not be the only cause of the difference.
     let is_right = now.protocol.check_result(result, history).is_ok();
-    let is = now.protocol.current_total(result, history).filter(|_| is_right);
-    let says_so = result.stale.contains(&feed);
-    Some(text::old_prices(&now.protocol.source_name(feed), age, result.total.zip(is), says_so))
+    let current = now.protocol.current_total(result, history).filter(|_| is_right);
+    let is_reported = result.stale.contains(&feed);
+    Some(text::old_prices(
+        &now.protocol.source_name(feed),
+        age,
+        result.total.zip(current),
+        is_reported,
+    ))
 }
 
 fn sells(now: &Now) -> Option<String> {
@@ -497,15 +514,16 @@ fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
     let next = *history.version(source, u32::MAX).get(read.version as usize)?;
     // The rows must have been read from a replica for this query. Rows that the engine had before
     // the query arrived came from the cache.
-    let read_for_it = now.protocol.replica_of(read.from) > 0 && read.came >= result.asked;
+    let read_for_it =
+        now.protocol.replica_of(read.from) > 0 && read.received_at >= result.started_at;
     // A bound helps only if the replica reports the true age of its data, and rejects sub-queries
     // when the data is too old. Both of these rules must therefore be on.
     let rules = Lines::from(Line::RejectOld).with(Line::TimeAtSource.into());
-    let is_enforced = !broken(now.protocol).meets(rules);
+    let is_enforced = !broken_rules(now.protocol).meets(rules);
     let bounded = now.protocol.cut == Moment::Latest && !history.skewed && is_enforced;
     let tenth = 100_000;
-    let old = Span(result.asked.since(read.as_of).0 / tenth * tenth);
-    (read_for_it && bounded && next.at <= result.asked && old > Span(0)).then_some(old)
+    let old = Span(result.started_at.since(read.as_of).0 / tenth * tenth);
+    (read_for_it && bounded && next.at <= result.started_at && old > Span(0)).then_some(old)
 }
 
 /// Narrates a replica receiving the updates that it had missed.
@@ -514,7 +532,7 @@ fn catches_up(now: &Now) -> Option<String> {
     let Message::Replicate { ticks, .. } = message else { return None };
     let feed = now.protocol.feed_of(to)?;
     let lost = now.flights.iter().filter_map(|flight| match (&flight.message, &flight.journey) {
-        (Message::Replicate { ticks, .. }, Journey::Lost(..)) if flight.name.to == to => {
+        (Message::Replicate { ticks, .. }, DeliveryStatus::Lost(..)) if flight.name.to == to => {
             Some(ticks.len())
         }
         _ => None,
@@ -525,14 +543,15 @@ fn catches_up(now: &Now) -> Option<String> {
 
 fn again(now: &Now) -> Option<String> {
     let result = received_result(now)?;
-    let has_sold = now.world.history().figures.sold > 0;
-    (has_sold && behind(now, result).is_none()).then(|| result_caption(now, result, Turns::Unsaid))
+    let has_sold = now.world.history().stats.sold > 0;
+    (has_sold && outdated_feed(now, result).is_none())
+        .then(|| result_caption(now, result, Parallelism::NoRemark))
 }
 
 // Preconditions and correct answers of the prediction questions. An answer is an index into the
 // question's options, which are in `text`.
 
-fn has_several(now: &Now) -> bool {
+fn has_several_sub_queries(now: &Now) -> bool {
     now.protocol.split.parts.len() > 2 && now.protocol.cache.is_none()
 }
 
@@ -542,8 +561,8 @@ fn has_several(now: &Now) -> bool {
 fn is_faster(now: &Now) -> Option<usize> {
     const YES: usize = 0;
     const NO: usize = 1;
-    let (together, waited) = waits(now, received_result(now)?)?;
-    Some(if waited.0 * 20 >= together.0 * 19 { NO } else { YES })
+    let (sum, waited) = wait_times(now, received_result(now)?)?;
+    Some(if waited.0 * 20 >= sum.0 * 19 { NO } else { YES })
 }
 
 fn whose_rows(now: &Now) -> Option<usize> {
@@ -551,7 +570,7 @@ fn whose_rows(now: &Now) -> Option<usize> {
     const OF_BOTH: usize = 1;
     const OF_NEITHER: usize = 2;
     let result = computed_result(now)?;
-    let is_twice = result.reads.windows(2).any(|two| two[0].branch == two[1].branch);
+    let is_twice = result.reads.windows(2).any(|two| two[0].sub_query == two[1].sub_query);
     Some(match (is_twice, result.absent.is_empty()) {
         (true, _) => OF_BOTH,
         (false, true) => OF_THE_FASTER,
@@ -571,7 +590,7 @@ fn next_result_answer(now: &Now) -> Option<usize> {
     const COMPLETE: usize = 1;
     const PARTIAL: usize = 2;
     let result = computed_result(now)?;
-    Some(match behind(now, result) {
+    Some(match outdated_feed(now, result) {
         Some(_) => WITH_OLD_PRICES,
         None if result.missing.is_empty() => COMPLETE,
         None => PARTIAL,
@@ -605,5 +624,5 @@ pub(super) fn tell(now: &Now) -> Option<String> {
     let has_prices = who != MANAGER && it.feed_of(who).is_some() && it.replica_of(who) == 0;
     let name = if who == MANAGER { text::MANAGER.to_string() } else { it.node_name(who) };
     let is_done = now.step.applied.outcome == Outcome::Done;
-    is_done.then(|| text::asked(&name, has_prices, command))
+    is_done.then(|| text::command_caption(&name, has_prices, command))
 }

@@ -5,10 +5,10 @@
 //! its tables are derived from those updates and the run's random seed.
 
 use super::data::{self, Data};
-use super::engine::{Engine, Got};
-use super::evaluation::{concatenated, evaluate};
+use super::engine::{Engine, Reply};
 use super::message::Tick;
 use super::plan::{Catalog, Plan};
+use super::plan_cache::{concatenated, evaluate};
 use super::relation::{Decimal, Relation, Row, Schema, Snapshot, Tables, Value};
 use super::split::Request;
 use super::{Federation, Known};
@@ -21,7 +21,7 @@ use std::rc::Rc;
 /// their rows. It covers only the most recently read data set. The prices depend only on the data
 /// and the updates, so the cache never changes a result.
 #[derive(Default)]
-struct Prices {
+struct PriceCache {
     data: Option<Rc<Data>>,
     feeds: SortedMap<u8, Feed>,
 }
@@ -34,7 +34,7 @@ struct Feed {
 }
 
 thread_local! {
-    static LAST: RefCell<Prices> = RefCell::default();
+    static LAST: RefCell<PriceCache> = RefCell::default();
 }
 
 /// One cent in the units of `Decimal`, which are millionths of a dollar.
@@ -53,16 +53,16 @@ impl Federation {
     /// Evaluates a sub-query on the central copy, or returns `None` if a table has not been copied.
     /// The result takes its metadata (serving node, version and timestamps) from the oldest copied
     /// table that it reads.
-    pub(super) fn read_copies(&self, node: &Engine, query: &Request) -> Option<Got> {
+    pub(super) fn read_copies(&self, node: &Engine, query: &Request) -> Option<Reply> {
         let mut tables = Snapshot::new();
-        let mut oldest: Option<&Got> = None;
+        let mut oldest: Option<&Reply> = None;
         for name in &query.tables {
             let copy = node.copies.get(&(query.source, name.clone()))?;
             tables.set(name, copy.rows.renamed(data::schema(name)));
             oldest = oldest.filter(|it| it.as_of <= copy.as_of).or(Some(copy));
         }
         let rows = evaluate(&query.plan, &tables).ok()?;
-        Some(Got { rows, ..oldest?.clone() })
+        Some(Reply { rows, ..oldest?.clone() })
     }
 
     /// Returns the tables that `plan` reads from a source, as of the price updates in `ticks`.
@@ -74,7 +74,7 @@ impl Federation {
             let quotes = base.table("quotes").filter(|_| self.is_feed(source));
             let now = match (&*name, quotes) {
                 ("quotes", Some(quotes)) => self.quotes(source, quotes, ticks),
-                ("ticks", Some(quotes)) => self.archive(source, quotes, table, ticks),
+                ("ticks", Some(quotes)) => self.price_history(source, quotes, table, ticks),
                 _ => table.clone(),
             };
             tables.set(&name, now);
@@ -89,7 +89,13 @@ impl Federation {
 
     /// Returns the full price history of a feed: the rows in `old`, which predate the updates,
     /// followed by the prices after each update. `base` holds the initial prices.
-    fn archive(&self, source: u8, base: &Relation, old: &Relation, ticks: &[Tick]) -> Relation {
+    fn price_history(
+        &self,
+        source: u8,
+        base: &Relation,
+        old: &Relation,
+        ticks: &[Tick],
+    ) -> Relation {
         let mut parts = vec![old.clone()];
         self.versions(source, base, ticks, |all| parts.extend_from_slice(&all[1..]));
         concatenated(old.schema().clone(), &parts)
@@ -109,7 +115,7 @@ impl Federation {
         LAST.with_borrow_mut(|last| {
             let known = last.data.as_ref().is_some_and(|data| Rc::ptr_eq(data, &self.data));
             if !known {
-                *last = Prices { data: Some(self.data.clone()), feeds: SortedMap::new() };
+                *last = PriceCache { data: Some(self.data.clone()), feeds: SortedMap::new() };
             }
             let feed = last.feeds.entry(source).or_default();
             let same = feed.moves.iter().zip(moves).take_while(|(a, b)| a == b).count();
@@ -120,7 +126,7 @@ impl Federation {
                     feed.versions.push(base.clone());
                 }
                 for tick in &moves[same..] {
-                    let next = self.moved(source, &feed.versions, tick);
+                    let next = self.next_prices(source, &feed.versions, tick);
                     feed.moves.push(*tick);
                     feed.versions.push(next);
                 }
@@ -131,7 +137,7 @@ impl Federation {
 
     /// Returns the prices after one more update. Each price moves randomly by up to 1%, and then
     /// all prices change by `tick.jump` percent.
-    fn moved(&self, source: u8, before: &[Relation], tick: &Tick) -> Relation {
+    fn next_prices(&self, source: u8, before: &[Relation], tick: &Tick) -> Relation {
         let (number, last) = (before.len() as u64, &before[before.len() - 1]);
         let mut rng = Random::stream(self.seed, Tag::Test, [7, u64::from(source), number]);
         let one = |row: &Row| {
@@ -140,21 +146,21 @@ impl Federation {
             let step = below(&mut rng, 2 * reach.unsigned_abs() + 1) as i64 - reach;
             quote(row, ((price + step) * i64::from(100 + tick.jump) / 100).max(1), tick)
         };
-        Relation::trusted(last.schema().clone(), last.rows().iter().map(one).collect())
+        Relation::new_unchecked(last.schema().clone(), last.rows().iter().map(one).collect())
     }
 
     /// Returns the price of a symbol at a feed, in cents.
     pub(super) fn price(&self, source: u8, symbol: &str, ticks: &[Tick]) -> Option<i64> {
         let base = self.data.sources.get(source as usize)?.table("quotes")?;
-        let is = |row: &Row| matches!(&row[0], Value::Text(text) if **text == *symbol);
-        let at = base.rows().iter().position(is)?;
+        let has_symbol = |row: &Row| matches!(&row[0], Value::Text(text) if **text == *symbol);
+        let at = base.rows().iter().position(has_symbol)?;
         self.versions(source, base, ticks, |all| cents(&all[all.len() - 1].rows()[at][1]))
     }
 
     /// Returns the catalog that the engine plans with. For `Known::Stale`, this also changes
     /// `data`: some symbols move to another feed, while the returned catalog still lists them at
     /// their old feed.
-    pub(super) fn catalog_of(data: &mut Data, known: Known) -> Catalog {
+    pub(super) fn planning_catalog(data: &mut Data, known: Known) -> Catalog {
         if known == Known::Fresh {
             return data.catalog.clone();
         }
@@ -181,7 +187,7 @@ fn move_symbols(data: &mut Data) {
         more.extend(stay.iter().filter(moves).cloned());
         let stay: Vec<Row> = stay.iter().filter(|row| !moves(row)).cloned().collect();
         for (at, rows) in [(*to, more), (*from, stay)] {
-            let relation = Relation::trusted(data::schema(name), rows);
+            let relation = Relation::new_unchecked(data::schema(name), rows);
             data.sources[at].set(name, relation);
         }
     }

@@ -6,10 +6,10 @@ mod memo;
 
 use super::answer::Answer;
 use super::cast::ENGINE;
-use super::engine::{Branch, Engine, Got, Stage};
+use super::engine::{Engine, Reply, Stage, SubQueryRun};
 use super::plan::{Node, Plan, Rule, Site};
 use super::text::{self, plan as words, short};
-use super::{Federation, evaluation};
+use super::{Federation, plan_cache};
 use crate::lesson::Tone;
 use crate::lesson::tree::{Operator, Progress, Reading, Tree};
 use crate::sim::{LocalTime, NodeId, Span, Time, World};
@@ -25,15 +25,15 @@ struct View<'w> {
     now: LocalTime,
     /// The displayed query's number and the moment at which a worker took it; `None` if there is no
     /// such query yet.
-    question: Option<(u32, LocalTime)>,
-    branches: &'w [Branch],
+    query: Option<(u32, LocalTime)>,
+    sub_queries: &'w [SubQueryRun],
     answer: Option<&'w Answer>,
     /// The output of each of the engine's operators.
     engine: Operators,
 }
 
 /// An operator with its position in the flattened tree.
-struct Place {
+struct FlatOperator {
     depth: u16,
     node: Node,
     /// Indices of the sub-queries in the operator's subtree.
@@ -42,19 +42,19 @@ struct Place {
 
 pub(super) fn tree(protocol: &Federation, world: &World<Federation>, now: Time) -> Tree {
     let view = View::new(protocol, world, now);
-    let drawn = memo::drawn(protocol);
-    let number = view.question.map(|(number, _)| number);
+    let layout = memo::tree_layout(protocol);
+    let number = view.query.map(|(number, _)| number);
     let result = |answer: &Answer| {
-        let missing = answer.named(&answer.missing);
+        let missing = answer.names_of(&answer.missing);
         words::result(answer.rows.rows().len(), answer.total, &missing)
     };
     Tree {
-        title: words::title(number, &text::asks(&protocol.question)),
+        title: words::title(number, &text::question_text(&protocol.question)),
         result: view.answer.map(result),
         remarks: remarks(protocol),
         columns: words::COLUMNS.to_vec(),
-        operators: drawn.places.iter().map(|place| view.operator(place)).collect(),
-        alternatives: drawn.alternatives.clone(),
+        operators: layout.operators.iter().map(|op| view.operator(op)).collect(),
+        alternatives: layout.alternatives.clone(),
     }
 }
 
@@ -68,50 +68,52 @@ fn remarks(protocol: &Federation) -> Vec<String> {
 
 impl<'w> View<'w> {
     fn new(protocol: &'w Federation, world: &'w World<Federation>, now: Time) -> View<'w> {
-        let seat = world.slot(ENGINE);
-        let engine: Option<&Engine> = seat.node.engine();
-        let now = seat.clock.local(now);
+        let slot = world.slot(ENGINE);
+        let engine: Option<&Engine> = slot.node.engine();
+        let now = slot.clock.local(now);
         let running = engine.and_then(|it| it.running.iter().find(|(number, _)| **number > 0));
         let last = engine.and_then(|it| it.last.as_ref());
-        let (question, branches, answer) = match (running, last) {
+        let (query, sub_queries, answer) = match (running, last) {
             (Some((number, running)), _) => {
-                (Some((*number, running.begun)), &running.branches[..], None)
+                (Some((*number, running.started_at)), &running.sub_queries[..], None)
             }
             (None, Some(last)) => {
                 let (answer, running) = (&*last.answer, &last.running);
-                (Some((answer.number, running.begun)), &running.branches[..], Some(answer))
+                (Some((answer.number, running.started_at)), &running.sub_queries[..], Some(answer))
             }
             (None, None) => (None, &[][..], None),
         };
-        let engine = match branches {
+        let engine = match sub_queries {
             [] => Rc::new([]),
-            branches => {
-                let rows = |it: &Branch| it.all().map(|got| got.rows.clone()).collect();
-                memo::handed_on(&protocol.split, branches.iter().map(rows).collect())
+            sub_queries => {
+                let rows = |it: &SubQueryRun| {
+                    it.counted_replies().map(|reply| reply.rows.clone()).collect()
+                };
+                memo::engine_outputs(&protocol.split, sub_queries.iter().map(rows).collect())
             }
         };
         // For a finished query, freeze ages at the time of the result.
-        let now = answer.map_or(now, |answer| answer.done);
-        View { protocol, world, now, question, branches, answer, engine }
+        let now = answer.map_or(now, |answer| answer.finished_at);
+        View { protocol, world, now, query, sub_queries, answer, engine }
     }
 
-    fn branch(&self, part: u32) -> Option<&'w Branch> {
-        self.branches.get(part as usize)
+    fn sub_query(&self, part: u32) -> Option<&'w SubQueryRun> {
+        self.sub_queries.get(part as usize)
     }
 
     fn source(&self, part: u32) -> u8 {
         self.protocol.split.parts[part as usize].query.source
     }
 
-    fn operator(&self, place: &Place) -> Operator {
-        let (protocol, node) = (self.protocol, &place.node);
-        let (label, depth) = (words::operator(&node.plan), place.depth);
+    fn operator(&self, op: &FlatOperator) -> Operator {
+        let (protocol, node) = (self.protocol, &op.node);
+        let (label, depth) = (words::operator(&node.plan), op.depth);
         match node.site {
             Site::Engine => {
-                let all = self.rows(place);
+                let all = self.rows(op);
                 let rows = all.as_ref().and_then(|all| all.get(node.operator as usize));
-                let age = self.oldest(place);
-                let time = self.answer.map(|answer| answer.done);
+                let age = self.oldest(op);
+                let time = self.answer.map(|answer| answer.finished_at);
                 Operator {
                     label,
                     depth,
@@ -119,71 +121,72 @@ impl<'w> View<'w> {
                     // it.
                     place: if depth == 0 { words::AT_ENGINE.to_string() } else { String::new() },
                     node: Some(ENGINE),
-                    progress: self.progress(place),
+                    progress: self.progress(op),
                     tone: Tone::Plain,
                     weight: rows.map_or(0, |rows| rows.bytes),
                     readings: self.readings(rows, time, age),
                 }
             }
             Site::Part(part) => {
-                let branch = self.branch(part);
-                let got = branch.and_then(Branch::got);
+                let sub = self.sub_query(part);
+                let reply = sub.and_then(SubQueryRun::reply);
                 let top = node.operator == 0;
-                let all = self.rows(place);
+                let all = self.rows(op);
                 let rows = all.as_ref().and_then(|all| all.get(node.operator as usize));
-                let since = got.map(|got| got.as_of);
-                let came = got.map(|got| if top { got.came } else { got.done });
-                let old = protocol
-                    .freshness
-                    .is_some_and(|bound| got.is_some_and(|got| self.now.since(got.as_of) > bound));
+                let since = reply.map(|reply| reply.as_of);
+                let received_at =
+                    reply.map(|reply| if top { reply.received_at } else { reply.served_at });
+                let is_stale = protocol.freshness.is_some_and(|bound| {
+                    reply.is_some_and(|reply| self.now.since(reply.as_of) > bound)
+                });
                 Operator {
                     label,
                     depth,
-                    place: self.origin_label(part, got),
-                    node: self.asked(part),
-                    progress: self.progress(place),
-                    tone: match branch.map(|branch| &branch.stage) {
+                    place: self.origin_label(part, reply),
+                    node: self.serving_node(part),
+                    progress: self.progress(op),
+                    tone: match sub.map(|sub| &sub.stage) {
                         Some(Stage::Missing) => Tone::Bad,
-                        _ if old && top => Tone::Warn,
+                        _ if is_stale && top => Tone::Warn,
                         _ => Tone::Plain,
                     },
                     weight: rows.map_or(0, |rows| rows.bytes),
-                    readings: self.readings(rows, came, since),
+                    readings: self.readings(rows, received_at, since),
                 }
             }
         }
     }
 
     /// Returns the node that served a sub-query, or else the node that was tried last.
-    fn asked(&self, part: u32) -> Option<NodeId> {
-        let branch = self.branch(part)?;
-        let got = branch.got().map(|got| got.from);
-        got.or_else(|| branch.attempts.last().map(|attempt| attempt.to))
+    fn serving_node(&self, part: u32) -> Option<NodeId> {
+        let sub = self.sub_query(part)?;
+        let reply = sub.reply().map(|reply| reply.from);
+        reply.or_else(|| sub.attempts.last().map(|attempt| attempt.to))
     }
 
-    fn origin_label(&self, part: u32, got: Option<&Got>) -> String {
+    fn origin_label(&self, part: u32, reply: Option<&Reply>) -> String {
         let name = self.protocol.source_name(self.source(part));
-        match (got.is_some_and(|got| got.remembered), self.asked(part)) {
+        match (reply.is_some_and(|reply| reply.is_cached), self.serving_node(part)) {
             (true, _) => words::cached(&name),
             (false, None) => name,
             (false, Some(id)) => self.protocol.node_name(id),
         }
     }
 
-    fn progress(&self, place: &Place) -> Progress {
-        let stage = |part: &u32| self.branch(*part).map(|branch| &branch.stage);
-        match place.node.site {
+    fn progress(&self, op: &FlatOperator) -> Progress {
+        let stage = |part: &u32| self.sub_query(*part).map(|sub| &sub.stage);
+        match op.node.site {
             Site::Part(part) => match stage(&part) {
                 None | Some(Stage::Waiting) => Progress::Waiting,
-                Some(Stage::Asked) => Progress::Running,
+                Some(Stage::Sent) => Progress::Running,
                 Some(Stage::Done(_)) => Progress::Done,
                 Some(Stage::Missing) => Progress::Failed,
-                Some(Stage::Needless) => Progress::Skipped,
+                Some(Stage::Skipped) => Progress::Skipped,
             },
-            Site::Engine if self.closed(place) => Progress::Done,
+            Site::Engine if self.is_closed(op) => Progress::Done,
             Site::Engine => {
                 let begun = |part: &u32| !matches!(stage(part), None | Some(Stage::Waiting));
-                match place.parts.iter().any(begun) {
+                match op.parts.iter().any(begun) {
                     true => Progress::Running,
                     false => Progress::Waiting,
                 }
@@ -192,28 +195,28 @@ impl<'w> View<'w> {
     }
 
     /// Returns whether all sub-queries in an operator's subtree are in a final state.
-    fn closed(&self, place: &Place) -> bool {
-        place.parts.iter().all(|part| self.branch(*part).is_some_and(Branch::is_closed))
+    fn is_closed(&self, op: &FlatOperator) -> bool {
+        op.parts.iter().all(|part| self.sub_query(*part).is_some_and(SubQueryRun::is_closed))
     }
 
     /// Returns the timestamp of the oldest data in an operator's subtree.
-    fn oldest(&self, place: &Place) -> Option<LocalTime> {
-        let got = place.parts.iter().filter_map(|part| self.branch(*part)?.got());
-        got.map(|got| got.as_of).min().filter(|_| self.closed(place))
+    fn oldest(&self, op: &FlatOperator) -> Option<LocalTime> {
+        let reply = op.parts.iter().filter_map(|part| self.sub_query(*part)?.reply());
+        reply.map(|reply| reply.as_of).min().filter(|_| self.is_closed(op))
     }
 
     /// Returns the output of all operators in the same plan as `op`. That plan is either the
     /// engine's final step or one sub-query. Returns `None` if `op` has no output yet.
-    fn rows(&self, place: &Place) -> Option<Operators> {
-        match place.node.site {
-            Site::Engine => self.closed(place).then(|| self.engine.clone()),
+    fn rows(&self, op: &FlatOperator) -> Option<Operators> {
+        match op.node.site {
+            Site::Engine => self.is_closed(op).then(|| self.engine.clone()),
             Site::Part(part) => {
-                let branch = self.branch(part)?;
-                let got = branch.got()?;
-                Some(memo::source_outputs(&got.rows, || {
-                    let (source, plan) = (branch.query.source, &branch.query.plan);
-                    let ticks = self.world.history().version(source, got.version);
-                    evaluation::handed_on(plan, &self.protocol.tables(source, &ticks, plan))
+                let sub = self.sub_query(part)?;
+                let reply = sub.reply()?;
+                Some(memo::source_outputs(&reply.rows, || {
+                    let (source, plan) = (sub.query.source, &sub.query.plan);
+                    let ticks = self.world.history().version(source, reply.version);
+                    plan_cache::operator_outputs(plan, &self.protocol.tables(source, &ticks, plan))
                 }))
             }
         }
@@ -222,33 +225,33 @@ impl<'w> View<'w> {
     fn readings(
         &self,
         rows: Option<&memo::Rows>,
-        came: Option<LocalTime>,
+        received_at: Option<LocalTime>,
         as_of: Option<LocalTime>,
     ) -> Vec<Reading> {
         let Some(rows) = rows else { return Vec::new() };
-        let begun = self.question.map_or(LocalTime(0), |(_, begun)| begun);
+        let begun = self.query.map_or(LocalTime(0), |(_, begun)| begun);
         let span =
             |span: Option<Span>| span.map_or(Reading::default(), |it| Reading::new(short(it)));
-        let mut old = span(as_of.map(|as_of| self.now.since(as_of)));
+        let mut age = span(as_of.map(|as_of| self.now.since(as_of)));
         let bound = self.protocol.freshness;
         if bound.zip(as_of).is_some_and(|(bound, as_of)| self.now.since(as_of) > bound) {
-            old.tone = Tone::Warn;
+            age.tone = Tone::Warn;
         }
-        let time = span(came.map(|came| came.since(begun)));
-        vec![Reading::new(rows.all.len()), Reading::new(rows.bytes), time, old]
+        let time = span(received_at.map(|received_at| received_at.since(begun)));
+        vec![Reading::new(rows.all.len()), Reading::new(rows.bytes), time, age]
     }
 }
 
 /// Appends a subtree's operators to `all` in preorder, and returns the indices of its sub-queries.
 /// Omits engine operators that only pass on the rows of a single input, because the edge to that
 /// input already represents them.
-fn place(node: Node, depth: u16, all: &mut Vec<Place>) -> Vec<u32> {
-    let hands_on = node.site == Site::Engine
+fn flatten(node: Node, depth: u16, all: &mut Vec<FlatOperator>) -> Vec<u32> {
+    let is_passthrough = node.site == Site::Engine
         && node.inputs.len() == 1
         && matches!(node.plan, Plan::Scan(_) | Plan::Union(_));
     let mut node = node;
-    if hands_on && let Some(input) = node.inputs.pop() {
-        return place(input, depth, all);
+    if is_passthrough && let Some(input) = node.inputs.pop() {
+        return flatten(input, depth, all);
     }
     let here = all.len();
     let inputs = std::mem::take(&mut node.inputs);
@@ -256,9 +259,9 @@ fn place(node: Node, depth: u16, all: &mut Vec<Place>) -> Vec<u32> {
         Site::Part(part) => vec![part],
         Site::Engine => Vec::new(),
     };
-    all.push(Place { depth, node, parts: Vec::new() });
+    all.push(FlatOperator { depth, node, parts: Vec::new() });
     for input in inputs {
-        parts.extend(place(input, depth + 1, all));
+        parts.extend(flatten(input, depth + 1, all));
     }
     parts.dedup();
     all[here].parts = parts.clone();

@@ -3,7 +3,7 @@
 use super::Idempotency;
 use super::guarantees::{LOSS_AND_CRASH, ONCE, ONE_PARCEL, PAID, PAY, SHIPPED, with_timers};
 use super::phone::Backoff;
-use crate::lesson::algorithm::{Pseudocode, words};
+use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, LOSS, Rules, TWICE, shortest};
 use crate::sim::Lines;
@@ -94,7 +94,7 @@ on OrderPaid(id):                           # on-order
 
 /// Returns the pseudocode for these settings.
 pub(super) fn algorithm(settings: &Idempotency) -> Algorithm {
-    let mut code = Pseudocode::read(LISTING, &RULES, settings.off);
+    let mut code = Pseudocode::parse(LISTING, &RULES, settings.off);
     match settings.backoff {
         Backoff::None => [Line::Backoff, Line::Jitter].into_iter().for_each(|it| code.remove(it)),
         Backoff::Doubling => code.reword(Line::Jitter, "sleep limit"),
@@ -118,7 +118,7 @@ pub(super) fn algorithm(settings: &Idempotency) -> Algorithm {
 }
 
 /// The values that the `off` parameter accepts in links.
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 const WHY: Rules = Rules(&[
     ("retry", "Networks lose requests, and only the sender can make up for that."),

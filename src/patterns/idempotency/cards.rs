@@ -5,7 +5,7 @@ use super::phone::{Phase, Phone};
 use super::protocol::{ANA, Node};
 use super::service::Service;
 use super::{Idempotency, Line};
-use crate::lesson::{Card, Lasting, Row, Tone, many};
+use crate::lesson::{Card, Lasting, Row, Tone, pluralize};
 use crate::patterns::kit::cards::with_status;
 use crate::sim::{NodeId, Status, World};
 
@@ -24,7 +24,7 @@ fn list(entries: impl Iterator<Item = String>) -> String {
     }
 }
 
-fn phase(phase: Phase) -> (&'static str, Tone) {
+fn phase_label(phase: Phase) -> (&'static str, Tone) {
     match phase {
         Phase::Waiting => ("waiting", Tone::Active),
         Phase::Sleeping => ("backing off", Tone::Warn),
@@ -35,7 +35,7 @@ fn phase(phase: Phase) -> (&'static str, Tone) {
 
 pub(super) fn badge(world: &World<Idempotency>, node: NodeId) -> (String, Tone) {
     match world.node(node) {
-        Node::Phone(phone) if node != ANA => (format!("{} paid", phone.paid()), Tone::Plain),
+        Node::Phone(phone) if node != ANA => (format!("{} paid", phone.paid_count()), Tone::Plain),
         Node::Phone(phone) => match phone.purchases.last() {
             None => (String::new(), Tone::Plain),
             Some(it) if it.phase == Phase::Paid => ("paid".to_string(), Tone::Good),
@@ -43,10 +43,11 @@ pub(super) fn badge(world: &World<Idempotency>, node: NodeId) -> (String, Tone) 
             Some(it) => (format!("try {}", it.request.attempt), Tone::Plain),
         },
         Node::Service(service) => {
-            let tone = if world.history().twice.is_some() { Tone::Bad } else { Tone::Plain };
-            (many(service.charges.len() as u64, "charge"), tone)
+            let tone =
+                if world.history().charged_twice.is_some() { Tone::Bad } else { Tone::Plain };
+            (pluralize(service.charges.len() as u64, "charge"), tone)
         }
-        Node::Warehouse(warehouse) => (many(warehouse.shipped(), "parcel"), Tone::Plain),
+        Node::Warehouse(warehouse) => (pluralize(warehouse.shipped(), "parcel"), Tone::Plain),
     }
 }
 
@@ -65,11 +66,11 @@ pub(super) fn card(settings: &Idempotency, world: &World<Idempotency>, node: Nod
 
 fn phone_rows(settings: &Idempotency, phone: &Phone) -> Vec<Row> {
     let mut rows =
-        vec![Row::durable("paid", format!("{} of {}", phone.paid(), phone.purchases.len()))];
+        vec![Row::durable("paid", format!("{} of {}", phone.paid_count(), phone.purchases.len()))];
     for purchase in &phone.purchases[phone.purchases.len().saturating_sub(LISTED_MAX)..] {
-        let ((words, tone), request) = (phase(purchase.phase), purchase.request);
+        let ((label, tone), request) = (phase_label(purchase.phase), purchase.request);
         let key = if settings.keys { format!(", key {}", request.key) } else { String::new() };
-        let value = format!("{words}, attempt {} of {}{key}", request.attempt, settings.attempts);
+        let value = format!("{label}, attempt {} of {}{key}", request.attempt, settings.attempts);
         rows.push(Row::durable(&format!("purchase {}", purchase.id().number), value).tone(tone));
     }
     rows

@@ -44,7 +44,7 @@ const PROBLEM: Chapter = Chapter {
              [[payment service]], which charges her card. The [[warehouse]] ships one parcel for \
              each charge.",
         )
-        .about(&["phone"]),
+        .with_focus(&["phone"]),
         Part::new(
             "pays-forty",
             3,
@@ -53,7 +53,7 @@ const PROBLEM: Chapter = Chapter {
              database. It replies “Paid”, and tells the [[warehouse]] with a message called \
              OrderPaid.",
         )
-        .about(&["service", "card"]),
+        .with_focus(&["service", "card"]),
         Part::new(
             "reply-lost",
             7,
@@ -61,8 +61,8 @@ const PROBLEM: Chapter = Chapter {
             "The parcel ships, but the reply is [[lost]] in the network. The [[phone]] hears \
              nothing for a second and stops waiting. This is called a timeout.",
         )
-        .about(&["phone"])
-        .asking(Quiz {
+        .with_focus(&["phone"])
+        .with_quiz(Quiz {
             question: "The phone has timed out. What does it know about the charge?",
             options: &["That it failed", "That it succeeded", "Nothing"],
             answer: 2,
@@ -75,8 +75,8 @@ const PROBLEM: Chapter = Chapter {
             "A lost request, a lost reply, and a slow service all look the same to the \
              [[phone]]. [[Ana]] may not have paid, so it sends the request again. This is a retry.",
         )
-        .about(&["inset"])
-        .cued(&[UNKNOWNS]),
+        .with_focus(&["inset"])
+        .with_cues(&[UNKNOWNS]),
         Part::new(
             "charged-twice",
             12,
@@ -84,7 +84,7 @@ const PROBLEM: Chapter = Chapter {
             "To the [[payment service]], the retry looks like a new purchase. It charges the card \
              again, and a second parcel ships. [[Ana]] pays [[$80]] instead of $40.",
         )
-        .about(&["card"]),
+        .with_focus(&["card"]),
         Part::new(
             "two-bad-choices",
             13,
@@ -92,8 +92,8 @@ const PROBLEM: Chapter = Chapter {
             "Without retries, [[Ana]] is charged at most once, but perhaps never. With retries, \
              she is charged at least once, but perhaps twice. She needs exactly one charge.",
         )
-        .about(&["inset"])
-        .cued(&[CHOICES]),
+        .with_focus(&["inset"])
+        .with_cues(&[CHOICES]),
     ],
 };
 
@@ -112,8 +112,8 @@ const PATTERN: Chapter = Chapter {
              [[key]]. It stores keys in its database, because a crash erases everything in \
              memory.",
         )
-        .about(&["service"])
-        .cued(&[STORAGE]),
+        .with_focus(&["service"])
+        .with_cues(&[STORAGE]),
         Part::new(
             "gets-key",
             1,
@@ -122,8 +122,8 @@ const PATTERN: Chapter = Chapter {
              7f3a, and saves it. Every attempt at this purchase will carry that key. A new \
              purchase gets a new one.",
         )
-        .about(&["phone"])
-        .detailed(
+        .with_focus(&["phone"])
+        .with_detail(
             "Real keys are long random values, such as UUIDs. Keys are stored for each customer \
              separately. A real service should reject a known key with a different amount.",
         ),
@@ -135,9 +135,9 @@ const PATTERN: Chapter = Chapter {
              is running. If the same key arrives meanwhile, the service answers “Still running” \
              and starts nothing.",
         )
-        .about(&["service"])
-        .cued(&[LOOKUP])
-        .detailed(
+        .with_focus(&["service"])
+        .with_cues(&[LOOKUP])
+        .with_detail(
             "Checking a key and marking it as running must be one step, or two requests could \
              both start. Several servers do this by inserting the key into a shared table that \
              rejects duplicates. Over HTTP, “Still running” is usually status 409.",
@@ -150,9 +150,9 @@ const PATTERN: Chapter = Chapter {
              charge, the [[key]] with its reply, and OrderPaid. OrderPaid waits in the [[outbox]] \
              until it is delivered.",
         )
-        .about(&["service"])
-        .cued(&[TRANSACTION])
-        .detailed(
+        .with_focus(&["service"])
+        .with_cues(&[TRANSACTION])
+        .with_detail(
             "If the key were saved separately, a crash could leave a charge without a key, and \
              the retry would charge again. A transaction covers only this database, so a request \
              to a bank needs its own key. OrderPaid leaves the outbox when the warehouse \
@@ -166,9 +166,9 @@ const PATTERN: Chapter = Chapter {
              (exponential backoff). Each wait is random (jitter). Otherwise, phones that failed \
              together would retry together and overload the service.",
         )
-        .about(&["phone"])
-        .cued(&[BACKOFF])
-        .asking(Quiz {
+        .with_focus(&["phone"])
+        .with_cues(&[BACKOFF])
+        .with_quiz(Quiz {
             question: "The card is already charged. What should the service answer to the retry?",
             options: &["An error that says “duplicate”", "The same “Paid” as before", "Nothing"],
             answer: 1,
@@ -181,8 +181,8 @@ const PATTERN: Chapter = Chapter {
             "The retry carries the same [[key]]. The [[payment service]] finds it in the database \
              and sends the [[stored reply]]. The card is not charged again.",
         )
-        .about(&["service"])
-        .detailed(
+        .with_focus(&["service"])
+        .with_detail(
             "After 5 attempts, the phone gives up and shows “Result unknown”. A real app should \
              then look up the result instead of paying again. Retry in only one place: if an app \
              and its network library each try 5 times, that makes 25 requests.",
@@ -194,7 +194,7 @@ const PATTERN: Chapter = Chapter {
             "An operation that is safe to repeat is called idempotent. The request arrived twice, \
              but it took effect once. That is what “exactly once” means in practice.",
         )
-        .about(&["inset"]),
+        .with_focus(&["inset"]),
     ],
 };
 
@@ -213,8 +213,8 @@ const LIMIT: Chapter = Chapter {
              transaction covers only its own database. This time there is no [[outbox]], so \
              OrderPaid will wait in memory.",
         )
-        .about(&["service", "warehouse"])
-        .cued(&[TWO_WRITES]),
+        .with_focus(&["service", "warehouse"])
+        .with_cues(&[TWO_WRITES]),
         Part::new(
             "crash-between",
             4,
@@ -223,8 +223,8 @@ const LIMIT: Chapter = Chapter {
              [[crashes]] before it sends anything. OrderPaid was only in memory, so it is \
              [[lost]].",
         )
-        .about(&["service"])
-        .asking(Quiz {
+        .with_focus(&["service"])
+        .with_quiz(Quiz {
             question: "The service will restart, and the phone will retry. Does Ana get her \
                        headphones?",
             options: &["No", "Yes, the retry runs everything again", "Yes, but she pays twice"],
@@ -240,8 +240,8 @@ const LIMIT: Chapter = Chapter {
              never told. This is the dual-write problem: a crash can separate two writes to \
              different systems.",
         )
-        .about(&["warehouse"])
-        .detailed(
+        .with_focus(&["warehouse"])
+        .with_detail(
             "Swapping the two writes does not help. If the service told the warehouse first and \
              then crashed, a parcel would ship without a charge.",
         ),
@@ -253,14 +253,14 @@ const LIMIT: Chapter = Chapter {
              it until the [[warehouse]] acknowledges it (ACK). Each message has an ID, so the \
              warehouse can skip a repeat.",
         )
-        .about(&["service"])
-        .cued(&[REMEDY])
-        .detailed(
+        .with_focus(&["service"])
+        .with_cues(&[REMEDY])
+        .with_detail(
             "This pattern is called the transactional outbox, and the code that resends is the \
              relay. The warehouse must record the ID and the parcel in one transaction. It is \
              then an idempotent consumer: a repeated message ships nothing.",
         )
-        .offering(&[(
+        .with_runs(&[(
             "See the same crash with an outbox",
             "skip=all&do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S",
         )]),
@@ -272,9 +272,9 @@ const LIMIT: Chapter = Chapter {
              retries after its [[key]] is gone, so the card is charged again. Keys must outlast \
              every retry.",
         )
-        .about(&["inset"])
-        .cued(&[EXPIRY])
-        .offering(&[(
+        .with_focus(&["inset"])
+        .with_cues(&[EXPIRY])
+        .with_runs(&[(
             "See a retry after its key has expired",
             "skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana~600ms.pause.Ana~90s.resume.Ana",
         )]),

@@ -4,27 +4,48 @@
 use crate::lesson::{Phrase, Preset, phrase};
 use crate::patterns::kit::tables::Experiments;
 
-const WORDS: Experiments = Experiments(PHRASES);
+const EXPERIMENTS: Experiments = Experiments(PHRASES);
 
 pub(super) const PRESETS: &[Preset] = &[
-    WORDS.claim(1, "at-most-once", "keys=off&attempts=1&skip=all&do=0.drop.Ana-S.1~100ms.pay.Ana"),
-    WORDS.claim(1, "paid-unknown", "keys=off&attempts=1&skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana"),
-    WORDS.claim(2, "still-running", "backoff=none&work=2.5s&skip=all&do=100ms.pay.Ana"),
-    WORDS.claim(
+    EXPERIMENTS.claim(
+        1,
+        "at-most-once",
+        "keys=off&attempts=1&skip=all&do=0.drop.Ana-S.1~100ms.pay.Ana",
+    ),
+    EXPERIMENTS.claim(
+        1,
+        "paid-unknown",
+        "keys=off&attempts=1&skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana",
+    ),
+    EXPERIMENTS.claim(2, "still-running", "backoff=none&work=2.5s&skip=all&do=100ms.pay.Ana"),
+    EXPERIMENTS.claim(
         3,
         "key-expires",
         "skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana~600ms.pause.Ana~90s.resume.Ana",
     ),
-    WORDS.claim(4, "storm", "attempts=20&backoff=none&key_ttl=off&customers=40&workload=probe"),
-    WORDS.claim(4, "waves", "attempts=20&backoff=doubling&key_ttl=off&customers=40&workload=probe"),
-    WORDS.claim(4, "jitter", "attempts=20&key_ttl=off&customers=40&workload=probe"),
-    WORDS.claim(5, "order-twice", "skip=all&do=0.drop.W-S.1~100ms.pay.Ana"),
-    WORDS.broken("new-key", "off=same-key&skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana"),
-    WORDS.broken("overlap", "backoff=none&work=2.5s&off=in-progress&skip=all&do=100ms.pay.Ana"),
-    WORDS
+    EXPERIMENTS.claim(
+        4,
+        "storm",
+        "attempts=20&backoff=none&key_ttl=off&customers=40&workload=probe",
+    ),
+    EXPERIMENTS.claim(
+        4,
+        "waves",
+        "attempts=20&backoff=doubling&key_ttl=off&customers=40&workload=probe",
+    ),
+    EXPERIMENTS.claim(4, "jitter", "attempts=20&key_ttl=off&customers=40&workload=probe"),
+    EXPERIMENTS.claim(5, "order-twice", "skip=all&do=0.drop.W-S.1~100ms.pay.Ana"),
+    EXPERIMENTS.broken("new-key", "off=same-key&skip=all&do=0.drop.S-Ana.1~100ms.pay.Ana"),
+    EXPERIMENTS
+        .broken("overlap", "backoff=none&work=2.5s&off=in-progress&skip=all&do=100ms.pay.Ana"),
+    EXPERIMENTS
         .broken("two-writes", "off=atomic&skip=all&do=100ms.pay.Ana~460ms.crash.S~800ms.restart.S"),
-    WORDS.broken("two-parcels", "off=ship-once&skip=all&do=0.drop.W-S.1~100ms.pay.Ana"),
-    WORDS.claim(5, "outbox-crash", "skip=all&do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S"),
+    EXPERIMENTS.broken("two-parcels", "off=ship-once&skip=all&do=0.drop.W-S.1~100ms.pay.Ana"),
+    EXPERIMENTS.claim(
+        5,
+        "outbox-crash",
+        "skip=all&do=100ms.pay.Ana~200ms.crash.S.0~800ms.restart.S",
+    ),
 ];
 
 pub(super) const TOPICS: &[Phrase] = &[

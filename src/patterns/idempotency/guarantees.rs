@@ -5,8 +5,8 @@ use super::Idempotency;
 use super::message::{ChargeId, Key, Note, Timer};
 use super::phone::{Phase, Purchase};
 use super::protocol::{ANA, SERVICE, can_relay, phones, service, warehouse};
-use crate::lesson::phrase::said_of;
-use crate::lesson::{Bounds, Check, Mail, Phrase, Timers, many, phrase};
+use crate::lesson::phrase::phrase_by_id;
+use crate::lesson::{Bounds, Check, DeliveryMode, Phrase, Timers, phrase, pluralize};
 use crate::patterns::kit::guarantees::{Finding, guarantee, require};
 use crate::patterns::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};
 use crate::sim::When::{Always, Finally};
@@ -53,7 +53,7 @@ pub(super) const PHRASES: &[Phrase] = &[
 pub struct History {
     charged: SortedSet<OpId>,
     /// The first purchase that was charged twice.
-    pub(super) twice: Option<OpId>,
+    pub(super) charged_twice: Option<OpId>,
     pub(super) expired: SortedSet<Key>,
     /// The purchases with a request that arrived after its key had expired.
     late: SortedSet<OpId>,
@@ -64,7 +64,7 @@ impl History {
         match *note {
             Note::Charges(key, _) => {
                 let is_repeat = !self.charged.insert(key.purchase);
-                self.twice = self.twice.or(is_repeat.then_some(key.purchase));
+                self.charged_twice = self.charged_twice.or(is_repeat.then_some(key.purchase));
             }
             Note::Expires(key) => self.expired.extend([key]),
             Note::Starts(key) if self.expired.contains(&key) => self.late.extend([key.purchase]),
@@ -94,7 +94,7 @@ fn has_retries(settings: &Idempotency) -> Finding {
     require(settings.attempts > 1, "with one attempt, a lost message is never made up for")
 }
 
-fn name(purchase: OpId) -> String {
+fn purchase_name(purchase: OpId) -> String {
     match purchase.at {
         ANA => format!("Ana's purchase {}", purchase.number),
         _ => format!("the purchase of customer {}", purchase.number + 1),
@@ -102,8 +102,10 @@ fn name(purchase: OpId) -> String {
 }
 
 fn once(_: &Idempotency, world: &World<Idempotency>) -> Finding {
-    let twice = world.history().twice;
-    twice.map_or(Ok(()), |purchase| Err(format!("{} has two charges of $40", name(purchase))))
+    let twice = world.history().charged_twice;
+    twice.map_or(Ok(()), |purchase| {
+        Err(format!("{} has two charges of $40", purchase_name(purchase)))
+    })
 }
 
 fn unconfirmed(world: &World<Idempotency>) -> impl Iterator<Item = &Purchase> {
@@ -114,9 +116,9 @@ fn unconfirmed(world: &World<Idempotency>) -> impl Iterator<Item = &Purchase> {
 fn paid(_: &Idempotency, world: &World<Idempotency>) -> Finding {
     let Some(purchase) = unconfirmed(world).next().map(Purchase::id) else { return Ok(()) };
     Err(if world.history().charged.contains(&purchase) {
-        format!("{} was charged, but the phone never learned that", name(purchase))
+        format!("{} was charged, but the phone never learned that", purchase_name(purchase))
     } else {
-        format!("{} was never charged", name(purchase))
+        format!("{} was never charged", purchase_name(purchase))
     })
 }
 
@@ -152,7 +154,7 @@ pub(super) fn excuse(
 ) -> Option<String> {
     match guarantee {
         ONCE => {
-            let is_late = world.history().late.contains(&world.history().twice?);
+            let is_late = world.history().late.contains(&world.history().charged_twice?);
             is_late.then(|| "a fault made a request arrive after its key had expired".to_string())
         }
         PAID => {
@@ -160,7 +162,7 @@ pub(super) fn excuse(
                 if !world.is_up(purchase.id().at) {
                     return Some("a phone is not running at the end".to_string());
                 }
-                let attempts = many(settings.attempts, "attempt");
+                let attempts = pluralize(settings.attempts, "attempt");
                 (purchase.request.attempt == settings.attempts)
                     .then(|| format!("a phone used up its {attempts} without hearing “Paid”"))
             };
@@ -182,7 +184,7 @@ pub(super) const fn with_timers(bounds: Bounds) -> Bounds {
 }
 
 /// Any message may be lost, delayed or delivered any number of times, and one node may crash.
-const ANY_NETWORK: Bounds = Bounds { mail: Mail::Kept, timers: Timers::Any, ..CRASH };
+const ANY_NETWORK: Bounds = Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..CRASH };
 pub(super) const LOSS_AND_CRASH: Bounds = Bounds { drops: 1, timers: Timers::AtMost(4), ..CRASH };
 /// The search starts after a purchase has shipped, with a copy of its request still in flight.
 const LATE_COPY: Bounds = Bounds {
@@ -212,7 +214,7 @@ pub(super) const CHECK_TITLES: &[Phrase] = &[
 ];
 
 const fn title(id: &str) -> &'static str {
-    said_of(id, CHECK_TITLES).title
+    phrase_by_id(id, CHECK_TITLES).title
 }
 
 pub(super) const CHECKS: &[Check] = &[

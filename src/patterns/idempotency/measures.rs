@@ -8,11 +8,11 @@ use super::service::WORKERS;
 use super::story::Workload;
 use super::{DELAY, Idempotency};
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
-use crate::sim::{Journey, SortedSet, Span};
+use crate::sim::{DeliveryStatus, SortedSet, Span};
 
 pub(super) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec<Metric> {
     let purchases = || phones(run.world).flat_map(|(_, phone)| &phone.purchases);
-    let paid: usize = phones(run.world).map(|(_, phone)| phone.paid()).sum();
+    let paid: usize = phones(run.world).map(|(_, phone)| phone.paid_count()).sum();
     let requests: u32 = purchases().map(|purchase| purchase.request.attempt).sum();
     let finish = time_to_confirm(run).filter(|_| paid == purchases().count());
     let count = |number: usize| Some(number as f64);
@@ -31,9 +31,10 @@ pub(super) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec
 fn time_to_confirm(run: &Run<'_, Idempotency>) -> Option<Span> {
     let arrivals: SortedSet<_> = (run.flights.iter())
         .filter_map(|flight| match (flight.message, flight.journey) {
-            (Message::Reply(to, Answer::Paid(_) | Answer::Stored(_)), Journey::Arrived(event)) => {
-                Some((event, to.key.purchase))
-            }
+            (
+                Message::Reply(to, Answer::Paid(_) | Answer::Stored(_)),
+                DeliveryStatus::Arrived(event),
+            ) => Some((event, to.key.purchase)),
             _ => None,
         })
         .collect();

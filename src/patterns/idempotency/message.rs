@@ -1,7 +1,7 @@
 //! Defines the protocol's data types: idempotency keys, messages, timers, the command, and notes. A
 //! note is something that a node reports during a step.
 
-use crate::lesson::many;
+use crate::lesson::pluralize;
 use crate::sim::{OpId, Span};
 use std::fmt::{self, Display};
 
@@ -204,7 +204,7 @@ impl Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Note::Pays(purchase) => write!(f, "It starts purchase {}.", purchase.number),
-            Note::Rush(count) => write!(f, "It starts {} at once.", many(count, "purchase")),
+            Note::Rush(count) => write!(f, "It starts {} at once.", pluralize(count, "purchase")),
             Note::Sleeps(Span(0), most) => write!(f, "It waits up to {most} before it retries."),
             Note::Sleeps(_, most) => write!(f, "It waits {most} before it retries."),
             Note::Retries(request) => write!(f, "It sends attempt {}.", request.attempt),

@@ -38,8 +38,8 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Check, Choice, CommandSpec, Cue, Group, Lasting, Lesson,
-    Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Shot, Study,
-    Sweep, Switch, Theory, Tone, Value, Values,
+    MessageRole, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Shot,
+    Study, Sweep, Switch, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Delay, Lines, Network, NodeId, Span, World};
@@ -76,7 +76,7 @@ settings! {
     }
     and {
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
         /// The network's loss rate in thousandths. Only the closed forms read it.
@@ -152,10 +152,10 @@ impl Lesson for Idempotency {
         cards::badge(world, node)
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
-            Message::Charge(_) | Message::OrderPaid(_) => Look::Request,
-            Message::Reply(..) | Message::Ack(_) => Look::Answer,
+            Message::Charge(_) | Message::OrderPaid(_) => MessageRole::Request,
+            Message::Reply(..) | Message::Ack(_) => MessageRole::Answer,
         }
     }
 
@@ -222,7 +222,7 @@ impl Lesson for Idempotency {
     }
 
     fn flag(&self, note: &Note) -> Option<String> {
-        cards::flag(note).map(|(words, _)| words.to_string())
+        cards::flag(note).map(|(label, _)| label.to_string())
     }
 
     fn flag_tone(&self, note: &Note) -> Tone {

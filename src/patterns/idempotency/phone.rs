@@ -60,7 +60,7 @@ pub struct Phone {
 
 impl Phone {
     /// Returns the number of purchases that the phone knows to be paid.
-    pub fn paid(&self) -> usize {
+    pub fn paid_count(&self) -> usize {
         self.purchases.iter().filter(|purchase| purchase.phase == Phase::Paid).count()
     }
 
@@ -139,7 +139,7 @@ impl Purchase {
             return io.note(Note::GivesUp(self.id()));
         }
         let limit = settings.backoff.limit(self.request.attempt);
-        let least = match settings.backoff {
+        let min_wait = match settings.backoff {
             Backoff::None => return self.retry(settings, io),
             Backoff::Doubling => limit,
             Backoff::Jitter => Span(0),
@@ -147,8 +147,8 @@ impl Purchase {
         io.line(Line::Backoff);
         io.line(Line::Jitter);
         self.phase = Phase::Sleeping;
-        io.note(Note::Sleeps(least, limit));
-        io.arm_between(Timer::Backoff(self.id().number), least, limit);
+        io.note(Note::Sleeps(min_wait, limit));
+        io.arm_between(Timer::Backoff(self.id().number), min_wait, limit);
     }
 
     fn retry(&mut self, settings: &Idempotency, io: &mut Io<'_>) {

@@ -9,7 +9,7 @@ use super::warehouse::Warehouse;
 use super::{Idempotency, Line};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
+    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time, World,
 };
 
 /// Ana's phone.
@@ -147,7 +147,7 @@ impl Protocol for Idempotency {
         (!can_progress).then_some(Span::seconds(3))
     }
 
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
-        matches!(routine, Routine::Timer(Timer::Relay | Timer::Expire(_)))
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+        matches!(routine, PendingActivity::Timer(Timer::Relay | Timer::Expire(_)))
     }
 }

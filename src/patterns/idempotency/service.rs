@@ -15,7 +15,7 @@ use crate::sim::{Input, LocalTime, NodeId, SortedMap, SortedSet, Span};
 pub const WORKERS: u32 = 4;
 /// The delay between saving the charge and saving its key, if they are not saved in one
 /// transaction.
-const SECOND_WRITE: Span = Span::ms(20);
+const KEY_WRITE_DELAY: Span = Span::ms(20);
 const RELAY_INTERVAL: Span = Span::seconds(1);
 
 /// A request that is running.
@@ -122,7 +122,7 @@ impl Service {
         }
         self.outbox.insert(charge);
         if settings.keys && !io.line(Line::Atomic) {
-            io.arm(Timer::SaveKey(worker), SECOND_WRITE);
+            io.arm(Timer::SaveKey(worker), KEY_WRITE_DELAY);
         } else {
             self.finish(settings, worker, io);
         }

@@ -9,7 +9,7 @@ use super::service::WORKERS;
 use super::{Idempotency, Line};
 use crate::lesson::{Beat, Cue, Moment, Phrase, choice, phrase};
 use crate::patterns::kit::faults::crashed;
-use crate::patterns::kit::story::{command_at, noted, part};
+use crate::patterns::kit::story::{command_at, find_note, part};
 use crate::sim::{Event, Fault, MessageFault, NodeId};
 
 choice! {
@@ -26,8 +26,8 @@ pub(super) fn script(settings: &Idempotency) -> Vec<Cue<Idempotency>> {
         let is_paid = |_, to: NodeId, message: &Message| {
             to == ANA && matches!(message, Message::Reply(_, Answer::Paid(_)))
         };
-        let words = "the first “Paid” for Ana is lost".to_string();
-        script.push(Cue::sent(is_paid, MessageFault::Drop, words));
+        let description = "the first “Paid” for Ana is lost".to_string();
+        script.push(Cue::sent(is_paid, MessageFault::Drop, description));
     }
     script
 }
@@ -53,8 +53,8 @@ pub(super) const PARTS: &[Phrase] = &[
 type Now<'m> = Moment<'m, Idempotency>;
 
 /// Returns `text` if a note of this step matches `predicate`.
-fn on(now: &Now<'_>, is_it: impl Fn(&Note) -> bool, text: &str) -> Option<String> {
-    now.notes().any(|(_, note)| is_it(note)).then(|| text.to_string())
+fn text_if_noted(now: &Now<'_>, predicate: impl Fn(&Note) -> bool, text: &str) -> Option<String> {
+    now.notes().any(|(_, note)| predicate(note)).then(|| text.to_string())
 }
 
 /// Returns a custom caption for this step if the generic caption would be misleading.
@@ -66,7 +66,7 @@ pub(super) fn caption(now: &Now<'_>) -> Option<String> {
     // continues the caption: it says that the service “crashes in the middle of it”, and lists what
     // was saved.
     let saves = |note: &Note| matches!(note, Note::Charges(..) | Note::SavesKey(_));
-    on(now, saves, "Payment service begins a step: first save, then send.")
+    text_if_noted(now, saves, "Payment service begins a step: first save, then send.")
         .filter(|_| !now.world.is_up(SERVICE))
 }
 
@@ -80,14 +80,14 @@ pub(super) fn parts() -> Vec<Beat<Idempotency>> {
                 "Ana's phone asks the service to charge $40. The request carries no key, so the \
                  service cannot recognize a repeat."
             };
-            on(now, |note| matches!(note, Note::Pays(_)), text)
+            text_if_noted(now, |note| matches!(note, Note::Pays(_)), text)
         }),
         part("busy", |now| {
             let text = format!(
                 "The service runs {WORKERS} requests at a time and answers “Busy” to any others. A \
                  rejected phone keeps waiting until its timeout."
             );
-            on(now, |note| *note == Note::Sheds, &text)
+            text_if_noted(now, |note| *note == Note::Sheds, &text)
         }),
         part("charge", charge),
         part("crash", |now| {
@@ -105,40 +105,44 @@ pub(super) fn parts() -> Vec<Beat<Idempotency>> {
                 "Ana's phone has not heard “Paid”, and it cannot know whether her card was \
                  charged. It sends the request again{key}."
             );
-            on(now, |note| matches!(note, Note::Retries(it) if it.key.purchase.at == ANA), &text)
+            text_if_noted(
+                now,
+                |note| matches!(note, Note::Retries(it) if it.key.purchase.at == ANA),
+                &text,
+            )
         }),
         part("running", |now| {
             let text = "No reply is stored yet, but the key is marked as running. The service \
                         answers “Still running” and starts nothing.";
-            on(now, |note| matches!(note, Note::StillRunning(_)), text)
+            text_if_noted(now, |note| matches!(note, Note::StillRunning(_)), text)
         }),
         part("expire", |now| {
             let text = "The service deletes an old key with its reply. From now on, a request \
                         with that key looks like a new purchase.";
-            on(now, |note| matches!(note, Note::Expires(_)), text)
+            text_if_noted(now, |note| matches!(note, Note::Expires(_)), text)
         }),
         part("replay", |now| {
             let text = "The service finds the key in its database and sends the stored reply. \
                         This request charges nothing.";
-            on(now, |note| matches!(note, Note::Replays(_)), text)
+            text_if_noted(now, |note| matches!(note, Note::Replays(_)), text)
         }),
         part("twice", |now: &Now<'_>| {
             let text = "The service did not recognize a repeated request, so it charges a second \
                         $40 for the same purchase.";
-            now.world.history().twice.map(|_| text.to_string())
+            now.world.history().charged_twice.map(|_| text.to_string())
         }),
         part("order-again", order_again),
         part("give-up", |now| {
             let text = "Ana's phone sends no more requests and shows “Result unknown”. From the \
                         phone, a lost request and a lost reply look the same.";
-            on(now, |note| matches!(note, Note::GivesUp(it) if it.at == ANA), text)
+            text_if_noted(now, |note| matches!(note, Note::GivesUp(it) if it.at == ANA), text)
         }),
         part("confirmed", confirmed),
         part("relay", |now: &Now<'_>| {
             let text = "OrderPaid was saved in the outbox, so it has survived the crash. The \
                         restarted service finds it there and sends it to the warehouse.";
             let has_restarted = matches!(now.step.event, Some(Event::Fault(Fault::Restart(_))));
-            on(now, |note| has_restarted && *note == Note::Relays, text)
+            text_if_noted(now, |note| has_restarted && *note == Note::Relays, text)
         }),
     ]
 }
@@ -152,12 +156,12 @@ fn charge(now: &Now<'_>) -> Option<String> {
         }
         _ => "The service saves the charge. Its key needs a second write, which takes 20\u{a0}ms.",
     };
-    on(now, |note| matches!(note, Note::Charges(..)), text)
+    text_if_noted(now, |note| matches!(note, Note::Charges(..)), text)
 }
 
 fn order_again(now: &Now<'_>) -> Option<String> {
     let parcels = &warehouse(now.world).parcels;
-    let outcome = noted(now, |_, note| match note {
+    let outcome = find_note(now, |_, note| match note {
         Note::Skips(_) => Some("recognizes the charge and only acknowledges it"),
         Note::Ships(charge) if parcels.get(charge) > Some(&1) => Some("ships a second parcel"),
         _ => None,
@@ -166,7 +170,7 @@ fn order_again(now: &Now<'_>) -> Option<String> {
 }
 
 fn confirmed(now: &Now<'_>) -> Option<String> {
-    let purchase = noted(now, |_, note| match note {
+    let purchase = find_note(now, |_, note| match note {
         Note::Confirmed(purchase) if purchase.at == ANA => Some(*purchase),
         _ => None,
     })?;

@@ -15,9 +15,9 @@ use crate::sim::{Property, Protocol, Scope, When, World};
 /// `Ok`, or the reason that a guarantee is broken or not promised.
 pub(crate) type Finding = Result<(), String>;
 
-/// Returns `Ok` if `condition` holds, and otherwise the reason `otherwise`.
-pub(crate) fn require(condition: bool, otherwise: &str) -> Finding {
-    if condition { Ok(()) } else { Err(otherwise.to_string()) }
+/// Returns `Ok` if `condition` holds, and otherwise the reason `reason`.
+pub(crate) fn require(condition: bool, reason: &str) -> Finding {
+    if condition { Ok(()) } else { Err(reason.to_string()) }
 }
 
 /// Creates the guarantee `id`, whose wording comes from the pattern's `phrases`. By default the

@@ -142,13 +142,13 @@ macro_rules! settings {
         impl $name {
             /// Returns the pattern's parameters.
             fn settings() -> $crate::lesson::Params {
-                use $crate::lesson::phrase::said_of;
+                use $crate::lesson::phrase::phrase_by_id;
                 use $crate::patterns::kit::settings::{Setting, name};
 
                 $crate::lesson::Params::new(vec![
                     $(
                         <$type as Setting>::param(const {
-                            said_of(name!($field $($name_in_links)?), $phrases)
+                            phrase_by_id(name!($field $($name_in_links)?), $phrases)
                         })
                             $(.$shape($($given),*))*,
                     )+

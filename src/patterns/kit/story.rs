@@ -7,8 +7,11 @@
 use crate::lesson::{Beat, Cue, Moment, Prediction};
 use crate::sim::{Intervention, NodeId, Protocol, Span, Time};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::kit_story::*;
+
 /// A question and its answer options.
-pub type Asked = (&'static str, &'static [&'static str]);
+pub type Question = (&'static str, &'static [&'static str]);
 
 /// Creates the story part `id`. It occurs at the first moment for which `when` returns a caption.
 pub fn part<P: Protocol>(id: &'static str, when: fn(&Moment<'_, P>) -> Option<String>) -> Beat<P> {
@@ -17,7 +20,7 @@ pub fn part<P: Protocol>(id: &'static str, when: fn(&Moment<'_, P>) -> Option<St
 
 /// Calls `find` with each note of this step and the node that announced the note. Returns the first
 /// result that is not `None`.
-pub(crate) fn noted<P: Protocol, T>(
+pub(crate) fn find_note<P: Protocol, T>(
     now: &Moment<'_, P>,
     find: impl Fn(NodeId, &P::Note) -> Option<T>,
 ) -> Option<T> {
@@ -34,7 +37,7 @@ impl<P: Protocol> Beat<P> {
     /// the correct answer once it is known.
     pub fn asking(
         self,
-        (question, options): Asked,
+        (question, options): Question,
         premise: fn(&Moment<'_, P>) -> bool,
         settle: fn(&Moment<'_, P>) -> Option<usize>,
     ) -> Beat<P> {

@@ -10,9 +10,9 @@
 //! const PRESETS: &[Preset] = &[WORDS.claim(1, "two-down", "skip=all&do=1ms.crash.D")];
 //! ```
 
-use crate::lesson::phrase::{described_by, said_of};
+use crate::lesson::phrase::{description_by_id, phrase_by_id};
 use crate::lesson::{
-    Bounds, Check, Citation, Elsewhere, Expected, Phrase, Preset, Rule, Shows, TradeOff,
+    AlternateAnswer, Bounds, Check, Citation, Expected, Phrase, Preset, Rule, Shows, TradeOff,
 };
 
 /// Creates an advantage of a pattern, with the number of the claim that demonstrates it.
@@ -33,8 +33,8 @@ pub const fn cited(authors: &'static str, title: &'static str, year: u16) -> Cit
 /// Declares a run in which the question of story part `part` has a particular correct answer.
 /// `answer` is the index of the correct option, and `run` is the run's link query. The link must
 /// open at the event where the question is asked.
-pub const fn when(part: &'static str, answer: usize, run: &'static str) -> Elsewhere {
-    Elsewhere { part, answer, run }
+pub const fn when(part: &'static str, answer: usize, run: &'static str) -> AlternateAnswer {
+    AlternateAnswer { part, answer, run }
 }
 
 /// Builds experiments whose wording comes from these phrases.
@@ -44,12 +44,12 @@ pub struct Experiments(pub &'static [Phrase]);
 impl Experiments {
     /// Creates an experiment that demonstrates claim number `claim`.
     pub const fn claim(self, claim: u8, id: &str, link: &'static str) -> Preset {
-        Preset::of(Shows::Claim(claim), said_of(id, self.0), link)
+        Preset::of(Shows::Claim(claim), phrase_by_id(id, self.0), link)
     }
 
     /// Creates an experiment in which breaking a rule violates a guarantee.
     pub const fn broken(self, id: &str, link: &'static str) -> Preset {
-        Preset::of(Shows::Mistake, said_of(id, self.0), link)
+        Preset::of(Shows::Mistake, phrase_by_id(id, self.0), link)
     }
 }
 
@@ -63,7 +63,7 @@ impl Rules {
     /// `run` is the link query of an example run. In that run, the guarantee holds if the rule is
     /// on, and is violated if the rule is off.
     pub const fn rule(self, line: &'static str, breaks: &'static str, run: &'static str) -> Rule {
-        let why = described_by(line, self.0);
+        let why = description_by_id(line, self.0);
         Rule { line, on: None, off: None, why, breaks, run, check: None }
     }
 }

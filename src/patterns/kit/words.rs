@@ -1,6 +1,9 @@
 //! Formatting of counts, dollar amounts and lists.
 
-pub use crate::lesson::text::{capital, many};
+pub use crate::lesson::text::{capitalize, pluralize};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::kit_words::*;
 
 /// Joins names as an English list: `A`, `A and B`, `A, B and C`.
 pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
@@ -34,12 +37,15 @@ mod tests {
 
     #[test]
     fn counts_amounts_and_lists_are_formatted_in_english() {
-        assert_eq!([0_u8, 1, 2].map(|count| many(count, "row")), ["0 rows", "1 row", "2 rows"]);
+        assert_eq!(
+            [0_u8, 1, 2].map(|count| pluralize(count, "row")),
+            ["0 rows", "1 row", "2 rows"]
+        );
         assert_eq!(listed(&["A"; 0]), "nothing");
         assert_eq!(listed(&["A"]), "A");
         assert_eq!(listed(&["A", "B", "C"]), "A, B and C");
-        assert_eq!(capital("élan vital"), "Élan vital");
-        assert_eq!(["φ is 3", "÷ 2", "ß"].map(capital), ["φ is 3", "÷ 2", "ß"]);
+        assert_eq!(capitalize("élan vital"), "Élan vital");
+        assert_eq!(["φ is 3", "÷ 2", "ß"].map(capitalize), ["φ is 3", "÷ 2", "ß"]);
         let sums = [0, 999, -40, 1_250, 1_234_567].map(dollars);
         assert_eq!(sums, ["$0", "$999", "−$40", "$1,250", "$1,234,567"]);
     }

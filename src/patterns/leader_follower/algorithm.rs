@@ -4,7 +4,7 @@
 use super::LeaderFollower;
 use super::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};
 use super::settings::{Reads, Replication};
-use crate::lesson::algorithm::{Pseudocode, words};
+use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Bounds, Rule, lines};
 use crate::patterns::kit::tables::{Commands, shortest};
 use crate::sim::Lines;
@@ -237,7 +237,7 @@ pub(super) static RULES: [Rule; 8] = [
 ];
 
 /// The options of the `off` setting.
-pub(super) static WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) static RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
 
 /// Returns the rules that are off, either through the `off` setting or as a consequence of the
 /// `replication` and `reads` settings.
@@ -254,7 +254,7 @@ pub(super) fn switched_off(config: &LeaderFollower) -> Lines {
 }
 
 pub(super) fn listing(config: &LeaderFollower) -> Algorithm {
-    let mut code = Pseudocode::read(LISTING, &RULES, switched_off(config));
+    let mut code = Pseudocode::parse(LISTING, &RULES, switched_off(config));
     if config.replication == Replication::Sync {
         code.reword(Line::WaitForAcks, "wait until all followers have pos");
     }

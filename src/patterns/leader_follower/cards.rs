@@ -5,7 +5,7 @@ use super::address::Address;
 use super::cast::name;
 use super::manager::{Manager, Phase};
 use super::protocol::{Cluster, Node};
-use super::replica::{Replica, Waiting};
+use super::replica::{PendingRequest, Replica};
 use super::user::User;
 use crate::lesson::{Card, Lasting, Row, Tone};
 use crate::patterns::kit::cards::with_status;
@@ -82,8 +82,8 @@ fn log(entries: &[Address]) -> String {
     earlier.into_iter().chain(listed).collect::<Vec<_>>().join(", ")
 }
 
-fn waiting(title: &str, requests: &[Waiting]) -> Option<Row> {
-    let describe = |it: &Waiting| format!("{} needs {}", name(it.user), it.position);
+fn waiting(title: &str, requests: &[PendingRequest]) -> Option<Row> {
+    let describe = |it: &PendingRequest| format!("{} needs {}", name(it.user), it.position);
     let all: Vec<String> = requests.iter().map(describe).collect();
     (!all.is_empty()).then(|| Row::volatile(title, all.join(", ")).tone(Tone::Warn))
 }

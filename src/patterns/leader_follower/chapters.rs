@@ -58,7 +58,7 @@ const PROBLEM: Chapter = Chapter {
              takes every change. Two followers copy it and share the reads. A [[failover manager]] \
              can replace a failed leader.",
         )
-        .about(NODES),
+        .with_focus(NODES),
         Part::new(
             "ana-moves",
             4,
@@ -67,8 +67,8 @@ const PROBLEM: Chapter = Chapter {
              all changes, and confirms at once. The copies for the followers are still on their \
              way.",
         )
-        .about(&["phone-Ana", "node-A"])
-        .asking(Quiz {
+        .with_focus(&["phone-Ana", "node-A"])
+        .with_quiz(Quiz {
             question: "Ana was told “Saved”. What does she see if she reloads in a moment?",
             options: &["Always Elm St", "An error", "Either address, depending on the node"],
             answer: 2,
@@ -82,7 +82,7 @@ const PROBLEM: Chapter = Chapter {
             "[[Follower C]] answers. The change has not reached it yet, so [[Ana]] sees \
              [[Oak St]]. This is a stale read, and the follower’s delay is called replication lag.",
         )
-        .about(&["phone-Ana", "node-C"]),
+        .with_focus(&["phone-Ana", "node-C"]),
         Part::new(
             "time-runs-backward",
             15,
@@ -90,7 +90,7 @@ const PROBLEM: Chapter = Chapter {
             "[[Ben]] shares the account. He sees [[Elm St]] from [[Follower B]], reloads, and sees \
              [[Oak St]] from [[Follower C]]. For him, time runs backward.",
         )
-        .about(&["phone-Ben", "node-C"]),
+        .with_focus(&["phone-Ben", "node-C"]),
     ],
 };
 
@@ -109,7 +109,7 @@ const PATTERN: Chapter = Chapter {
              position. Each app remembers the highest position that its user wrote or saw. That \
              position is the user’s session.",
         )
-        .about(NODES),
+        .with_focus(NODES),
         Part::new(
             "remembers-position",
             4,
@@ -117,7 +117,7 @@ const PATTERN: Chapter = Chapter {
             "[[Elm St]] gets position 2. The leader’s reply carries that number, so [[Ana]]’s \
              session moves to 2.",
         )
-        .about(&["phone-Ana"]),
+        .with_focus(&["phone-Ana"]),
         Part::new(
             "falls-behind",
             6,
@@ -126,8 +126,8 @@ const PATTERN: Chapter = Chapter {
              average lag. This is asynchronous replication: the leader confirmed without waiting \
              for either one.",
         )
-        .about(&["node-B", "node-C"])
-        .asking(Quiz {
+        .with_focus(&["node-B", "node-C"])
+        .with_quiz(Quiz {
             question: "Ana reloads at Follower C now. How can C tell that its address is too old?",
             options: &[
                 "It compares its position with her session",
@@ -145,12 +145,12 @@ const PATTERN: Chapter = Chapter {
             "[[Ana]]’s read asks for position 2 or later. [[Follower C]] is only at position 1, so \
              it holds the read instead of returning [[Oak St]].",
         )
-        .about(&["node-C", "inset"])
-        .detailed(
+        .with_focus(&["node-C", "inset"])
+        .with_detail(
             "A fixed wait would only be a guess, because the lag has no upper limit. Sending her \
              reads to the leader works too, but then the followers take none of that load.",
         )
-        .offering(&[("See every read go to the leader", "reads=leader")]),
+        .with_runs(&[("See every read go to the leader", "reads=leader")]),
         Part::new(
             "reading-moves-session",
             13,
@@ -158,8 +158,8 @@ const PATTERN: Chapter = Chapter {
             "[[Ben]] saw [[Elm St]] at [[Follower B]], so his session moved to position 2. His \
              next read goes to [[Follower C]] and waits as well.",
         )
-        .about(&["phone-Ben", "node-C"])
-        .detailed(
+        .with_focus(&["phone-Ben", "node-C"])
+        .with_detail(
             "A session protects only its own user. Before Ben saw Elm St, his session was at \
              position 1, so Follower C would have shown him Oak St. Ana’s second device has its \
              own session, so it can show Oak St too.",
@@ -172,7 +172,7 @@ const PATTERN: Chapter = Chapter {
              read-your-writes. [[Ben]] never goes back in time, which is called monotonic reads. \
              The price was a short wait.",
         )
-        .about(&["phone-Ana", "phone-Ben"]),
+        .with_focus(&["phone-Ana", "phone-Ben"]),
     ],
 };
 
@@ -191,7 +191,7 @@ const LIMIT: Chapter = Chapter {
             "Every node has [[Oak St]] again, and [[Ana]] is about to save her new address. \
              Sessions are on, and the leader still confirms without waiting for a follower.",
         )
-        .about(&["node-A"]),
+        .with_focus(&["node-A"]),
         Part::new(
             "fails-too-soon",
             7,
@@ -199,7 +199,7 @@ const LIMIT: Chapter = Chapter {
             "[[Ana]] is told that [[Elm St]] is saved. Then [[Node A]] loses its network and \
              [[crashes]], and both copies are lost on the way.",
         )
-        .about(&["node-A"]),
+        .with_focus(&["node-A"]),
         Part::new(
             "follower-takes-over",
             19,
@@ -208,14 +208,14 @@ const LIMIT: Chapter = Chapter {
              Leaders are numbered by epoch: A had 1, B gets 2. B and C now reject changes from \
              epoch 1 (fencing).",
         )
-        .about(&["manager", "node-B"])
-        .cued(&[FENCING])
-        .detailed(
+        .with_focus(&["manager", "node-B"])
+        .with_cues(&[FENCING])
+        .with_detail(
             "The manager asks the nodes for their positions. B and C are both at position 1, so it \
              picks the first by name. Fencing is needed because a leader that seems to have \
              crashed may still be running.",
         )
-        .asking(Quiz {
+        .with_quiz(Quiz {
             question: "Ana’s session is at position 2. Does that bring her change back?",
             options: &["Yes, her read waits for it", "No", "Yes, once Node A returns"],
             answer: 1,
@@ -230,8 +230,8 @@ const LIMIT: Chapter = Chapter {
              [[Ana]]’s position 2 (epoch 1). She sees [[Oak St]] at once. Replacing a leader, \
              called failover, loses every change not yet copied.",
         )
-        .about(&["phone-Ana", "node-A"])
-        .detailed(
+        .with_focus(&["phone-Ana", "node-A"])
+        .with_detail(
             "Waiting would not help, because the new leader never had Elm St. Ana’s session moves \
              up to position 1 of epoch 2. A busy store loses more. With 20 writes per second and \
              200 ms of lag, a failover loses about 20 × 0.2 = 4 saved changes.",
@@ -243,7 +243,7 @@ const LIMIT: Chapter = Chapter {
             "[[Node A]] restarts. It has not heard of epoch 2, so it still acts as the leader. Two \
              leaders at once are called split brain.",
         )
-        .about(&["node-A", "node-B"]),
+        .with_focus(&["node-A", "node-B"]),
         Part::new(
             "old-leader-forgets",
             26,
@@ -251,7 +251,7 @@ const LIMIT: Chapter = Chapter {
             "The new leader’s log reaches [[Node A]], which learns of epoch 2 and becomes a \
              follower. It takes that log and discards the last copy of [[Elm St]].",
         )
-        .about(&["node-A"]),
+        .with_focus(&["node-A"]),
         Part::new(
             "second-copy",
             27,
@@ -260,14 +260,14 @@ const LIMIT: Chapter = Chapter {
              this semi-synchronous replication, [[Elm St]] would survive. Synchronous replication \
              waits for every follower, so a slow one delays every save.",
         )
-        .about(&["node-C", "inset"])
-        .cued(&[SECOND_COPY])
-        .detailed(
+        .with_focus(&["node-C", "inset"])
+        .with_cues(&[SECOND_COPY])
+        .with_detail(
             "With semi-synchronous replication, any follower will do, so saving continues if one \
              crashes. In a failover, the manager promotes the follower with the highest position, \
              which has every saved change.",
         )
-        .offering(&[("See a failover that loses nothing", SAFE_FAILOVER)]),
+        .with_runs(&[("See a failover that loses nothing", SAFE_FAILOVER)]),
         Part::new(
             "consistent-or-available",
             27,
@@ -276,15 +276,15 @@ const LIMIT: Chapter = Chapter {
              and risk losing changes, or stay consistent and refuse them. The CAP theorem says \
              that a partition forces this choice.",
         )
-        .about(&["callout"])
-        .cued(&[CAP_CHOICE])
-        .detailed(
+        .with_focus(&["callout"])
+        .with_cues(&[CAP_CHOICE])
+        .with_detail(
             "A system that stays available in a partition is called AP, like an asynchronous \
              leader. One that stays consistent is called CP. It must also never give a stale \
              read. A semi-synchronous leader stops confirming, but its followers can still give \
              stale reads. So many real systems are neither AP nor CP.",
         )
-        .offering(&[
+        .with_runs(&[
             ("See it stay available", STAY_AVAILABLE),
             ("See it stop confirming", STAY_CONSISTENT),
         ]),

@@ -72,41 +72,41 @@ pub(super) const TOPICS: &[Phrase] = &[
     phrase("safe-failover", "Failover and partitions", "Which saved changes survive?"),
 ];
 
-const WORDS: Experiments = Experiments(PHRASES);
+const EXPERIMENTS: Experiments = Experiments(PHRASES);
 
 pub(super) const PRESETS: &[Preset] = &[
-    WORDS.claim(
+    EXPERIMENTS.claim(
         1,
         "other-user",
         "latency=constant&skip=all&do=100ms.save.Ana.elm~150ms.reload.Ana.C~200ms.reload.Ben.C",
     ),
-    WORDS.claim(2, "leader-reads", "reads=leader"),
-    WORDS.claim(
+    EXPERIMENTS.claim(2, "leader-reads", "reads=leader"),
+    EXPERIMENTS.claim(
         2,
         "wait-for-all",
         "replication=sync&reads=any&latency=constant&skip=all&\
          do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~700ms.reload.Ben.C",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         2,
         "follower-down",
         "replication=sync&latency=constant&skip=all&do=50ms.crash.C~100ms.save.Ana.elm",
     ),
-    WORDS.claim(
+    EXPERIMENTS.claim(
         2,
         "safe-but-stale",
         "replication=semi&latency=constant&skip=all&\
          do=0.delay.A-C.1.500ms~100ms.save.Ana.elm~400ms.reload.Ben.C",
     ),
-    WORDS.claim(3, "safe-failover", SAFE_FAILOVER),
-    WORDS.claim(4, "stay-available", STAY_AVAILABLE),
-    WORDS.claim(4, "stay-consistent", STAY_CONSISTENT),
-    WORDS.broken(
+    EXPERIMENTS.claim(3, "safe-failover", SAFE_FAILOVER),
+    EXPERIMENTS.claim(4, "stay-available", STAY_AVAILABLE),
+    EXPERIMENTS.claim(4, "stay-consistent", STAY_CONSISTENT),
+    EXPERIMENTS.broken(
         "no-fencing",
         "replication=semi&latency=constant&off=fence&skip=all&\
          do=50ms.cut.M-A~100ms.failover.M~100ms.save.Ana.elm~200ms.save.Ben.pine",
     ),
-    WORDS.broken(
+    EXPERIMENTS.broken(
         "first-reply",
         "replication=semi&latency=constant&off=promote-newest&skip=all&\
          do=0.drop.A-B.1~100ms.save.Ana.elm~350ms.crash.A~400ms.failover.M~700ms.reload.Ana.B",

@@ -8,7 +8,7 @@ use super::address::Address;
 use super::manager::{Manager, Phase};
 use super::position::Position;
 use super::protocol::Node;
-use super::replica::{Replica, Waiting};
+use super::replica::{PendingRequest, Replica};
 use super::user::User;
 use crate::sim::fingerprint::fingerprints;
 
@@ -16,7 +16,7 @@ fingerprints! {
     enum Node { User(user), Replica(replica), Manager(manager) }
     struct User { session, address, leader, epoch, requests, saves, reload }
     struct Replica { epoch, is_leader, log, end, visible, acked, writes, reads }
-    struct Waiting { user, request, position }
+    struct PendingRequest { user, request, position }
     struct Manager { epoch, phase }
     enum Phase { Idle, Collecting(reports), Promoted(replica) }
     struct Position { epoch, length }

@@ -3,8 +3,8 @@
 
 use super::LeaderFollower;
 use super::cast::name;
-use super::history::{Page, Reply};
-use super::protocol::{Cluster, can_talk, newest_leader, replicas};
+use super::history::{PageLoad, Reply};
+use super::protocol::{Cluster, can_communicate, newest_leader, replicas};
 use super::settings::{Reads, Replication};
 use crate::lesson::statement::{Statement, statement};
 use crate::lesson::{Bounds, Check, Phrase, phrase};
@@ -122,7 +122,7 @@ pub(super) fn excuse(config: &LeaderFollower, world: &Cluster, id: &str) -> Opti
 }
 
 // The functions below check the guarantees. The checks about reloads run after every note, so they
-// only need to look at the latest answered reload (the last `Page`).
+// only need to look at the latest answered reload (the last `PageLoad`).
 
 fn own_writes(_: &LeaderFollower, world: &Cluster) -> Finding {
     let Some(page) = world.history().pages.last() else { return Ok(()) };
@@ -134,13 +134,14 @@ fn fresh(_: &LeaderFollower, world: &Cluster) -> Finding {
     page.missed.as_ref().map_or(Ok(()), |save| Err(missed(page, save)))
 }
 
-fn missed(Page { reply, .. }: &Page, save: &Reply) -> String {
+fn missed(PageLoad { reply, .. }: &PageLoad, save: &Reply) -> String {
     let (reader, writer) = (name(reply.user), name(save.user));
     format!("{reader} saw {}, which is older than {writer}’s saved {}", reply.address, save.address)
 }
 
 fn monotonic(_: &LeaderFollower, world: &Cluster) -> Finding {
-    let Some(Page { reply, went_back_from: Some(newer), .. }) = world.history().pages.last() else {
+    let Some(PageLoad { reply, went_back_from: Some(newer), .. }) = world.history().pages.last()
+    else {
         return Ok(());
     };
     Err(format!("{} saw {newer}, and then {} without that change", name(reply.user), reply.address))
@@ -161,7 +162,8 @@ fn durable(_: &LeaderFollower, world: &Cluster) -> Finding {
 fn converged(_: &LeaderFollower, world: &Cluster) -> Finding {
     let (id, leader) = newest_leader(world);
     // After an unfinished failover, no node leads and none can copy its log to the others.
-    let mut connected = replicas(world).filter(|it| leader.is_leader && can_talk(world, id, it.0));
+    let mut connected =
+        replicas(world).filter(|it| leader.is_leader && can_communicate(world, id, it.0));
     match connected.find(|(_, follower)| follower.log != leader.log) {
         None => Ok(()),
         Some((other, follower)) => Err(format!(

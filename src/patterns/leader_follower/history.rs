@@ -11,7 +11,7 @@ pub struct History {
     /// The confirmed saves, in the order in which users heard of them.
     pub(super) saves: Vec<Reply>,
     /// The answered reloads, in order.
-    pub(super) pages: Vec<Page>,
+    pub(super) pages: Vec<PageLoad>,
     /// Number of requests that timed out.
     pub(super) timeouts: u32,
     /// The leader of the highest epoch, or `None` before the first promotion.
@@ -35,7 +35,7 @@ pub(super) struct Reply {
 
 /// An answered reload, with any changes that it should have included but did not.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Page {
+pub(super) struct PageLoad {
     pub(super) reply: Reply,
     /// The latest save that this page lacks, among those confirmed before the reload began.
     pub(super) missed: Option<Reply>,
@@ -59,7 +59,7 @@ impl History {
                 if matches!(note, Note::Saved { .. }) {
                     self.saves.push(reply);
                 } else {
-                    self.pages.push(self.judge(reply, &self.saves[..earlier as usize]));
+                    self.pages.push(self.check_reload(reply, &self.saves[..earlier as usize]));
                 }
             }
             Note::SaveTimedOut { .. } | Note::ReloadTimedOut => self.timeouts += 1,
@@ -75,11 +75,11 @@ impl History {
         }
     }
 
-    fn judge(&self, reply: Reply, earlier_saves: &[Reply]) -> Page {
+    fn check_reload(&self, reply: Reply, earlier_saves: &[Reply]) -> PageLoad {
         let is_missing = |other: &&Reply| !self.includes(reply.position, other.position);
         let mut missed = earlier_saves.iter().rev().filter(is_missing);
         let previous = self.last_page(reply.user).map(|page| &page.reply);
-        Page {
+        PageLoad {
             missed: missed.clone().next().cloned(),
             missed_own: missed.find(|save| save.user == reply.user).cloned(),
             went_back_from: previous.filter(is_missing).map(|it| it.address.clone()),
@@ -87,7 +87,7 @@ impl History {
         }
     }
 
-    pub(super) fn last_page(&self, user: NodeId) -> Option<&Page> {
+    pub(super) fn last_page(&self, user: NodeId) -> Option<&PageLoad> {
         self.pages.iter().rfind(|page| page.reply.user == user)
     }
 
@@ -100,8 +100,8 @@ impl History {
     /// Comparing the two positions is not enough: a position in a newer epoch is always higher, but
     /// that epoch's log may have lost the entry.
     pub(super) fn includes(&self, log: Position, entry: Position) -> bool {
-        let same_place = Position { length: entry.length, ..log };
-        log.length >= entry.length && self.origin(same_place) == self.origin(entry)
+        let same_index = Position { length: entry.length, ..log };
+        log.length >= entry.length && self.origin(same_index) == self.origin(entry)
     }
 
     /// Returns the position at which the entry at `position` was originally appended. If a new

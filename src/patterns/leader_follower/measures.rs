@@ -43,8 +43,8 @@ pub(super) const QUANTITIES: &[Quantity] = &[
 /// Returns the closed-form predictions that apply to these settings.
 pub(super) fn theory(config: &LeaderFollower) -> Vec<Theory> {
     // The formulas ignore resends and timeouts, which a long timeout makes negligible.
-    let is_patient = config.timeout >= config.lag.times(30);
-    if !is_patient || !config.is_reliable || !config.off.is_empty() {
+    let has_long_timeout = config.timeout >= config.lag.times(30);
+    if !has_long_timeout || !config.is_reliable || !config.off.is_empty() {
         return Vec::new();
     }
     match (config.workload, config.latency) {

@@ -3,7 +3,7 @@
 use super::address::Address;
 use super::cast::name;
 use super::position::Position;
-use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, Look};
+use crate::lesson::{Arg, ArgKind, ArgSpec, CommandSpec, MessageRole};
 use crate::sim::NodeId;
 use std::fmt;
 
@@ -44,13 +44,15 @@ pub enum Attempt {
 }
 
 impl Message {
-    pub(super) fn look(&self) -> Look {
+    pub(super) fn look(&self) -> MessageRole {
         use Message::*;
         match self {
-            Write { .. } | Replicate { .. } | Promote { .. } | NewLeader { .. } => Look::Request,
-            Read { .. } | NewEpoch { .. } => Look::Question,
+            Write { .. } | Replicate { .. } | Promote { .. } | NewLeader { .. } => {
+                MessageRole::Request
+            }
+            Read { .. } | NewEpoch { .. } => MessageRole::Question,
             Saved { .. } | Value { .. } | Ack { .. } | Fenced { .. } | Report { .. } => {
-                Look::Answer
+                MessageRole::Answer
             }
         }
     }

@@ -61,8 +61,8 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, Beat, Card, Check, CommandSpec, Cue, Group, Lasting, Latency, Lesson,
-    Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Shot, Study,
-    Sweep, Theory, Tone, Value, Values,
+    MessageRole, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Shot,
+    Study, Sweep, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Delay, Lines, Network, NodeId, Span, World};
@@ -95,7 +95,7 @@ settings! {
     }
     and {
         /// The rules that the `off` setting switches off.
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::RULE_OPTIONS), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
         /// The run's seed, from which the `writes` workload draws its moment of failure.
@@ -226,7 +226,7 @@ impl Lesson for LeaderFollower {
         note.flag().map(str::to_string)
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         message.look()
     }
 

@@ -11,7 +11,7 @@ use super::user::User;
 use super::{LeaderFollower, algorithm, guarantees};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World,
+    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time, World,
 };
 
 pub(super) type Io<'a> = Context<'a, LeaderFollower>;
@@ -40,7 +40,7 @@ pub(super) fn newest_leader(world: &Cluster) -> (NodeId, &Replica) {
 }
 
 /// Whether both nodes are running and can exchange messages.
-pub(super) fn can_talk(world: &Cluster, a: NodeId, b: NodeId) -> bool {
+pub(super) fn can_communicate(world: &Cluster, a: NodeId, b: NodeId) -> bool {
     world.is_up(a) && world.is_up(b) && world.reaches(a, b) && world.reaches(b, a)
 }
 
@@ -100,11 +100,11 @@ impl Protocol for LeaderFollower {
     }
 
     /// A leader resends to a crashed follower forever, which must not keep the run going.
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
         matches!(
             routine,
-            Routine::Timer(Timer::Resend)
-                | Routine::Message(Message::Replicate { attempt: Attempt::Resend, .. })
+            PendingActivity::Timer(Timer::Resend)
+                | PendingActivity::Message(Message::Replicate { attempt: Attempt::Resend, .. })
         )
     }
 
@@ -113,7 +113,7 @@ impl Protocol for LeaderFollower {
         let has_work = |(id, leader): (NodeId, &Replica)| {
             replicas(world).any(|(peer, follower)| {
                 let is_waiting = peer != id && leader.awaits_ack_from(peer);
-                is_waiting && follower.end <= leader.end && can_talk(world, id, peer)
+                is_waiting && follower.end <= leader.end && can_communicate(world, id, peer)
             })
         };
         (!replicas(world).any(has_work)).then_some(Span(0))

@@ -35,13 +35,13 @@ pub struct Replica {
     // In memory
     /// The highest position that each follower has acknowledged in this epoch.
     pub(super) acked: SortedMap<NodeId, Position>,
-    pub(super) writes: Vec<Waiting>,
-    pub(super) reads: Vec<Waiting>,
+    pub(super) writes: Vec<PendingRequest>,
+    pub(super) reads: Vec<PendingRequest>,
 }
 
 /// A request that is answered once `position` is visible.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Waiting {
+pub(super) struct PendingRequest {
     pub(super) user: NodeId,
     pub(super) request: u32,
     pub(super) position: Position,
@@ -110,7 +110,7 @@ impl Replica {
         match message {
             Message::Write { request, address } if self.is_leader => {
                 self.append(address, io);
-                self.writes.push(Waiting { user: from, request, position: self.end });
+                self.writes.push(PendingRequest { user: from, request, position: self.end });
                 self.replicate(config, Attempt::First, io);
                 self.commit(config, io);
             }
@@ -126,10 +126,10 @@ impl Replica {
             }
             Message::Read { request, session } => self.on_read(from, request, session, io),
             Message::Replicate { end, log, .. } => self.on_replicate(from, end, log, io),
-            Message::Fenced { epoch } => self.see(epoch, io),
+            Message::Fenced { epoch } => self.observe_epoch(epoch, io),
             Message::NewEpoch { epoch } => {
                 io.line(Line::OnEpoch);
-                self.see(epoch, io);
+                self.observe_epoch(epoch, io);
                 io.send(from, Message::Report { epoch, end: self.end });
             }
             Message::Promote { epoch } if epoch == self.epoch && !self.is_leader => {
@@ -190,7 +190,7 @@ impl Replica {
             io.send(leader, Message::Fenced { epoch: self.epoch });
             return;
         }
-        self.see(end.epoch, io);
+        self.observe_epoch(end.epoch, io);
         if !io.line(Line::OnlyNewer) || end > self.end {
             self.apply(end, log, io);
         }
@@ -213,11 +213,11 @@ impl Replica {
         if position > self.visible {
             io.note(Note::HoldsRead { user, needs: position, has: self.visible });
         }
-        self.reads.push(Waiting { user, request, position });
+        self.reads.push(PendingRequest { user, request, position });
     }
 
     /// Moves to `epoch` if it is newer, which ends this node's leadership.
-    fn see(&mut self, epoch: u32, io: &mut Io<'_>) {
+    fn observe_epoch(&mut self, epoch: u32, io: &mut Io<'_>) {
         if epoch <= self.epoch {
             return;
         }
@@ -235,12 +235,12 @@ impl Replica {
     /// Answers the writes and reads whose positions have become visible.
     fn answer_waiting(&mut self, io: &mut Io<'_>) {
         let visible = self.visible;
-        let is_due = |waiting: &mut Waiting| waiting.position <= visible;
-        for Waiting { user, request, position } in self.writes.extract_if(.., is_due) {
+        let is_due = |waiting: &mut PendingRequest| waiting.position <= visible;
+        for PendingRequest { user, request, position } in self.writes.extract_if(.., is_due) {
             io.line(Line::Confirm);
             io.send(user, Message::Saved { request, position });
         }
-        for Waiting { user, request, .. } in self.reads.extract_if(.., is_due) {
+        for PendingRequest { user, request, .. } in self.reads.extract_if(.., is_due) {
             io.line(Line::SendValue);
             // Only a broken rule can shorten the log below `visible`.
             let length = self.log.len().min(visible.length as usize);

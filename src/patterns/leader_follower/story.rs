@@ -8,7 +8,7 @@ use super::note::Note;
 use super::settings::Workload;
 use super::{HOP, LeaderFollower};
 use crate::lesson::{Beat, Cue, Moment, Phrase, phrase};
-use crate::patterns::kit::story::{command_at, noted, part};
+use crate::patterns::kit::story::{command_at, find_note, part};
 use crate::sim::random::{Random, Tag, below};
 use crate::sim::{Fault, Intervention, MessageFault, Outcome, Span, Time};
 
@@ -116,7 +116,7 @@ fn saved(now: &Now<'_>) -> Option<String> {
 }
 
 fn read_waits(now: &Now<'_>) -> Option<String> {
-    noted(now, |node, note| {
+    find_note(now, |node, note| {
         let Note::HoldsRead { user, needs, has } = note else { return None };
         let (user, node) = (name(*user), name(node));
         Some(format!("{user}’s session is at {needs}. {node} is at {has}, so it holds the read."))
@@ -125,7 +125,7 @@ fn read_waits(now: &Now<'_>) -> Option<String> {
 
 /// Returns the name of the replica whose answer a user sees in this step.
 fn answered_by(now: &Now<'_>) -> Option<String> {
-    noted(now, |_, note| match note {
+    find_note(now, |_, note| match note {
         Note::Shown { replica, .. } => Some(name(*replica)),
         _ => None,
     })
@@ -149,7 +149,7 @@ fn up_to_date(now: &Now<'_>) -> Option<String> {
 }
 
 fn promotion(now: &Now<'_>) -> Option<String> {
-    noted(now, |node, note| {
+    find_note(now, |node, note| {
         let Note::Promoted { epoch, inherited } = note else { return None };
         let log = match now.world.history().missing_from(*inherited).next() {
             Some(save) => {
@@ -162,7 +162,7 @@ fn promotion(now: &Now<'_>) -> Option<String> {
 }
 
 fn fencing(now: &Now<'_>) -> Option<String> {
-    noted(now, |node, note| {
+    find_note(now, |node, note| {
         let Note::Fenced { old_epoch } = note else { return None };
         let node = name(node);
         Some(format!("{node} rejects a log of epoch {old_epoch}, because it knows a newer epoch."))
@@ -170,7 +170,7 @@ fn fencing(now: &Now<'_>) -> Option<String> {
 }
 
 fn discard(now: &Now<'_>) -> Option<String> {
-    noted(now, |node, note| {
+    find_note(now, |node, note| {
         let is_discard = matches!(note, Note::Discarded { .. });
         is_discard
             .then(|| format!("{} replaces its log with the one it received. {note}", name(node)))
@@ -178,7 +178,7 @@ fn discard(now: &Now<'_>) -> Option<String> {
 }
 
 fn no_answer(now: &Now<'_>) -> Option<String> {
-    noted(now, |user, note| {
+    find_note(now, |user, note| {
         let Note::SaveTimedOut { address } = note else { return None };
         Some(format!("{} gets no answer and cannot tell whether {address} is saved.", name(user)))
     })

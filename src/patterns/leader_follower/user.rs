@@ -60,7 +60,7 @@ impl User {
             Input::Command(Command::Save(address)) => self.save(config, address, io),
             Input::Command(Command::Reload(replica)) => self.reload(config, replica, io),
             Input::Message { from, message } => self.receive(from, message, io),
-            Input::Timer(Timer::GiveUp(request)) => self.give_up(request, io),
+            Input::Timer(Timer::GiveUp(request)) => self.on_timeout(request, io),
             _ => {}
         }
     }
@@ -134,7 +134,7 @@ impl User {
         OpId { at: io.me(), number: request }
     }
 
-    fn give_up(&mut self, request: u32, io: &mut Io<'_>) {
+    fn on_timeout(&mut self, request: u32, io: &mut Io<'_>) {
         io.line(Line::GiveUp);
         if let Some(address) = self.saves.remove(&request) {
             io.note(Note::SaveTimedOut { address });

@@ -3,12 +3,12 @@
 //! pseudocode itself is in `pseudocode.rs`.
 
 use super::guarantees::{
-    CRASHING, FORGETS, FRESH, HIGHEST, HOLDER, LATE, ONE, PAUSED, PROMPT, SLOW, TOKENS, counted,
-    ticking,
+    BASE_PACE, CRASH_RESTART, CRASHING, FRESH, HIGHEST, HOLDER, LATE, ONE, PAUSED, SLOW, TOKENS,
+    ticking, timed,
 };
 use super::text;
 use super::{Coordination, Lease, Mistake};
-use crate::lesson::algorithm::words;
+use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
@@ -72,29 +72,23 @@ pub(super) fn switched_off(lease: &Lease) -> Lines {
 }
 
 /// The values that the `off` setting accepts in links.
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 /// A run in which Node A is cut off from the coordinator while it holds the lease.
 const CUT_OFF: &str = "latency=constant&skip=all&do=1s.cut.A-L";
 /// A run in which Node A pauses between its lease check and its write, and resumes only after Node
 /// B holds the lease.
-const ASLEEP: &str = "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~8s.resume.A~\
+const PAUSED_HOLDER: &str = "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~8s.resume.A~\
                       9s.read.T1.B";
 
-const WHY: Rules = Rules(text::RULES);
+const RULE: Rules = Rules(text::RULES);
 
 /// Every line that can be switched off, in the order of the pseudocode.
 pub(super) static RULES: [Rule; 12] = [
     Rule {
         off: Some(("mistake", "from-answer")),
-        check: shortest(
-            ticking!("renew=600ms&off=count-from-request"),
-            &[],
-            counted(&LATE),
-            ONE,
-            13,
-        ),
-        ..WHY.rule(
+        check: shortest(ticking!("renew=600ms&off=count-from-request"), &[], timed(&LATE), ONE, 13),
+        ..RULE.rule(
             "count-from-request",
             ONE,
             "latency=constant&skip=all&do=0.delay.L-A.1.2.5s~30ms.cut.A-L",
@@ -105,44 +99,44 @@ pub(super) static RULES: [Rule; 12] = [
         check: shortest(
             ticking!("renew=600ms&offset=-3s&off=own-clock"),
             &[],
-            counted(&PROMPT),
+            timed(&BASE_PACE),
             ONE,
             17,
         ),
-        ..WHY.rule("own-clock", ONE, "offset=-3s&latency=constant&skip=all&do=1s.cut.A-L")
+        ..RULE.rule("own-clock", ONE, "offset=-3s&latency=constant&skip=all&do=1s.cut.A-L")
     },
     Rule {
-        check: shortest(ticking!("renew=600ms&off=margin"), &[], counted(&SLOW), ONE, 18),
-        ..WHY.rule("margin", ONE, "skew=-5%&latency=constant&skip=all&do=1s.cut.A-L")
+        check: shortest(ticking!("renew=600ms&off=margin"), &[], timed(&SLOW), ONE, 18),
+        ..RULE.rule("margin", ONE, "skew=-5%&latency=constant&skip=all&do=1s.cut.A-L")
     },
-    WHY.rule("show-new-token", FRESH, ASLEEP),
+    RULE.rule("show-new-token", FRESH, PAUSED_HOLDER),
     Rule {
-        check: shortest(ticking!("renew=600ms&off=step-down"), &[], counted(&PROMPT), ONE, 18),
-        ..WHY.rule("step-down", ONE, CUT_OFF)
+        check: shortest(ticking!("renew=600ms&off=step-down"), &[], timed(&BASE_PACE), ONE, 18),
+        ..RULE.rule("step-down", ONE, CUT_OFF)
     },
     Rule {
         check: shortest("off=check-first", &["update.B.97"], Bounds::CALM, HOLDER, 1),
-        ..WHY.rule("check-first", HOLDER, "skip=all&do=1s.update.B.97")
+        ..RULE.rule("check-first", HOLDER, "skip=all&do=1s.update.B.97")
     },
     Rule {
-        check: shortest(ticking!("renew=600ms&off=one-at-a-time"), &[], counted(&PROMPT), ONE, 8),
-        ..WHY.rule("one-at-a-time", ONE, "skip=all&do=1s.update.A.95")
+        check: shortest(ticking!("renew=600ms&off=one-at-a-time"), &[], timed(&BASE_PACE), ONE, 8),
+        ..RULE.rule("one-at-a-time", ONE, "skip=all&do=1s.update.A.95")
     },
     Rule {
         off: Some(("mistake", "same-token")),
         check: shortest(
             ticking!("renew=600ms&off=growing-token"),
             &[],
-            counted(&PROMPT),
+            timed(&BASE_PACE),
             TOKENS,
             14,
         ),
-        ..WHY.rule("growing-token", TOKENS, "skip=all&do=1s.crash.A")
+        ..RULE.rule("growing-token", TOKENS, "skip=all&do=1s.crash.A")
     },
     Rule {
         off: Some(("mistake", "renew-expired")),
-        check: shortest(ticking!("renew=300ms&off=no-late-renewal"), &[], counted(&LATE), ONE, 17),
-        ..WHY.rule(
+        check: shortest(ticking!("renew=300ms&off=no-late-renewal"), &[], timed(&LATE), ONE, 17),
+        ..RULE.rule(
             "no-late-renewal",
             ONE,
             "renew=3s&retry=2.7s&latency=constant&skip=all&do=0.delay.A-L.2.2.5s~0.drop.A-L.3",
@@ -150,28 +144,28 @@ pub(super) static RULES: [Rule; 12] = [
     },
     Rule {
         off: Some(("mistake", "no-wait")),
-        check: shortest(ticking!("renew=600ms&off=wait-after-crash"), &[], FORGETS, ONE, 8),
-        ..WHY.rule("wait-after-crash", ONE, "skip=all&do=5s.crash.L~5s.restart.L")
+        check: shortest(ticking!("renew=600ms&off=wait-after-crash"), &[], CRASH_RESTART, ONE, 8),
+        ..RULE.rule("wait-after-crash", ONE, "skip=all&do=5s.crash.L~5s.restart.L")
     },
     Rule {
         check: shortest(
             ticking!("renew=600ms&off=token-survives"),
             &[],
-            Bounds { crashes: 1, restarts: 1, ..counted(&CRASHING) },
+            Bounds { crashes: 1, restarts: 1, ..timed(&CRASHING) },
             TOKENS,
             22,
         ),
-        ..WHY.rule("token-survives", TOKENS, "skip=all&do=1s.crash.A~1s.crash.L~1s.restart.L")
+        ..RULE.rule("token-survives", TOKENS, "skip=all&do=1s.crash.A~1s.crash.L~1s.restart.L")
     },
     Rule {
         off: Some(("mistake", "lower-tokens")),
         check: shortest(
             ticking!("renew=600ms&work=0&off=reject-lower"),
             &["update.A.95"],
-            counted(&PAUSED),
+            timed(&PAUSED),
             HIGHEST,
             17,
         ),
-        ..WHY.rule("reject-lower", HIGHEST, ASLEEP)
+        ..RULE.rule("reject-lower", HIGHEST, PAUSED_HOLDER)
     },
 ];

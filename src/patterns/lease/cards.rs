@@ -4,7 +4,7 @@
 
 use super::algorithm::Line;
 use super::client::{Client, Holding, Leaving};
-use super::coordinator::{Coordinator, Table};
+use super::coordinator::{Coordinator, LeaseRecord};
 use super::history::LateWrite;
 use super::message::Timer;
 use super::roles::{FIRST_PRICE, Node};
@@ -29,22 +29,24 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
             (words::token(store.highest), Tone::Plain)
         }
         _ if slot.status == Status::Down => none,
-        Node::Client(client) => match lease.valid(client, stopwatch(world, &slot.clock)) {
-            Some(holding) => {
-                let own = lease.shown(client, stopwatch(world, &slot.clock));
-                let is_stale = own.is_some_and(|own| !is_current(world, own));
-                let tone = if is_stale { stale_tone(lease, world, id) } else { Tone::Active };
-                (words::token(holding.token), tone)
+        Node::Client(client) => {
+            match lease.valid_lease(client, monotonic_now(world, &slot.clock)) {
+                Some(holding) => {
+                    let own = lease.servable_price(client, monotonic_now(world, &slot.clock));
+                    let is_stale = own.is_some_and(|own| !is_current(world, own));
+                    let tone = if is_stale { stale_tone(lease, world, id) } else { Tone::Active };
+                    (words::token(holding.token), tone)
+                }
+                None => none,
             }
-            None => none,
-        },
+        }
         Node::Coordinator(coordinator) => match &coordinator.table {
-            Table::Kept(kept) => match kept.token {
+            LeaseRecord::Kept(kept) => match kept.token {
                 Some(token) => (words::token(token), Tone::Good),
                 None => (words::promised(kept.holder), Tone::Active),
             },
-            Table::Waiting(_) => (words::WAITS.to_string(), Tone::Warn),
-            Table::Free => (words::FREE.to_string(), Tone::Plain),
+            LeaseRecord::Waiting(_) => (words::WAITS.to_string(), Tone::Warn),
+            LeaseRecord::Free => (words::FREE.to_string(), Tone::Plain),
         },
         Node::Store(_) | Node::Trader(_) => none,
     }
@@ -53,7 +55,7 @@ pub(super) fn badge(lease: &Lease, world: &Cluster, id: NodeId) -> (String, Tone
 /// Returns the monotonic reading of `clock` at the moment of the last note. Callers check a lease
 /// against this reading instead of trusting the node's state, because a paused holder has not yet
 /// noticed that its lease has expired.
-fn stopwatch(world: &Cluster, clock: &Clock) -> LocalTime {
+fn monotonic_now(world: &Cluster, clock: &Clock) -> LocalTime {
     clock.stopwatch(world.history().now())
 }
 
@@ -65,7 +67,8 @@ pub(super) fn harmful_write(lease: &Lease, world: &Cluster) -> Option<LateWrite>
     let is_misled = |id: NodeId| {
         let slot = world.slot(id);
         let client = slot.node.client().filter(|_| slot.status != Status::Down);
-        let own = client.and_then(|client| lease.shown(client, stopwatch(world, &slot.clock)));
+        let own = client
+            .and_then(|client| lease.servable_price(client, monotonic_now(world, &slot.clock)));
         world.history().holders.was_last(id) && own.is_some_and(|own| !is_current(world, own))
     };
     (late.is_out_of_order || lease.clients().any(is_misled)).then_some(late)
@@ -90,24 +93,26 @@ pub(super) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting
     if slot.status == Status::Down {
         return Vec::new();
     }
-    let one = |words: String, tone, window: Window| {
+    let bar = |label: String, tone, window: Window| {
         let until = Some(window.until(&slot.clock));
-        Lasting { until, ..Lasting::new(words, tone) }
+        Lasting { until, ..Lasting::new(label, tone) }
     };
     match &slot.node {
         Node::Client(Client { holding: Some(Holding { token, window }), .. }) => {
-            let holds = one(words::holds(*token), Tone::Active, *window);
+            let holds = bar(words::holds(*token), Tone::Active, *window);
             // Without the step-down rule, the holder's interval never ends.
-            let until = holds.until.filter(|_| lease.stops());
+            let until = holds.until.filter(|_| lease.steps_down());
             vec![Lasting { sole: Some(words::THE_LEASE), until, ..holds }]
         }
         Node::Coordinator(coordinator) => match &coordinator.table {
-            Table::Kept(kept) => {
+            LeaseRecord::Kept(kept) => {
                 let tone = if kept.token.is_some() { Tone::Good } else { Tone::Plain };
-                vec![one(words::has_it(kept.holder, kept.token), tone, kept.window)]
+                vec![bar(words::reserved_for(kept.holder, kept.token), tone, kept.window)]
             }
-            Table::Waiting(window) => vec![one(words::WAITING.to_string(), Tone::Warn, *window)],
-            Table::Free => Vec::new(),
+            LeaseRecord::Waiting(window) => {
+                vec![bar(words::WAITING.to_string(), Tone::Warn, *window)]
+            }
+            LeaseRecord::Free => Vec::new(),
         },
         _ => Vec::new(),
     }
@@ -121,9 +126,9 @@ pub(super) fn awaits(world: &Cluster, id: NodeId) -> Option<Timer> {
         _ if slot.status == Status::Down => None,
         Node::Client(client) => client.holding.map(|_| Timer::Deadline),
         Node::Coordinator(coordinator) => match &coordinator.table {
-            Table::Kept(_) => Some(Timer::Expiry),
-            Table::Waiting(_) => Some(Timer::Waited),
-            Table::Free => None,
+            LeaseRecord::Kept(_) => Some(Timer::Expiry),
+            LeaseRecord::Waiting(_) => Some(Timer::Waited),
+            LeaseRecord::Free => None,
         },
         _ => None,
     }
@@ -148,14 +153,14 @@ pub(super) fn card(lease: &Lease, world: &Cluster, id: NodeId) -> Card {
 }
 
 /// Converts a monotonic reading to the node's wall-clock time.
-fn shown(clock: &Clock, at: LocalTime) -> LocalTime {
+fn wall_time(clock: &Clock, at: LocalTime) -> LocalTime {
     LocalTime(at.0.saturating_add(clock.offset_us()))
 }
 
 /// Returns the cells for a lease window: the token, and the start and end on the node's own clock.
 fn cells(token: Option<u32>, window: Window, clock: &Clock) -> Vec<Cell> {
     let token = token.map_or(words::NO_TOKEN.to_string(), |token| token.to_string());
-    let (from, to) = (shown(clock, window.since), shown(clock, window.end()));
+    let (from, to) = (wall_time(clock, window.since), wall_time(clock, window.end()));
     let about = |text: &str, cell: Cell| Cell { about: text.to_string(), ..cell };
     vec![
         about(words::ABOUT_TOKEN, Cell::new(words::TOKEN, token)),
@@ -168,7 +173,7 @@ fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> C
     let clock = &world.slot(id).clock;
     let mut rows = vec![copy_row(lease, world, id, client)];
     if let Some(Holding { token, window }) = client.holding {
-        let value = words::token_until(token, shown(clock, window.end()));
+        let value = words::token_until(token, wall_time(clock, window.end()));
         let cells = cells(Some(token), window, clock);
         rows.push(Row::volatile(words::LEASE, value).cells(cells).tone(Tone::Active));
         if client.leaving == Leaving::Yes {
@@ -178,7 +183,7 @@ fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> C
         rows.push(Row::volatile(words::LEASE, words::NONE));
     }
     for (number, asking) in &client.asking {
-        let value = words::asks(asking.renews, shown(clock, asking.sent));
+        let value = words::asks(asking.renews, wall_time(clock, asking.sent));
         rows.push(Row::volatile(&words::request(*number), value));
     }
     for (number, writing) in &client.writing {
@@ -188,9 +193,10 @@ fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> C
     }
     rows.push(Row::durable(words::REQUESTS, client.requests));
     rows.push(Row::durable(words::UPDATES, client.updates));
-    let now = stopwatch(world, clock);
-    let (own, holds) = (lease.shown(client, now), lease.valid(client, now).is_some());
-    let shows = own.unwrap_or_else(|| in_store(lease, world));
+    let now = monotonic_now(world, clock);
+    let (own, holds) =
+        (lease.servable_price(client, now), lease.valid_lease(client, now).is_some());
+    let shows = own.unwrap_or_else(|| store_price(lease, world));
     let is_stale = !is_current(world, shows);
     let late = harmful_write(lease, world).filter(|late| late.by == id);
     let tone = match holds {
@@ -208,7 +214,7 @@ fn client_card(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> C
     // fetches the price from the store only when a trader asks for it.
     let is_known = own.is_some() || holds;
     let price = if is_known { price(shows) } else { words::UNKNOWN.to_string() };
-    let time = lease.is_leased().then(|| words::time(holds).to_string());
+    let time = lease.is_leased().then(|| words::lease_caption(holds).to_string());
     let picture = Some(Picture::Price { price, time });
     Card { line, tone, rows, picture, ..Card::default() }
 }
@@ -217,9 +223,9 @@ fn copy_row(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> Row 
     let Some(copied) = client.copied else {
         return Row::volatile(words::OWN_COPY, words::ASKS_THE_STORE);
     };
-    let is = world.history().price();
-    let tone = if copied.price == is { Tone::Good } else { stale_tone(lease, world, id) };
-    let value = words::copy(copied.price, is);
+    let current = world.history().price();
+    let tone = if copied.price == current { Tone::Good } else { stale_tone(lease, world, id) };
+    let value = words::copy(copied.price, current);
     match lease.coordination {
         Coordination::Lease => Row::volatile(words::OWN_COPY, value).tone(tone),
         Coordination::None => Row::durable(words::OWN_COPY, value).tone(tone),
@@ -227,7 +233,7 @@ fn copy_row(lease: &Lease, world: &Cluster, id: NodeId, client: &Client) -> Row 
 }
 
 /// Returns the price in the store.
-fn in_store(lease: &Lease, world: &Cluster) -> i64 {
+fn store_price(lease: &Lease, world: &Cluster) -> i64 {
     match world.node(lease.store()) {
         Node::Store(store) => store.price,
         _ => FIRST_PRICE,
@@ -237,18 +243,18 @@ fn in_store(lease: &Lease, world: &Cluster) -> i64 {
 fn coordinator_card(coordinator: &Coordinator, clock: &Clock) -> Card {
     let mut rows = Vec::new();
     let (line, tone) = match &coordinator.table {
-        Table::Kept(kept) => {
-            let value = words::holder_until(kept.holder, shown(clock, kept.window.end()));
+        LeaseRecord::Kept(kept) => {
+            let value = words::holder_until(kept.holder, wall_time(clock, kept.window.end()));
             let cells = cells(kept.token, kept.window, clock);
             rows.push(Row::volatile(words::LEASE, value).cells(cells).tone(Tone::Good));
             (words::has_the_lease(kept.holder), Tone::Good)
         }
-        Table::Waiting(window) => {
+        LeaseRecord::Waiting(window) => {
             let cells = cells(None, *window, clock);
             rows.push(Row::volatile(words::WAITS, words::UNTIL_ALL_EXPIRED).cells(cells));
             (words::GRANTS_NOTHING.to_string(), Tone::Warn)
         }
-        Table::Free => {
+        LeaseRecord::Free => {
             rows.push(Row::volatile(words::LEASE, words::FREE));
             (words::LEASE_IS_FREE.to_string(), Tone::Plain)
         }

@@ -52,7 +52,7 @@ const PROBLEM: Chapter = Chapter {
             "A stock costs $100. To answer traders quickly, [[Node A]] and [[Node B]] each keep \
              their own copy of the price, and either may change it.",
         )
-        .about(NODES),
+        .with_focus(NODES),
         Part::new(
             "price-drops",
             2,
@@ -60,15 +60,15 @@ const PROBLEM: Chapter = Chapter {
             "[[Node A]] sets the price to $95 and saves it in the [[store]]. [[Node B]] is never \
              told.",
         )
-        .about(&["node-A", "store"]),
+        .with_focus(&["node-A", "store"]),
         Part::new(
             "first-trader",
             6,
             "The first trader buys",
             "[[Trader 1]] asks [[Node A]] and buys 100 shares at $95.",
         )
-        .about(&["trader-1"])
-        .asking(Quiz {
+        .with_focus(&["trader-1"])
+        .with_quiz(Quiz {
             question: "Trader 2 now asks Node B. Which price will Trader 2 get?",
             options: &["$95", "None, because Node B waits for Node A", "$100"],
             answer: 2,
@@ -82,7 +82,7 @@ const PROBLEM: Chapter = Chapter {
             "[[Node B]] never heard of the change and still shows [[$100]]. [[Trader 2]] pays $500 \
              too much for the same 100 shares.",
         )
-        .about(&["trader-2"]),
+        .with_focus(&["trader-2"]),
     ],
 };
 
@@ -100,8 +100,8 @@ const PATTERN: Chapter = Chapter {
             "A lease is a lock with a time limit. Only the node that holds it may set the price. A \
              separate server, the [[coordinator]], grants the lease. [[Node A]] asks for it.",
         )
-        .about(&["coordinator"])
-        .cued(&[cue::DEFINITION])
+        .with_focus(&["coordinator"])
+        .with_cues(&[cue::DEFINITION])
         .lasting(),
         Part::new(
             "gets-key",
@@ -111,10 +111,10 @@ const PATTERN: Chapter = Chapter {
              a higher number, called its [[token]]. With token 33, [[Node A]] now loads the price \
              from the [[store]].",
         )
-        .cued(&[cue::TOKEN])
+        .with_cues(&[cue::TOKEN])
         .lasting()
-        .about(NODE_A)
-        .detailed(
+        .with_focus(NODE_A)
+        .with_detail(
             "Both sides count down the time that is left. The countdown of Node\u{a0}A starts \
              when it asks, and the coordinator's a moment later. Node\u{a0}A also stops early, to \
              be safe. Each side measures only a duration, so a clock that shows the wrong time of \
@@ -128,10 +128,10 @@ const PATTERN: Chapter = Chapter {
              [[Node A]] uses the lease for only 3.3\u{a0}s. So even with a slightly slow clock, \
              it stops writing before the lease ends.",
         )
-        .about(&["inset"])
-        .cued(&[cue::MARGIN])
+        .with_focus(&["inset"])
+        .with_cues(&[cue::MARGIN])
         .lasting()
-        .detailed(
+        .with_detail(
             "The margin has a limit. If the holder's clock runs at 60% of the right speed, its \
              3.3\u{a0}s really take 5.5\u{a0}s. That is longer than the lease, so two nodes can \
              hold it at once. Kubernetes, a tool for running servers, also keeps a third as a \
@@ -145,9 +145,9 @@ const PATTERN: Chapter = Chapter {
              token it has seen and keeps out lower ones. A token used this way is called a \
              [[fencing token]].",
         )
-        .cued(&[cue::FENCING])
+        .with_cues(&[cue::FENCING])
         .lasting()
-        .about(&["store"]),
+        .with_focus(&["store"]),
         Part::new(
             "same-price",
             19,
@@ -155,8 +155,8 @@ const PATTERN: Chapter = Chapter {
             "No other node may change the price, so [[Node A]] can answer from its own copy. \
              [[Node B]] has no lease, so it reads from the [[store]].",
         )
-        .about(TRADERS)
-        .cued(&[cue::BOTH_TRADES]),
+        .with_focus(TRADERS)
+        .with_cues(&[cue::BOTH_TRADES]),
         Part::new(
             "renews",
             20,
@@ -164,8 +164,8 @@ const PATTERN: Chapter = Chapter {
             "A lease expires unless it is renewed, so [[Node A]] sends [[Renew]] every 2\u{a0}s. \
              This first one goes out with 1.3\u{a0}s left.",
         )
-        .about(NODE_A)
-        .detailed(
+        .with_focus(NODE_A)
+        .with_detail(
             "If no reply comes, Node A stops using the lease when its own countdown ends. So a \
              holder that is cut off from the coordinator stops before another node may start.",
         ),
@@ -176,8 +176,8 @@ const PATTERN: Chapter = Chapter {
             "[[Node A]] has renewed its lease. [[Node B]] is asked to set the price to $97, but it \
              holds no lease, so it [[rejects]] the request.",
         )
-        .about(NODE_B)
-        .cued(&[cue::RENEWED]),
+        .with_focus(NODE_B)
+        .with_cues(&[cue::RENEWED]),
         Part::new(
             "holder-crashes",
             27,
@@ -185,10 +185,10 @@ const PATTERN: Chapter = Chapter {
             "[[Node A]] crashes, so it cannot give the lease back. A plain lock would now stay \
              locked forever.",
         )
-        .about(NODE_A)
-        .cued(&[cue::PLAIN_LOCK])
+        .with_focus(NODE_A)
+        .with_cues(&[cue::PLAIN_LOCK])
         .lasting()
-        .asking(Quiz {
+        .with_quiz(Quiz {
             question: "Node A has crashed. When does Node B get the lease?",
             options: &["At once", "In about 4\u{a0}s", "Only after Node A restarts"],
             answer: 1,
@@ -203,8 +203,8 @@ const PATTERN: Chapter = Chapter {
              [[coordinator]] can now safely grant a new lease. It goes to [[Node B]], with [[token \
              34]].",
         )
-        .about(&["coordinator"])
-        .cued(&[cue::GRANT_SENT]),
+        .with_focus(&["coordinator"])
+        .with_cues(&[cue::GRANT_SENT]),
         Part::new(
             "updates-continue",
             44,
@@ -213,8 +213,8 @@ const PATTERN: Chapter = Chapter {
              could change the price. A shorter lease would shorten that wait, but it would need \
              more renewals.",
         )
-        .about(&["node-B", "store"])
-        .detailed(
+        .with_focus(&["node-B", "store"])
+        .with_detail(
             "Choose the longest wait that you can accept after a crash. A 1\u{a0}s lease is \
              replaced quickly, but needs 150 renewals a minute. A 20\u{a0}s lease needs only 7.5. \
              A short lease is also lost more easily in a short network failure.",
@@ -247,7 +247,7 @@ const LIMIT: Chapter = Chapter {
             "The price is $100 again, and [[Node A]] asks the [[coordinator]] for the lease. This \
              time no node crashes, and every clock is right.",
         )
-        .about(NODE_A),
+        .with_focus(NODE_A),
         Part::new(
             "worst-pause",
             9,
@@ -256,7 +256,7 @@ const LIMIT: Chapter = Chapter {
              sending, it [[pauses]]. A program can freeze for seconds, for example while it frees \
              unused memory (garbage collection).",
         )
-        .about(NODE_A),
+        .with_focus(NODE_A),
         Part::new(
             "others-move-on",
             22,
@@ -264,7 +264,7 @@ const LIMIT: Chapter = Chapter {
             "The lease expires, so [[Node B]] gets a new one with [[token 34]] and sets the price \
              to $96. [[Node A]] is still paused and thinks it has 2.3\u{a0}s left.",
         )
-        .about(NODE_B),
+        .with_focus(NODE_B),
         Part::new(
             "old-holder",
             27,
@@ -273,9 +273,9 @@ const LIMIT: Chapter = Chapter {
              expired. Checking the lease again would not help, because a pause can come right \
              after any check.",
         )
-        .about(NODE_A)
-        .cued(&[cue::STALE_CHECK, cue::RENEWED])
-        .asking(Quiz {
+        .with_focus(NODE_A)
+        .with_cues(&[cue::STALE_CHECK, cue::RENEWED])
+        .with_quiz(Quiz {
             question: "The write with token 33 is on its way. What will the store do?",
             options: &[
                 "Reject it",
@@ -294,9 +294,9 @@ const LIMIT: Chapter = Chapter {
              check is called fencing. Without it, the old $95 would overwrite the $96 that \
              [[Node B]] set.",
         )
-        .about(&["gate", "store"])
-        .cued(&[cue::ONLY_WRITE])
-        .detailed(
+        .with_focus(&["gate", "store"])
+        .with_cues(&[cue::ONLY_WRITE])
+        .with_detail(
             "A shorter lease would not help, because Node\u{a0}A has already decided to write \
              when it pauses. A write that is delayed in the network arrives late in the same way, \
              and the token stops it too.",
@@ -309,9 +309,9 @@ const LIMIT: Chapter = Chapter {
              token check did. That is why a [[store]] has to check the [[fencing token]] of every \
              write.",
         )
-        .about(&["gate"])
-        .cued(&[cue::BOTH_TRADES, cue::TOKEN_CHECK])
-        .offering(&[
+        .with_focus(&["gate"])
+        .with_cues(&[cue::BOTH_TRADES, cue::TOKEN_CHECK])
+        .with_runs(&[
             ("Play it without fencing", paused!("fencing=off&")),
             (
                 "See fencing stop a delayed write",

@@ -22,10 +22,13 @@ use super::{Coordination, Keeping, Lease, Workload};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId, OpId, Span};
 
+#[doc(hidden)]
+pub use super::compat::renamed::client::*;
+
 /// A request to acquire or renew the lease that has not yet been granted or rejected by enough
 /// coordinators.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Asking {
+pub struct PendingRequest {
     /// The reading of the node's monotonic clock just before it sent the request.
     pub sent: LocalTime,
     /// The token of the lease to renew; `None` for a new lease.
@@ -55,7 +58,7 @@ pub struct Holding {
 /// With leases, the node drops the copy when it steps down, gets a new lease or crashes. With
 /// `coordination=none`, the node always has a copy, and the copy survives a crash.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Copied {
+pub struct CachedPrice {
     /// The price.
     pub price: i64,
     /// The number of the node's latest update that the copy includes; 0 if it was loaded from the
@@ -65,7 +68,7 @@ pub struct Copied {
 
 /// An update in progress.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Writing {
+pub struct PendingWrite {
     /// The price to be set.
     pub price: i64,
     /// The token of the lease under which the update started.
@@ -108,15 +111,15 @@ pub struct Client {
     /// The sequence number of the last price update. Like `requests`, it survives a crash.
     pub updates: u32,
     /// Pending requests, by number.
-    pub asking: SortedMap<u32, Asking>,
+    pub asking: SortedMap<u32, PendingRequest>,
     /// The lease that the node believes it holds.
     pub holding: Option<Holding>,
     /// Whether the node will release the lease once no update is pending.
     pub leaving: Leaving,
     /// The cached price.
-    pub copied: Option<Copied>,
+    pub copied: Option<CachedPrice>,
     /// Updates in progress, by number.
-    pub writing: SortedMap<u32, Writing>,
+    pub writing: SortedMap<u32, PendingWrite>,
 }
 
 impl Client {
@@ -161,11 +164,11 @@ impl Lease {
                 Message::Free => self.on_free(client, from, io),
                 message => self.on_price_message(client, from, message, io),
             },
-            Input::Timer(Timer::Ask) if self.is_split(client, io) => self.back_off(client, io),
-            Input::Timer(Timer::Ask) => self.ask(client, io),
+            Input::Timer(Timer::Ask) if self.is_split_vote(client, io) => self.back_off(client, io),
+            Input::Timer(Timer::Ask) => self.request_lease(client, io),
             Input::Timer(Timer::Deadline) => self.step_down(client, Loss::Expired, io),
             Input::Timer(Timer::Fail) => io.note(Note::Fails),
-            Input::Timer(timer) => self.update_timer(client, timer, io),
+            Input::Timer(timer) => self.on_update_timer(client, timer, io),
             Input::Command(command) => self.on_command(client, command, io),
             Input::Forced(_) => {}
         }
@@ -175,9 +178,9 @@ impl Lease {
     /// first.
     fn first_request(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         match (client.boot, io.me()) {
-            (Boot::First, A) => self.ask(client, io),
+            (Boot::First, A) => self.request_lease(client, io),
             (Boot::First, me) => io.arm(Timer::Ask, Span(self.retry.0 * u64::from(me.0) / 5)),
-            (Boot::Again, _) => self.ask(client, io),
+            (Boot::Again, _) => self.request_lease(client, io),
         }
     }
 
@@ -189,31 +192,31 @@ impl Lease {
 
     /// Whether a holder stops using its lease when it expires, which is true unless the `StepDown`
     /// rule is off.
-    pub(super) fn stops(&self) -> bool {
+    pub(super) fn steps_down(&self) -> bool {
         self.is_enabled(Line::StepDown)
     }
 
     /// Whether a holder still uses this lease at monotonic time `now`.
     pub(super) fn uses(&self, holding: &Holding, now: LocalTime) -> bool {
-        holding.window.is_open(now) || !self.stops()
+        holding.window.is_open(now) || !self.steps_down()
     }
 
     /// Returns the client's lease if it is valid at monotonic time `now`.
-    pub(super) fn valid(&self, client: &Client, now: LocalTime) -> Option<Holding> {
+    pub(super) fn valid_lease(&self, client: &Client, now: LocalTime) -> Option<Holding> {
         client.holding.filter(|holding| self.uses(holding, now))
     }
 
     /// Requests or renews the lease. If the request is granted, the holder's time is counted from
     /// this moment.
-    fn ask(&self, client: &mut Client, io: &mut Context<'_, Self>) {
+    fn request_lease(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         let now = io.stopwatch();
         // This call only highlights the pseudocode line. `on_grant` checks whether the rule is on.
         io.line(Line::CountFromRequest);
-        let open = self.term();
-        client.asking.retain(|_, asking| now.since(asking.sent) < open);
+        let term = self.term();
+        client.asking.retain(|_, asking| now.since(asking.sent) < term);
         client.requests += 1;
         let request = client.requests;
-        let renews = self.valid(client, now).map(|holding| holding.token);
+        let renews = self.valid_lease(client, now).map(|holding| holding.token);
         let message = match renews {
             Some(token) => {
                 io.line(Line::Renew);
@@ -225,7 +228,7 @@ impl Lease {
                 Message::Acquire { request }
             }
         };
-        let asking = Asking {
+        let asking = PendingRequest {
             sent: now,
             renews,
             promised: SortedMap::new(),
@@ -366,14 +369,14 @@ impl Lease {
         if all - asking.refused.len() >= self.majority() {
             return;
         }
-        let (asked, last) = (client.asking.remove(&request), request == client.requests);
-        let kept = asked.as_ref().is_some_and(|asking| !asking.promised.is_empty());
-        let renewed = asked.and_then(|asking| asking.renews);
+        let (pending, is_latest) = (client.asking.remove(&request), request == client.requests);
+        let has_promises = pending.as_ref().is_some_and(|asking| !asking.promised.is_empty());
+        let renewed = pending.and_then(|asking| asking.renews);
         let held = client.holding.map(|holding| holding.token);
         // Release the promises that the failed request collected. Skip this if the node holds the
         // lease through an earlier request, because `Release` would give that up as well.
-        if kept && held.is_none() {
-            self.give_up(client, request, io);
+        if has_promises && held.is_none() {
+            self.abandon_requests(client, request, io);
         }
         match (renewed, held) {
             (Some(token), Some(held)) if token == held => {
@@ -384,36 +387,36 @@ impl Lease {
             (_, Some(_)) => return,
             _ => io.note(Note::Denied { why }),
         }
-        if last {
+        if is_latest {
             // Schedule a retry. The coordinator sends `Free` when the lease becomes free, but that
             // message may be lost.
-            let wait = if kept { self.retry } else { self.lease };
+            let wait = if has_promises { self.retry } else { self.lease };
             io.arm_between(Timer::Ask, wait, Span(wait.0.saturating_add(self.retry.0 / 5)));
         }
     }
 
     /// Whether the last request ended in a split vote: some coordinators promised, and others
     /// rejected it.
-    fn is_split(&self, client: &Client, io: &Context<'_, Self>) -> bool {
-        let split = |asking: &Asking| {
+    fn is_split_vote(&self, client: &Client, io: &Context<'_, Self>) -> bool {
+        let split = |asking: &PendingRequest| {
             let part = !asking.promised.is_empty() && !asking.refused.is_empty();
             part && asking.confirming.is_none()
         };
         let last = client.asking.get(&client.requests);
-        self.valid(client, io.stopwatch()).is_none() && last.is_some_and(split)
+        self.valid_lease(client, io.stopwatch()).is_none() && last.is_some_and(split)
     }
 
     /// Releases the promises and retries after a random backoff, so that competing nodes do not
     /// collide again.
     fn back_off(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         let last = client.requests;
-        self.give_up(client, last, io);
+        self.abandon_requests(client, last, io);
         io.arm_between(Timer::Ask, Span(0), self.retry);
     }
 
     /// Abandons all requests up to `request`. A late grant for one of them must not make this node
     /// a holder, because another node may have the lease by then.
-    fn give_up(&self, client: &mut Client, request: u32, io: &mut Context<'_, Self>) {
+    fn abandon_requests(&self, client: &mut Client, request: u32, io: &mut Context<'_, Self>) {
         client.asking.retain(|number, _| *number > request);
         for coordinator in self.coordinator_ids() {
             io.send(coordinator, Message::Release { request });
@@ -424,7 +427,7 @@ impl Lease {
     /// the node already holds the lease, or its last request is still pending and this coordinator
     /// has not rejected it.
     fn on_free(&self, client: &mut Client, from: NodeId, io: &mut Context<'_, Self>) {
-        if self.valid(client, io.stopwatch()).is_some() {
+        if self.valid_lease(client, io.stopwatch()).is_some() {
             return;
         }
         let last = client.asking.get(&client.requests);
@@ -434,7 +437,7 @@ impl Lease {
         match self.keeping {
             // Add jitter: nodes that all ask at the same moment would split the vote.
             Keeping::Replicated => io.arm_between(Timer::Ask, Span(0), Span(self.retry.0 / 2)),
-            Keeping::Single | Keeping::Durable => self.ask(client, io),
+            Keeping::Single | Keeping::Durable => self.request_lease(client, io),
         }
     }
 
@@ -442,8 +445,8 @@ impl Lease {
     /// none of its writes reaches the store after the release. (A write can still outlast its lease
     /// because of a pause, but not because of a voluntary release.) If the store never replies, the
     /// lease simply expires, because the node has stopped renewing it.
-    pub(super) fn give_back(&self, client: &mut Client, io: &mut Context<'_, Self>) {
-        if self.valid(client, io.stopwatch()).is_none() {
+    pub(super) fn request_release(&self, client: &mut Client, io: &mut Context<'_, Self>) {
+        if self.valid_lease(client, io.stopwatch()).is_none() {
             io.note(Note::NothingToRelease);
             return;
         }
@@ -453,11 +456,11 @@ impl Lease {
             io.disarm(Timer::Ask);
         }
         client.leaving = Leaving::Yes;
-        self.leave(client, io);
+        self.release_if_idle(client, io);
     }
 
     /// Releases the lease if a release was requested and no update is pending.
-    pub(super) fn leave(&self, client: &mut Client, io: &mut Context<'_, Self>) {
+    pub(super) fn release_if_idle(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         if client.leaving == Leaving::Yes && !client.is_writing() {
             io.line(Line::GiveBack);
             self.step_down(client, Loss::Released, io);
@@ -488,7 +491,7 @@ impl Lease {
             // Wait one full lease duration before asking again, to give another node a chance.
             (Loss::Released, _) => {
                 let last = client.requests;
-                self.give_up(client, last, io);
+                self.abandon_requests(client, last, io);
                 io.arm(Timer::Ask, self.lease);
             }
             // The lease was lost while a release was waiting for pending writes. One of them may
@@ -498,7 +501,9 @@ impl Lease {
                 client.asking = SortedMap::new();
                 io.arm(Timer::Ask, self.lease);
             }
-            (Loss::Expired | Loss::Refused | Loss::Fenced, Leaving::No) => self.ask(client, io),
+            (Loss::Expired | Loss::Refused | Loss::Fenced, Leaving::No) => {
+                self.request_lease(client, io)
+            }
         }
     }
 }

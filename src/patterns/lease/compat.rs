@@ -1,5 +1,4 @@
-//! Keeps the method names of the first release working. They are deprecated, and forward to the
-//! renamed methods.
+//! Keeps released paths and names working after they have changed. The project does not use them.
 
 use super::Lease;
 use super::client::Client;
@@ -32,5 +31,108 @@ impl Node {
     #[deprecated(note = "renamed to `coordinator`")]
     pub fn registry(&self) -> Option<&Coordinator> {
         self.coordinator()
+    }
+}
+
+/// The first release's name for the `guarantees` module.
+#[deprecated(note = "now called `guarantees`")]
+pub mod properties {
+    pub use crate::patterns::lease::guarantees::{
+        COVERED, FRESH, HIGHEST, ONE, ORDER, TAKEOVER, TOKENS, holders,
+    };
+}
+
+/// Re-exports of items that moved to `lease` itself.
+#[deprecated(note = "now in `lease` itself")]
+pub mod params {
+    pub use crate::patterns::lease::{Coordination, Keeping, Mistake, Workload};
+}
+
+/// Re-exports of items that moved to `roles`.
+#[deprecated(note = "now called `roles`")]
+pub mod protocol {
+    pub use crate::patterns::lease::Lease;
+    pub use crate::patterns::lease::roles::{A, B, FIRST_PRICE, FIRST_TOKEN};
+}
+
+/// The experiments, which [`Lesson`] now provides.
+#[deprecated(note = "ask `Lesson::presets`")]
+pub mod presets {
+    use crate::lesson::Preset;
+
+    /// All experiments.
+    pub const ALL: &[Preset] = crate::patterns::lease::PRESETS;
+}
+
+/// Re-exports of items that moved to `timing`, `store` and `coordinator`.
+#[deprecated(note = "now in `timing`, `store` and `coordinator`")]
+pub mod rules {
+    pub use crate::patterns::lease::coordinator::next_token;
+    pub use crate::patterns::lease::store::admits;
+    pub use crate::patterns::lease::timing::{
+        Window, drift_safe, effective_term, margin_us, settings, true_span,
+    };
+}
+
+/// Re-exports of the state types, which moved next to their handlers.
+#[deprecated(note = "now in `client`, `coordinator`, `store`, `trader` and `roles`")]
+pub mod state {
+    pub use crate::patterns::lease::client::{
+        CachedPrice as Copied, Client as Shop, Holding, Leaving, PendingRequest as Asking,
+        PendingWrite as Writing, Stage,
+    };
+    pub use crate::patterns::lease::coordinator::{
+        Coordinator as Registry, LeaseRecord as Table, LeaseSeen as Known, Reservation as Kept,
+    };
+    pub use crate::patterns::lease::roles::{Boot, Node};
+    pub use crate::patterns::lease::store::Store;
+    pub use crate::patterns::lease::trader::Trader;
+}
+
+/// Deprecated wrappers around the functions that format node names and prices, which moved to
+/// `kit`.
+#[deprecated(note = "now in `kit::names` and `kit::words`")]
+pub mod words {
+    use crate::patterns::kit::{names, words};
+    use crate::sim::NodeId;
+
+    /// Returns the letter of a node.
+    pub fn letter(id: NodeId) -> char {
+        names::letter(id.0)
+    }
+
+    /// Returns the name of a node: "Node A".
+    pub fn node(id: NodeId) -> String {
+        names::named("Node", id)
+    }
+
+    /// Formats a price: `$1,250`.
+    pub fn price(amount: i64) -> String {
+        words::dollars(amount)
+    }
+}
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}
+
+/// The released names of renamed items, by the module that re-exports them.
+pub(super) mod renamed {
+    pub mod client {
+        pub use crate::patterns::lease::client::{
+            CachedPrice as Copied, PendingRequest as Asking, PendingWrite as Writing,
+        };
+    }
+
+    pub mod coordinator {
+        pub use crate::patterns::lease::coordinator::{
+            LeaseRecord as Table, LeaseSeen as Known, Reservation as Kept,
+        };
+    }
+
+    pub mod history {
+        pub use crate::patterns::lease::history::{
+            InitialRate as AtFirst, StaleTrade as Stale, StaleWrite as Lower,
+        };
     }
 }

@@ -18,19 +18,22 @@ use super::{Keeping, Lease};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, LocalTime, NodeId};
 
+#[doc(hidden)]
+pub use super::compat::renamed::coordinator::*;
+
 /// A coordinator's record of the lease.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Table {
+pub enum LeaseRecord {
     /// No node has the lease.
     #[default]
     Free,
     /// The coordinator lost its record in a crash and waits until any earlier lease has expired.
     Waiting(Window),
     /// The lease is reserved for a node.
-    Kept(Kept),
+    Kept(Reservation),
 }
 
-impl Table {
+impl LeaseRecord {
     /// Checks whether `asker` may get a new lease at monotonic time `now`. That requires that no
     /// other node holds the lease, and that the coordinator is not waiting after a crash. The
     /// current holder may get a new lease, because its request shows that it no longer uses the old
@@ -41,11 +44,11 @@ impl Table {
     /// Returns the reason for the rejection.
     pub fn grants(&self, asker: NodeId, now: LocalTime) -> Result<(), Why> {
         match self {
-            Table::Waiting(window) if window.is_open(now) => Err(Why::Waiting),
-            Table::Kept(kept) if kept.window.is_open(now) && kept.holder != asker => {
+            LeaseRecord::Waiting(window) if window.is_open(now) => Err(Why::Waiting),
+            LeaseRecord::Kept(kept) if kept.window.is_open(now) && kept.holder != asker => {
                 Err(Why::Held(kept.holder))
             }
-            Table::Waiting(_) | Table::Kept(_) | Table::Free => Ok(()),
+            LeaseRecord::Waiting(_) | LeaseRecord::Kept(_) | LeaseRecord::Free => Ok(()),
         }
     }
 
@@ -58,18 +61,18 @@ impl Table {
     pub fn renews(&self, holder: NodeId, token: u32, now: LocalTime) -> Result<(), Why> {
         self.grants(holder, now)?;
         match self {
-            Table::Kept(kept) if kept.window.is_open(now) => match kept.token {
+            LeaseRecord::Kept(kept) if kept.window.is_open(now) => match kept.token {
                 Some(kept) if kept != token => Err(Why::Over),
                 _ => Ok(()),
             },
-            Table::Waiting(_) | Table::Kept(_) | Table::Free => Err(Why::Over),
+            LeaseRecord::Waiting(_) | LeaseRecord::Kept(_) | LeaseRecord::Free => Err(Why::Over),
         }
     }
 }
 
 /// A lease from a coordinator's point of view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Kept {
+pub struct Reservation {
     /// The node that the lease is reserved for.
     pub holder: NodeId,
     /// The sequence number of the holder's request that was last granted or promised.
@@ -84,7 +87,7 @@ pub struct Kept {
 /// Whether a coordinator has accepted a `Confirm` or a `Renew` since it booted. Until then, a
 /// replicated coordinator may adopt a lease that was granted while it was down; see `on_renew`.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Known {
+pub enum LeaseSeen {
     /// The coordinator has accepted neither message.
     #[default]
     Nothing,
@@ -102,9 +105,9 @@ pub struct Coordinator {
     /// in the costs.
     pub highest: u32,
     /// The record of the lease.
-    pub table: Table,
+    pub table: LeaseRecord,
     /// Whether the coordinator has accepted a `Confirm` or a `Renew` since it booted.
-    pub known: Known,
+    pub known: LeaseSeen,
     /// The holder and token of the last lease written to disk, if any.
     pub disk: Option<(NodeId, u32)>,
     /// Leases that await their fsync, by token, each with its holder and request number.
@@ -126,7 +129,7 @@ type RequestAndToken = (u32, u32);
 
 impl Lease {
     /// Handles one input at a coordinator.
-    pub(super) fn coordinate(
+    pub(super) fn coordinator_step(
         &self,
         coordinator: &mut Coordinator,
         input: Input<Self>,
@@ -149,9 +152,9 @@ impl Lease {
                 }
             }
             Input::Timer(Timer::Expiry) => self.expire(coordinator, io),
-            Input::Timer(Timer::Waited) if matches!(coordinator.table, Table::Waiting(_)) => {
+            Input::Timer(Timer::Waited) if matches!(coordinator.table, LeaseRecord::Waiting(_)) => {
                 io.line(Line::WaitAfterCrash);
-                coordinator.table = Table::Free;
+                coordinator.table = LeaseRecord::Free;
                 self.notify_waiters(coordinator, io);
             }
             Input::Forced(token) => self.on_durable(coordinator, token, io),
@@ -168,8 +171,12 @@ impl Lease {
         match (self.keeping, coordinator.disk) {
             (Keeping::Durable, Some((holder, token))) => {
                 io.line(Line::KeepAfterCrash);
-                coordinator.table =
-                    Table::Kept(Kept { holder, request: 0, token: Some(token), window });
+                coordinator.table = LeaseRecord::Kept(Reservation {
+                    holder,
+                    request: 0,
+                    token: Some(token),
+                    window,
+                });
                 io.arm(Timer::Expiry, self.lease);
                 io.note(Note::Back { holder: Some(holder), waits: None });
             }
@@ -178,7 +185,7 @@ impl Lease {
                 io.note(Note::Back { holder: None, waits: None });
             }
             (Keeping::Single | Keeping::Replicated, _) => {
-                coordinator.table = Table::Waiting(window);
+                coordinator.table = LeaseRecord::Waiting(window);
                 io.arm(Timer::Waited, self.lease);
                 io.note(Note::Back { holder: None, waits: Some(self.lease) });
             }
@@ -220,10 +227,10 @@ impl Lease {
         let window = self.window(io);
         coordinator.waiters.remove(&to);
         io.arm(Timer::Expiry, self.lease);
-        let mut kept = Kept { holder: to, request, token: None, window };
+        let mut kept = Reservation { holder: to, request, token: None, window };
         if self.keeping == Keeping::Replicated {
             io.line(Line::Grant);
-            coordinator.table = Table::Kept(kept);
+            coordinator.table = LeaseRecord::Kept(kept);
             io.note(Note::Promised { to });
             io.send(to, Message::Promise { request, highest: coordinator.highest });
             return;
@@ -232,7 +239,7 @@ impl Lease {
         io.line(Line::Grant);
         coordinator.highest = token;
         kept.token = Some(token);
-        coordinator.table = Table::Kept(kept);
+        coordinator.table = LeaseRecord::Kept(kept);
         match self.keeping {
             Keeping::Durable if !coordinator.forcing.contains_key(&token) => {
                 coordinator.forcing.insert(token, (to, request));
@@ -249,7 +256,7 @@ impl Lease {
         let Some((to, request)) = coordinator.forcing.remove(&token) else { return };
         coordinator.disk = Some((to, token));
         let window = self.window(io);
-        if let Table::Kept(kept) = &mut coordinator.table
+        if let LeaseRecord::Kept(kept) = &mut coordinator.table
             && kept.token == Some(token)
         {
             kept.window = window;
@@ -298,11 +305,11 @@ impl Lease {
         // A replicated coordinator has no record of a lease that was granted while it was down, so
         // it adopts that lease now. A single coordinator must not do that, because it could not
         // tell a running lease from an expired one.
-        let joins = self.keeping == Keeping::Replicated
-            && coordinator.table == Table::Free
-            && coordinator.known == Known::Nothing;
+        let adopts = self.keeping == Keeping::Replicated
+            && coordinator.table == LeaseRecord::Free
+            && coordinator.known == LeaseSeen::Nothing;
         let renews = match coordinator.table.renews(from, token, io.stopwatch()) {
-            Err(why) if !joins => Err(why),
+            Err(why) if !adopts => Err(why),
             _ if token < coordinator.highest => Err(Why::Over),
             _ => Ok(()),
         };
@@ -329,7 +336,7 @@ impl Lease {
         io.line(Line::OnConfirm);
         let promised = matches!(
             &coordinator.table,
-            Table::Kept(kept) if kept.holder == from && kept.request == request
+            LeaseRecord::Kept(kept) if kept.holder == from && kept.request == request
         );
         if !promised {
             self.refuse(coordinator, from, (request, Why::Over), io);
@@ -348,8 +355,9 @@ impl Lease {
     ) {
         let window = self.window(io);
         coordinator.highest = coordinator.highest.max(token);
-        coordinator.known = Known::Lease;
-        coordinator.table = Table::Kept(Kept { holder, request, token: Some(token), window });
+        coordinator.known = LeaseSeen::Lease;
+        coordinator.table =
+            LeaseRecord::Kept(Reservation { holder, request, token: Some(token), window });
         io.arm(Timer::Expiry, self.lease);
     }
 
@@ -386,12 +394,12 @@ impl Lease {
         // Record the number of the released request. If that request was delayed and arrives after
         // this `Release`, it is then ignored.
         coordinator.is_new(from, request);
-        if let Table::Kept(kept) = &coordinator.table
+        if let LeaseRecord::Kept(kept) = &coordinator.table
             && kept.holder == from
             && kept.request <= request
         {
             io.line(Line::Expire);
-            coordinator.table = Table::Free;
+            coordinator.table = LeaseRecord::Free;
             io.disarm(Timer::Expiry);
             io.note(Note::Freed { by: from });
             self.notify_waiters(coordinator, io);
@@ -402,13 +410,13 @@ impl Lease {
     /// message is handled, because after a pause the expiry timer may be queued behind the message.
     fn expire_overdue(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
         match &coordinator.table {
-            Table::Kept(kept) if !kept.window.is_open(io.stopwatch()) => {
+            LeaseRecord::Kept(kept) if !kept.window.is_open(io.stopwatch()) => {
                 io.disarm(Timer::Expiry);
                 self.expire(coordinator, io);
             }
-            Table::Waiting(window) if !window.is_open(io.stopwatch()) => {
+            LeaseRecord::Waiting(window) if !window.is_open(io.stopwatch()) => {
                 io.disarm(Timer::Waited);
-                coordinator.table = Table::Free;
+                coordinator.table = LeaseRecord::Free;
                 self.notify_waiters(coordinator, io);
             }
             _ => {}
@@ -416,10 +424,10 @@ impl Lease {
     }
 
     fn expire(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
-        let Table::Kept(kept) = &coordinator.table else { return };
+        let LeaseRecord::Kept(kept) = &coordinator.table else { return };
         io.line(Line::Expire);
         io.note(Note::RanOut { of: kept.holder });
-        coordinator.table = Table::Free;
+        coordinator.table = LeaseRecord::Free;
         self.notify_waiters(coordinator, io);
     }
 

@@ -5,8 +5,8 @@
 //! When you add a field to the state, do not list it here. When you add an enum variant, list it
 //! last.
 
-use super::client::{Asking, Client, Copied, Holding, Leaving, Stage, Writing};
-use super::coordinator::{Coordinator, Kept, Known, Table};
+use super::client::{CachedPrice, Client, Holding, Leaving, PendingRequest, PendingWrite, Stage};
+use super::coordinator::{Coordinator, LeaseRecord, LeaseSeen, Reservation};
 use super::roles::{Boot, Node};
 use super::store::Store;
 use super::timing::Window;
@@ -20,14 +20,14 @@ fingerprints! {
     struct Store { price, highest, rejected, seen }
     struct Trader { asked, open, last }
     enum Boot { First, Again }
-    struct Asking { sent, renews, promised, confirming, granted, refused }
+    struct PendingRequest { sent, renews, promised, confirming, granted, refused }
     struct Holding { token, window }
     enum Leaving { No, Yes }
-    struct Copied { price, update }
-    struct Writing { price, token, stage }
-    enum Table { Free, Waiting(window), Kept(kept) }
-    enum Known { Nothing, Lease }
+    struct CachedPrice { price, update }
+    struct PendingWrite { price, token, stage }
+    enum LeaseRecord { Free, Waiting(window), Kept(kept) }
+    enum LeaseSeen { Nothing, Lease }
     struct Window { since, span }
     enum Stage { Working, Sent, Unknown }
-    struct Kept { holder, request, token, window }
+    struct Reservation { holder, request, token, window }
 }

@@ -2,8 +2,8 @@
 //! that test them.
 
 use super::client::Holding;
-use super::coordinator::{Coordinator, Table};
-use super::history::{Lower, Stale};
+use super::coordinator::{Coordinator, LeaseRecord};
+use super::history::{StaleTrade, StaleWrite};
 use super::text::{broken, check, unless};
 use super::timing::drift_safe;
 use super::{Coordination, Lease};
@@ -98,25 +98,25 @@ fn one(lease: &Lease, world: &World<Lease>) -> Result<(), String> {
 /// Whether coordinator `id` is keeping the lease for `holder` with `token`, and would deny it to
 /// every other node. This is also true for a coordinator that is down or waiting after a crash,
 /// because it grants nothing.
-fn keeps(world: &World<Lease>, id: NodeId, holder: NodeId, token: u32) -> bool {
+fn reserves(world: &World<Lease>, id: NodeId, holder: NodeId, token: u32) -> bool {
     let slot = world.slot(id);
     let now = slot.clock.stopwatch(world.history().now());
     let Some(Coordinator { table, .. }) = slot.node.coordinator() else { return false };
     match table {
         _ if slot.status == Status::Down => true,
-        Table::Waiting(window) => window.is_open(now),
-        Table::Kept(kept) => {
+        LeaseRecord::Waiting(window) => window.is_open(now),
+        LeaseRecord::Kept(kept) => {
             let same = kept.token.is_none_or(|kept| kept >= token);
             kept.holder == holder && same && kept.window.is_open(now)
         }
-        Table::Free => false,
+        LeaseRecord::Free => false,
     }
 }
 
 fn covered(lease: &Lease, world: &World<Lease>) -> Result<(), String> {
     for (holder, Holding { token, .. }) in holders(lease, world) {
         let all = lease.coordinator_ids();
-        let keeping = all.filter(|id| keeps(world, *id, holder, token)).count();
+        let keeping = all.filter(|id| reserves(world, *id, holder, token)).count();
         if keeping < lease.majority() {
             return Err(broken::covered(holder, lease.keeping));
         }
@@ -134,21 +134,21 @@ fn tokens(_: &Lease, world: &World<Lease>) -> Result<(), String> {
 fn order(_: &Lease, world: &World<Lease>) -> Result<(), String> {
     match world.history().writes.disorder {
         None => Ok(()),
-        Some(Lower { price, token, higher }) => Err(broken::order(price, token, higher)),
+        Some(StaleWrite { price, token, higher }) => Err(broken::order(price, token, higher)),
     }
 }
 
 fn highest(_: &Lease, world: &World<Lease>) -> Result<(), String> {
     match world.history().writes.outdated {
         None => Ok(()),
-        Some(Lower { price, token, higher }) => Err(broken::highest(price, token, higher)),
+        Some(StaleWrite { price, token, higher }) => Err(broken::highest(price, token, higher)),
     }
 }
 
 fn fresh(_: &Lease, world: &World<Lease>) -> Result<(), String> {
     match world.history().trades.first {
         None => Ok(()),
-        Some(Stale { paid, at, is }) => Err(broken::fresh(paid, at, is)),
+        Some(StaleTrade { paid, at, is }) => Err(broken::fresh(paid, at, is)),
     }
 }
 
@@ -183,41 +183,41 @@ pub(super) use ticking;
 const SLOW_TRUE_FAST: &[u32] = &[820_000, 1_000_000, 1_220_000];
 
 /// The base timing: nine ticks, clocks without drift, and messages that take no time.
-pub(super) const PROMPT: Pace =
+pub(super) const BASE_PACE: Pace =
     Pace { tick: Span::ms(100), ticks: 9, longest: 0, rates: &[], failing: &[], pauses: 0 };
 const DRIFTING: Pace =
-    Pace { longest: 1, rates: &[("A", SLOW_TRUE_FAST), ("L", SLOW_TRUE_FAST)], ..PROMPT };
+    Pace { longest: 1, rates: &[("A", SLOW_TRUE_FAST), ("L", SLOW_TRUE_FAST)], ..BASE_PACE };
 /// Node A's clock is so slow that it takes seven ticks to count four. That exceeds the drift that
 /// the lease tolerates.
-const BEYOND: Pace = Pace { longest: 1, rates: &[("A", &[571_429])], ..PROMPT };
+const EXCESS_DRIFT: Pace = Pace { longest: 1, rates: &[("A", &[571_429])], ..BASE_PACE };
 /// The clock of Node A is a little slow.
-pub(super) const SLOW: Pace = Pace { rates: &[("A", &[900_000])], ..PROMPT };
+pub(super) const SLOW: Pace = Pace { rates: &[("A", &[900_000])], ..BASE_PACE };
 /// Node A may be paused.
-pub(super) const PAUSED: Pace = Pace { ticks: 8, failing: &["A"], pauses: 1, ..PROMPT };
+pub(super) const PAUSED: Pace = Pace { ticks: 8, failing: &["A"], pauses: 1, ..BASE_PACE };
 /// Messages take up to four ticks.
-pub(super) const LATE: Pace = Pace { longest: 4, ..PROMPT };
+pub(super) const LATE: Pace = Pace { longest: 4, ..BASE_PACE };
 /// The coordinator may crash.
-pub(super) const CRASHING: Pace = Pace { failing: &["L"], ..PROMPT };
-const BOTH_CRASH: Pace = Pace { failing: &["B", "L"], ..PROMPT };
+pub(super) const CRASHING: Pace = Pace { failing: &["L"], ..BASE_PACE };
+const BOTH_CRASH: Pace = Pace { failing: &["B", "L"], ..BASE_PACE };
 
 /// Returns bounds for a timed check, with no faults except those that `pace` allows.
-pub(super) const fn counted(pace: &'static Pace) -> Bounds {
+pub(super) const fn timed(pace: &'static Pace) -> Bounds {
     Bounds { timers: Timers::Counted(pace), ..Bounds::CALM }
 }
 
 /// Node B and the coordinator may crash and restart.
-pub(super) const FORGETS: Bounds = Bounds { crashes: 2, restarts: 2, ..counted(&BOTH_CRASH) };
+pub(super) const CRASH_RESTART: Bounds = Bounds { crashes: 2, restarts: 2, ..timed(&BOTH_CRASH) };
 
 /// The model checks. Those that stay within the lease's assumptions must hold in every
 /// interleaving. Those that break one assumption or rule must find a shortest counterexample.
 pub(super) const CHECKS: &[Check] = &[
-    holds(check("drift"), ticking!("renew=600ms"), &[], counted(&DRIFTING), ONE, 12_294),
-    breaks(check("slow-clock"), ticking!("renew=600ms"), &[], counted(&BEYOND), ONE, 18),
+    holds(check("drift"), ticking!("renew=600ms"), &[], timed(&DRIFTING), ONE, 12_294),
+    breaks(check("slow-clock"), ticking!("renew=600ms"), &[], timed(&EXCESS_DRIFT), ONE, 18),
     breaks(
         check("pause"),
         ticking!("renew=600ms&work=0&fencing=off"),
         &["update.A.95", "update.B.96"],
-        counted(&PAUSED),
+        timed(&PAUSED),
         ORDER,
         24,
     ),
@@ -225,7 +225,7 @@ pub(super) const CHECKS: &[Check] = &[
         check("pause-fenced"),
         ticking!("renew=600ms&work=0"),
         &["update.A.95", "update.B.96"],
-        counted(&PAUSED),
+        timed(&PAUSED),
         ORDER,
         33_022,
     ),
@@ -233,16 +233,16 @@ pub(super) const CHECKS: &[Check] = &[
         check("pause-fresh"),
         ticking!("renew=600ms&work=0"),
         &["update.B.96", "read.T1.A"],
-        counted(&PAUSED),
+        timed(&PAUSED),
         FRESH,
         42_000,
     ),
-    holds(check("forgets"), ticking!("renew=600ms"), &[], FORGETS, ONE, 35_272),
+    holds(check("forgets"), ticking!("renew=600ms"), &[], CRASH_RESTART, ONE, 35_272),
     breaks(
         check("wait-after-crash"),
         ticking!("renew=600ms&mistake=no-wait"),
         &[],
-        FORGETS,
+        CRASH_RESTART,
         ONE,
         8,
     ),
@@ -250,7 +250,7 @@ pub(super) const CHECKS: &[Check] = &[
         check("count-from-request"),
         ticking!("renew=600ms&mistake=from-answer"),
         &[],
-        counted(&LATE),
+        timed(&LATE),
         ONE,
         13,
     ),
@@ -258,7 +258,7 @@ pub(super) const CHECKS: &[Check] = &[
         check("no-late-renewal"),
         ticking!("renew=300ms&mistake=renew-expired"),
         &[],
-        counted(&LATE),
+        timed(&LATE),
         ONE,
         17,
     ),

@@ -4,9 +4,12 @@
 
 use super::message::{Loss, Note, SHARES, Tenure};
 use super::roles::FIRST_PRICE;
-use crate::patterns::kit::history::Shown;
+use crate::patterns::kit::history::DisplayOnly;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Fault, NodeId, OpId, Span, Time};
+
+#[doc(hidden)]
+pub use super::compat::renamed::history::*;
 
 /// The recorded history of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -15,7 +18,7 @@ pub struct History {
     /// Every price after the initial one, in order.
     prices: Vec<i64>,
     /// For each pending read, the length of `prices` when the read began.
-    asked: SortedMap<OpId, u32>,
+    pending_reads: SortedMap<OpId, u32>,
     /// Trade statistics, including stale trades.
     pub trades: Trades,
     /// The outcomes of writes at the store.
@@ -24,7 +27,7 @@ pub struct History {
     pub holders: Holders,
     rates: SortedMap<NodeId, Rates>,
     /// The write that set the current price, if it was a `LateWrite`.
-    late: Shown<Option<LateWrite>>,
+    late: DisplayOnly<Option<LateWrite>>,
 }
 
 /// A write that the store accepted although it came from a node other than the latest holder, or
@@ -49,12 +52,12 @@ pub struct Rates {
     pub fastest: u32,
     /// Whether the clock also ran at its initial rate, which `slowest` and `fastest` do not
     /// include.
-    pub at_first: AtFirst,
+    pub at_first: InitialRate,
 }
 
 /// Whether a clock actually ran at its initial rate, or had that rate replaced at the very start.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum AtFirst {
+pub enum InitialRate {
     /// The clock ran at its initial rate.
     Ran,
     /// The rate was replaced at time 0.
@@ -73,14 +76,14 @@ pub struct Trades {
     /// multiplied by the number of shares per trade.
     pub off: i64,
     /// For each trader, the number of stale trades and their total error in dollars.
-    by: SortedMap<NodeId, (u32, i64)>,
+    by_trader: SortedMap<NodeId, (u32, i64)>,
     /// The first stale trade.
-    pub first: Option<Stale>,
+    pub first: Option<StaleTrade>,
 }
 
 /// A trade at an outdated price.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Stale {
+pub struct StaleTrade {
     /// The price paid.
     pub paid: i64,
     /// The node that quoted the price.
@@ -101,17 +104,17 @@ pub struct Writes {
     /// The highest token that the store has seen.
     highest: u32,
     /// The first accepted write whose token was lower than that of the previous accepted write.
-    pub disorder: Option<Lower>,
+    pub disorder: Option<StaleWrite>,
     /// The first accepted write whose token was lower than the highest that the store had seen, in
     /// either a write or a `Load`.
-    pub outdated: Option<Lower>,
+    pub outdated: Option<StaleWrite>,
     /// The first update that a node began without the lease: the node and the new price.
     pub unleased: Option<(NodeId, i64)>,
 }
 
 /// A write that the store accepted although it had already seen a higher token.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Lower {
+pub struct StaleWrite {
     /// The price that it set.
     pub price: i64,
     /// Its token, or 0 if it had none.
@@ -126,13 +129,13 @@ pub struct Holders {
     /// The moment at which each current holder acquired the lease.
     since: SortedMap<NodeId, Time>,
     /// The holder with the highest token so far, and that token. Used only for captions.
-    highest: Shown<Option<(NodeId, u32)>>,
+    highest: DisplayOnly<Option<(NodeId, u32)>>,
     /// The latest node to acquire the lease, its token, and the reason why it lost the lease, if it
     /// reported one.
     last: Option<(NodeId, u32, Option<Loss>)>,
     /// The moment at which the holder crashed. It is reset to `None` once a node holds the lease
     /// again.
-    vacant: Option<Time>,
+    vacant_since: Option<Time>,
     /// For each crash of a holder, how long it took until a node held the lease again.
     pub gaps: Vec<Span>,
     /// The moment of each holder's last renewal request.
@@ -164,21 +167,21 @@ impl History {
                 let is_late = is_out_of_order || !self.holders.was_last(op.at);
                 let late =
                     LateWrite { by: op.at, token: *token, replaced: self.price(), is_out_of_order };
-                self.late = Shown(is_late.then_some(late));
+                self.late = DisplayOnly(is_late.then_some(late));
                 self.prices.push(*price);
                 self.writes.accept(*price, *token);
             }
             Note::Rejected { .. } => self.writes.rejected += 1,
             Note::Fenced { token } => self.writes.highest = self.writes.highest.max(*token),
             Note::Asked { op, .. } => {
-                self.asked.insert(*op, self.prices.len() as u32);
+                self.pending_reads.insert(*op, self.prices.len() as u32);
             }
             Note::Traded { op, at, price } => self.trade(*op, *at, *price),
             _ => {}
         }
     }
 
-    pub(super) fn befalls(&mut self, now: Time, fault: &Fault) {
+    pub(super) fn record_fault(&mut self, now: Time, fault: &Fault) {
         match fault {
             Fault::Crash(who) => self.holders.crash(now, *who),
             Fault::Clock(who, _, rate) => self.record_rate(now, *who, *rate),
@@ -189,28 +192,29 @@ impl History {
     fn record_rate(&mut self, now: Time, who: NodeId, rate: u32) {
         let only = |at_first| Rates { slowest: rate, fastest: rate, at_first };
         if now == Time(0) {
-            self.rates.insert(who, only(AtFirst::Replaced));
+            self.rates.insert(who, only(InitialRate::Replaced));
             return;
         }
-        let rates = self.rates.entry(who).or_insert(only(AtFirst::Ran));
+        let rates = self.rates.entry(who).or_insert(only(InitialRate::Ran));
         rates.slowest = rates.slowest.min(rate);
         rates.fastest = rates.fastest.max(rate);
     }
 
     fn trade(&mut self, op: OpId, at: NodeId, paid: i64) {
-        let asked = self.asked.remove(&op).map_or(self.prices.len(), |before| before as usize);
+        let asked =
+            self.pending_reads.remove(&op).map_or(self.prices.len(), |before| before as usize);
         self.trades.made += 1;
-        let was = asked.checked_sub(1).map_or(FIRST_PRICE, |last| self.prices[last]);
-        if was == paid || self.prices[asked..].contains(&paid) {
+        let price_at_start = asked.checked_sub(1).map_or(FIRST_PRICE, |last| self.prices[last]);
+        if price_at_start == paid || self.prices[asked..].contains(&paid) {
             return;
         }
-        let is = self.price();
+        let current = self.price();
         self.trades.stale += 1;
-        let off = (paid - is).abs() * SHARES;
-        self.trades.off += off;
-        let (count, sum) = self.trades.by.entry(op.at).or_insert((0, 0));
-        (*count, *sum) = (*count + 1, *sum + off);
-        self.trades.first.get_or_insert(Stale { paid, at, is });
+        let error = (paid - current).abs() * SHARES;
+        self.trades.off += error;
+        let (count, sum) = self.trades.by_trader.entry(op.at).or_insert((0, 0));
+        (*count, *sum) = (*count + 1, *sum + error);
+        self.trades.first.get_or_insert(StaleTrade { paid, at, is: current });
     }
 
     /// Returns the current price.
@@ -233,8 +237,10 @@ impl History {
     pub fn rates(&self, who: NodeId, first: u32) -> (u32, u32) {
         match self.rates.get(&who) {
             None => (first, first),
-            Some(Rates { slowest, fastest, at_first: AtFirst::Replaced }) => (*slowest, *fastest),
-            Some(Rates { slowest, fastest, at_first: AtFirst::Ran }) => {
+            Some(Rates { slowest, fastest, at_first: InitialRate::Replaced }) => {
+                (*slowest, *fastest)
+            }
+            Some(Rates { slowest, fastest, at_first: InitialRate::Ran }) => {
                 (first.min(*slowest), first.max(*fastest))
             }
         }
@@ -245,14 +251,14 @@ impl Trades {
     /// Returns the number of this trader's stale trades and their total error in dollars, if there
     /// were any.
     pub fn of(&self, who: NodeId) -> Option<(u32, i64)> {
-        self.by.get(&who).copied()
+        self.by_trader.get(&who).copied()
     }
 }
 
 impl Writes {
     fn accept(&mut self, price: i64, token: u32) {
         self.accepted += 1;
-        let lower = |higher| Lower { price, token, higher };
+        let lower = |higher| StaleWrite { price, token, higher };
         if token < self.last {
             self.disorder.get_or_insert(lower(self.last));
         }
@@ -271,7 +277,7 @@ impl Holders {
     }
 
     /// Returns the holder with the highest token so far, if that token is higher than `token`.
-    pub(super) fn after(&self, token: u32) -> Option<(NodeId, u32)> {
+    pub(super) fn newer_than(&self, token: u32) -> Option<(NodeId, u32)> {
         self.highest.0.filter(|(_, highest)| *highest > token)
     }
 
@@ -284,11 +290,11 @@ impl Holders {
                 self.taken_over.get_or_insert(who);
             }
         }
-        if let Some(since) = self.vacant.take() {
+        if let Some(since) = self.vacant_since.take() {
             self.gaps.push(now.since(since));
         }
         if self.highest.0.is_none_or(|(_, highest)| highest < token) {
-            self.highest = Shown(Some((who, token)));
+            self.highest = DisplayOnly(Some((who, token)));
         }
         self.last = Some((who, token, None));
         self.since.insert(who, now);
@@ -301,7 +307,7 @@ impl Holders {
         if self.since.contains_key(&who) {
             return;
         }
-        if let Some(since) = self.vacant.take() {
+        if let Some(since) = self.vacant_since.take() {
             self.gaps.push(now.since(since));
         }
         self.since.insert(who, now);
@@ -321,7 +327,7 @@ impl Holders {
         if self.since.contains_key(&who) {
             self.end(who, None);
             if self.since.is_empty() {
-                self.vacant = Some(now);
+                self.vacant_since = Some(now);
             }
         }
     }

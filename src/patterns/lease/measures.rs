@@ -4,7 +4,7 @@
 use super::roles::Node;
 use super::timing::margin_us;
 use super::{Keeping, Lease, Mistake, Workload, text};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 use crate::sim::time::TRUE_RATE_PPM;
 
@@ -33,7 +33,7 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
         Some(history.trades.off as f64),
         price.map(|price| price as f64),
     ];
-    let figures = text::FIGURES.iter().zip(values);
+    let figures = text::METRICS.iter().zip(values);
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
@@ -45,7 +45,7 @@ pub(super) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
 /// after the last renewal. One delay is the time that this renewal took to reach the coordinator.
 /// The other three are for `Free`, `Acquire` and `Grant`. A durable coordinator adds one fsync.
 pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
-    let plain = lease.is_leased()
+    let is_modeled = lease.is_leased()
         && lease.workload == Workload::Crash
         && lease.mistake == Mistake::None
         && lease.off.is_empty()
@@ -56,15 +56,15 @@ pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
         // arrives well before the request would be retried.
         && lease.renew < lease.deadline
         && lease.delay.times(8) < lease.retry;
-    if !plain {
+    if !is_modeled {
         return Vec::new();
     }
-    let force = match lease.keeping {
+    let fsync = match lease.keeping {
         Keeping::Durable => lease.force.as_ms(),
         Keeping::Single | Keeping::Replicated => 0.0,
     };
     let gap = lease.lease.as_ms() - lease.renew.as_ms() / 2.0;
-    let gap = gap + 4.0 * lease.delay.as_ms() + force;
+    let gap = gap + 4.0 * lease.delay.as_ms() + fsync;
     let rate = 60_000.0 / lease.renew.as_ms();
     vec![
         Theory { metric: "unavailable_ms", mean: gap, source: text::GAP_EXPECTED },
@@ -75,8 +75,8 @@ pub(super) fn theory(lease: &Lease) -> Vec<Theory> {
 /// A sweep over the lease duration, which shows the benefit and the cost of a shorter lease.
 pub(super) const SWEEPS: &[Sweep] = &[Sweep {
     name: "duration",
-    title: said_of("duration", text::SWEEPS).title,
-    watch: said_of("duration", text::SWEEPS).text,
+    title: phrase_by_id("duration", text::SWEEPS).title,
+    watch: phrase_by_id("duration", text::SWEEPS).text,
     claim: 7,
     base: "workload=crash",
     over: "lease",

@@ -63,15 +63,18 @@ pub mod timing;
 pub mod trader;
 mod verdicts;
 
+#[doc(hidden)]
+pub use compat::*;
+
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::choice;
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Checking, Choice, CommandSpec, Cue,
-    Group, Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase,
+    Group, Lasting, Latency, Lesson, MessageRole, Metric, Milestone, Moment, Param, Params, Phrase,
     Phrases, Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
@@ -90,14 +93,14 @@ settings! {
         /// clock.
         lease: Span, range(|_| (500_000, 60_000_000)), default(|_| Value::Span(Span::seconds(5)));
         /// The renewal interval, measured from one request to the next.
-        renew: Span, range(within_the_lease), default(|it| Value::Span(part(it, "lease", 40))),
+        renew: Span, range(within_the_lease), default(|it| Value::Span(percent_of(it, "lease", 40))),
             when(leased);
         /// How long a holder uses its lease, on its own clock, counted from just before its
         /// request.
-        deadline: Span, range(within_the_lease), default(|it| Value::Span(part(it, "lease", 66))),
+        deadline: Span, range(within_the_lease), default(|it| Value::Span(percent_of(it, "lease", 66))),
             when(leased);
         /// The timeout before a request is retried.
-        retry: Span, group(Group::More), range(retries), default(usual_retry), when(leased);
+        retry: Span, group(Group::More), range(retry_range), default(default_retry), when(leased);
         /// Number of nodes that serve the price.
         nodes: u16, range(|_| (2, 5)), default(|_| Value::Number(2));
         /// Whether the store rejects lower tokens.
@@ -115,10 +118,10 @@ settings! {
     }
     and {
         /// The drift of Node A's clock, in parts per million. Positive is fast.
-        skew_ppm: i32 = clock("skew", 4, "%", |_| (-500_000, 500_000)),
+        skew_ppm: i32 = clock_param("skew", 4, "%", |_| (-500_000, 500_000)),
             |it: &Values| it.number("skew") as i32;
         /// The offset of Node A's clock, in microseconds. Positive is ahead.
-        offset_us: i64 = clock("offset", 3, "s", |_| (-10_000, 10_000)),
+        offset_us: i64 = clock_param("offset", 3, "s", |_| (-10_000, 10_000)),
             |it: &Values| it.number("offset") * 1_000;
         /// The distribution of network delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
@@ -129,7 +132,7 @@ settings! {
         mistake: Mistake = Param::mistake::<Mistake>().when(leased).offering(is_applicable),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS).when(leased),
+        off: Lines = Param::off(algorithm::OFF_VALUES).when(leased),
             |it| off::<Line>(&algorithm::RULES, it);
     }
 }
@@ -153,14 +156,14 @@ fn is_applicable(values: &Values, mistake: &str) -> bool {
     }
 }
 
-/// Returns `hundredths` percent of the duration setting named `of`. That setting must be declared
+/// Returns `percent` percent of the duration setting named `of`. That setting must be declared
 /// before any setting that is computed from it.
-fn part(values: &Values, of: &str, hundredths: u64) -> Span {
-    Span((values.span(of).0 * hundredths / 100).max(1))
+fn percent_of(values: &Values, of: &str, percent: u64) -> Span {
+    Span((values.span(of).0 * percent / 100).max(1))
 }
 
 fn within_the_lease(values: &Values) -> (i64, i64) {
-    (part(values, "lease", 2).0 as i64, values.span("lease").0 as i64)
+    (percent_of(values, "lease", 2).0 as i64, values.span("lease").0 as i64)
 }
 
 /// Returns the longest retry interval, in microseconds, that satisfies the rule of Kubernetes'
@@ -169,18 +172,23 @@ fn longest_retry(values: &Values) -> u64 {
     (values.span("deadline").0 * 5 - 1) / 6
 }
 
-fn retries(values: &Values) -> (i64, i64) {
-    (part(values, "lease", 1).0 as i64, longest_retry(values) as i64)
+fn retry_range(values: &Values) -> (i64, i64) {
+    (percent_of(values, "lease", 1).0 as i64, longest_retry(values) as i64)
 }
 
-fn usual_retry(values: &Values) -> Value {
-    let (least, most) = (part(values, "lease", 1).0, longest_retry(values));
+fn default_retry(values: &Values) -> Value {
+    let (least, most) = (percent_of(values, "lease", 1).0, longest_retry(values));
     Value::Span(Span((values.span("renew").0 / 4).clamp(least, most)))
 }
 
 /// Creates a parameter for Node A's clock.
-fn clock(id: &str, decimals: u8, unit: &'static str, range: fn(&Values) -> (i64, i64)) -> Param {
-    let phrase = said_of(id, SETTINGS);
+fn clock_param(
+    id: &str,
+    decimals: u8,
+    unit: &'static str,
+    range: fn(&Values) -> (i64, i64),
+) -> Param {
+    let phrase = phrase_by_id(id, SETTINGS);
     let param = Param::number(phrase.id, phrase.title, decimals, unit).about(phrase.text);
     param.range(range).default(|_| Value::Number(0)).when(leased)
 }
@@ -225,7 +233,7 @@ choice! {
     }
 }
 
-const WORDS: Experiments = Experiments(EXPERIMENTS);
+const EXPERIMENT: Experiments = Experiments(EXPERIMENTS);
 
 /// An experiment for every claim, in claim order, and for every broken rule.
 ///
@@ -234,89 +242,93 @@ const WORDS: Experiments = Experiments(EXPERIMENTS);
 /// The coordinator reserves it until 5.02 s. Without a renewal, Node B is notified at 5.04 s and
 /// holds the lease at 5.08 s.
 const PRESETS: &[Preset] = &[
-    WORDS.claim(1, "one-sets", "latency=constant&skip=5~6~7~8"),
-    WORDS.claim(2, "renews", "latency=constant&skip=all&do=11s.update.A.95"),
-    WORDS.claim(3, "crashes", "latency=constant"),
-    WORDS.claim(4, "no-leases", "coordination=none&latency=constant&skip=4~5~6"),
-    WORDS.claim(
+    EXPERIMENT.claim(1, "one-sets", "latency=constant&skip=5~6~7~8"),
+    EXPERIMENT.claim(2, "renews", "latency=constant&skip=all&do=11s.update.A.95"),
+    EXPERIMENT.claim(3, "crashes", "latency=constant"),
+    EXPERIMENT.claim(4, "no-leases", "coordination=none&latency=constant&skip=4~5~6"),
+    EXPERIMENT.claim(
         5,
         "paused",
         "fencing=off&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~\
          8s.resume.A~9s.read.T1.B",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         5,
         "paused-fenced",
         "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~8s.resume.A~\
          9s.read.T1.B",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         5,
         "slow-write",
         "latency=constant&skip=all&do=1s.update.A.95~0.delay.A-S.2.7s~0.drop.A-S.3~0.drop.A-S.4~\
          1.5s.cut.A-L~6s.update.B.96",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         6,
         "slow-clock",
         "skew=-40%&latency=constant&skip=all&do=1s.cut.A-L~5.15s.update.B.97~5.35s.read.T1.A",
     ),
-    WORDS.claim(6, "fast-coordinator", "latency=constant&skip=all&do=0.clock.L.0,170%~1s.cut.A-L"),
-    WORDS.claim(6, "within-ratio", "skew=-30%&latency=constant&skip=all&do=1s.cut.A-L"),
-    WORDS.claim(
+    EXPERIMENT.claim(
+        6,
+        "fast-coordinator",
+        "latency=constant&skip=all&do=0.clock.L.0,170%~1s.cut.A-L",
+    ),
+    EXPERIMENT.claim(6, "within-ratio", "skew=-30%&latency=constant&skip=all&do=1s.cut.A-L"),
+    EXPERIMENT.claim(
         6,
         "offset",
         "offset=-10s&latency=constant&skip=all&do=1s.cut.A-L~2s.clock.A.7s,100%",
     ),
-    WORDS.claim(7, "short", "lease=1s&workload=crash"),
-    WORDS.claim(7, "long", "lease=20s&workload=crash"),
-    WORDS.claim(
+    EXPERIMENT.claim(7, "short", "lease=1s&workload=crash"),
+    EXPERIMENT.claim(7, "long", "lease=20s&workload=crash"),
+    EXPERIMENT.claim(
         8,
         "coordinator-down",
         "latency=constant&skip=all&do=1s.crash.L~4s.update.A.95~4.5s.update.B.96",
     ),
-    WORDS.claim(9, "one-of-three", "coordinator=replicated&latency=constant&do=1s.crash.L1"),
-    WORDS.claim(
+    EXPERIMENT.claim(9, "one-of-three", "coordinator=replicated&latency=constant&do=1s.crash.L1"),
+    EXPERIMENT.claim(
         9,
         "two-of-three",
         "coordinator=replicated&latency=constant&skip=all&do=1s.crash.L1~1.5s.crash.L2",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         10,
         "forgets",
         "latency=constant&skip=all&do=50ms.crash.B~1s.crash.L~1.5s.restart.L~1.6s.restart.B",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         10,
         "reads-disk",
         "coordinator=durable&latency=constant&skip=all&do=50ms.crash.B~1s.crash.L~1.5s.restart.L~\
          1.6s.restart.B",
     ),
-    WORDS.claim(11, "stops-first", "latency=constant&skip=all&do=1s.cut.A-L~4s.update.A.95"),
-    WORDS.broken(
+    EXPERIMENT.claim(11, "stops-first", "latency=constant&skip=all&do=1s.cut.A-L~4s.update.A.95"),
+    EXPERIMENT.broken(
         "count-from-request",
         "mistake=from-answer&latency=constant&skip=all&do=0.delay.L-A.1.2.5s~30ms.cut.A-L",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "own-clock",
         "mistake=wall-clock&offset=-3s&latency=constant&skip=all&do=1s.cut.A-L",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "wait-after-crash",
         "mistake=no-wait&latency=constant&skip=all&do=50ms.crash.B~1s.crash.L~1.5s.restart.L~\
          1.6s.restart.B",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "no-late-renewal",
         "mistake=renew-expired&renew=3s&retry=2.7s&latency=constant&skip=all&do=0.delay.A-L.2.2.5s~\
          0.drop.A-L.3",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "reject-lower",
         "mistake=lower-tokens&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~\
          6s.update.B.96~8s.resume.A~9s.read.T1.B",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "growing-token",
         "mistake=same-token&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~\
          6s.update.B.96~8s.resume.A~9s.read.T1.B",
@@ -393,7 +405,7 @@ impl Lesson for Lease {
     }
 
     fn begin_check(check: &Check) -> Box<dyn Checking> {
-        crate::check::begin_counted::<Lease>(check)
+        crate::check::begin_timed::<Lease>(check)
     }
 
     fn new(values: &Values) -> Lease {
@@ -467,13 +479,13 @@ impl Lesson for Lease {
         }
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
             Message::Acquire { .. }
             | Message::Renew { .. }
             | Message::Confirm { .. }
             | Message::Release { .. }
-            | Message::Write { .. } => Look::Request,
+            | Message::Write { .. } => MessageRole::Request,
             Message::Promise { .. }
             | Message::Grant { .. }
             | Message::Refuse { .. }
@@ -482,8 +494,10 @@ impl Lesson for Lease {
             | Message::Wrote { .. }
             | Message::Reject { .. }
             | Message::Fetched { .. }
-            | Message::Price { .. } => Look::Answer,
-            Message::Load { .. } | Message::Ask { .. } | Message::Fetch { .. } => Look::Question,
+            | Message::Price { .. } => MessageRole::Answer,
+            Message::Load { .. } | Message::Ask { .. } | Message::Fetch { .. } => {
+                MessageRole::Question
+            }
         }
     }
 
@@ -618,76 +632,3 @@ impl Lesson for Lease {
         measures::theory(self)
     }
 }
-
-/// The first release's name for the `guarantees` module.
-#[deprecated(note = "now called `guarantees`")]
-pub mod properties {
-    pub use super::guarantees::{COVERED, FRESH, HIGHEST, ONE, ORDER, TAKEOVER, TOKENS, holders};
-}
-
-/// Re-exports of items that moved to `lease` itself.
-#[deprecated(note = "now in `lease` itself")]
-pub mod params {
-    pub use super::{Coordination, Keeping, Mistake, Workload};
-}
-
-/// Re-exports of items that moved to `roles`.
-#[deprecated(note = "now called `roles`")]
-pub mod protocol {
-    pub use super::Lease;
-    pub use super::roles::{A, B, FIRST_PRICE, FIRST_TOKEN};
-}
-
-/// The experiments, which [`Lesson`] now provides.
-#[deprecated(note = "ask `Lesson::presets`")]
-pub mod presets {
-    use crate::lesson::Preset;
-
-    /// All experiments.
-    pub const ALL: &[Preset] = super::PRESETS;
-}
-
-/// Re-exports of items that moved to `timing`, `store` and `coordinator`.
-#[deprecated(note = "now in `timing`, `store` and `coordinator`")]
-pub mod rules {
-    pub use super::coordinator::next_token;
-    pub use super::store::admits;
-    pub use super::timing::{Window, drift_safe, effective_term, margin_us, settings, true_span};
-}
-
-/// Re-exports of the state types, which moved next to their handlers.
-#[deprecated(note = "now in `client`, `coordinator`, `store`, `trader` and `roles`")]
-pub mod state {
-    pub use super::client::{Asking, Client as Shop, Copied, Holding, Leaving, Stage, Writing};
-    pub use super::coordinator::{Coordinator as Registry, Kept, Known, Table};
-    pub use super::roles::{Boot, Node};
-    pub use super::store::Store;
-    pub use super::trader::Trader;
-}
-
-/// Deprecated wrappers around the functions that format node names and prices, which moved to
-/// `kit`.
-#[deprecated(note = "now in `kit::names` and `kit::words`")]
-pub mod words {
-    use crate::patterns::kit::{names, words};
-    use crate::sim::NodeId;
-
-    /// Returns the letter of a node.
-    pub fn letter(id: NodeId) -> char {
-        names::letter(id.0)
-    }
-
-    /// Returns the name of a node: "Node A".
-    pub fn node(id: NodeId) -> String {
-        names::named("Node", id)
-    }
-
-    /// Formats a price: `$1,250`.
-    pub fn price(amount: i64) -> String {
-        words::dollars(amount)
-    }
-}
-
-/// An empty module, kept so that imports of it compile.
-#[deprecated(note = "it never exported anything; remove the import")]
-pub mod inspect {}

@@ -10,7 +10,7 @@
 //! the lease. A node without the lease reads from the store.
 
 use super::algorithm::Line;
-use super::client::{Client, Copied, Stage, Writing};
+use super::client::{CachedPrice, Client, PendingWrite, Stage};
 use super::message::{Command, Loss, Message, Note, Timer};
 use super::{Coordination, Lease};
 use crate::sim::{Context, LocalTime, NodeId, OpId};
@@ -25,7 +25,7 @@ impl Lease {
     ) {
         match command {
             Command::Update(price) => self.update(client, price, io),
-            Command::Release => self.give_back(client, io),
+            Command::Release => self.request_release(client, io),
             Command::Read(_) => {}
         }
     }
@@ -36,7 +36,7 @@ impl Lease {
         let op = OpId { at: io.me(), number };
         if self.coordination == Coordination::None {
             io.line(Line::ChangeCopy);
-            client.copied = Some(Copied { price, update: number });
+            client.copied = Some(CachedPrice { price, update: number });
             io.note(Note::Changed { op, price });
             io.line(Line::TellStore);
             io.send(self.store(), Message::Write { number, token: 0, price });
@@ -45,7 +45,7 @@ impl Lease {
         io.line(Line::OnUpdate);
         let token = match io.line(Line::CheckFirst) {
             true => {
-                let Some(holding) = self.valid(client, io.stopwatch()) else {
+                let Some(holding) = self.valid_lease(client, io.stopwatch()) else {
                     // The node may not have noticed the expiry yet: after a pause, this command can
                     // be handled before the deadline timer. Step down now if that is so.
                     self.step_down(client, Loss::Expired, io);
@@ -62,14 +62,14 @@ impl Lease {
             }
         };
         io.line(Line::SendWrite);
-        client.writing.insert(number, Writing { price, token, stage: Stage::Working });
+        client.writing.insert(number, PendingWrite { price, token, stage: Stage::Working });
         io.arm(Timer::Work(number), self.work);
     }
 
     /// Sends a write when its work is done, or resends it when the store has not replied in time.
     /// If the node no longer holds the lease under which it sent the write, it stops resending and
     /// reports the outcome as unknown.
-    pub(super) fn update_timer(
+    pub(super) fn on_update_timer(
         &self,
         client: &mut Client,
         timer: Timer,
@@ -77,10 +77,10 @@ impl Lease {
     ) {
         let (Timer::Work(number) | Timer::Patience(number)) = timer else { return };
         let Some(writing) = client.writing.get_mut(&number) else { return };
-        let Writing { price, token, stage } = *writing;
+        let PendingWrite { price, token, stage } = *writing;
         let op = OpId { at: io.me(), number };
-        let follows = client.holding.is_some_and(|held| held.token == token);
-        if stage == Stage::Sent && !follows {
+        let has_same_lease = client.holding.is_some_and(|held| held.token == token);
+        if stage == Stage::Sent && !has_same_lease {
             writing.stage = Stage::Unknown;
             io.note(Note::Unknown { op, price });
             return;
@@ -107,7 +107,7 @@ impl Lease {
     ) {
         match message {
             Message::Loaded { token, price } if self.is_for_current_lease(client, token) => {
-                client.copy(Copied { price, update: 0 });
+                client.cache(CachedPrice { price, update: 0 });
             }
             Message::Wrote { number } => {
                 let Some(writing) = client.writing.remove(&number) else { return };
@@ -117,10 +117,10 @@ impl Lease {
                 // that node.
                 client.writing.retain(|one, old| *one > number || old.stage != Stage::Unknown);
                 if client.holds_with(writing.token) {
-                    client.copy(Copied { price: writing.price, update: number });
+                    client.cache(CachedPrice { price: writing.price, update: number });
                 }
                 io.note(Note::Updated { op: OpId { at: io.me(), number }, price: writing.price });
-                self.leave(client, io);
+                self.release_if_idle(client, io);
             }
             Message::Reject { number, token, .. } => {
                 let Some(writing) = client.writing.remove(&number) else { return };
@@ -129,9 +129,9 @@ impl Lease {
                 if client.holds_with(token) {
                     self.step_down(client, Loss::Fenced, io);
                 }
-                self.leave(client, io);
+                self.release_if_idle(client, io);
             }
-            Message::Ask { number } => match self.shown(client, io.stopwatch()) {
+            Message::Ask { number } => match self.servable_price(client, io.stopwatch()) {
                 Some(price) => {
                     let is_alone = self.coordination == Coordination::None;
                     io.line(if is_alone { Line::ShowOwnCopy } else { Line::ShowCopy });
@@ -162,28 +162,28 @@ impl Lease {
     }
 
     /// Returns the price that this node may serve from its cache at monotonic time `now`.
-    pub(super) fn shown(&self, client: &Client, now: LocalTime) -> Option<i64> {
-        let is_valid = self.valid(client, now).is_some();
-        self.own_price(client).filter(|_| is_valid || self.coordination == Coordination::None)
+    pub(super) fn servable_price(&self, client: &Client, now: LocalTime) -> Option<i64> {
+        let is_valid = self.valid_lease(client, now).is_some();
+        self.cached_price(client).filter(|_| is_valid || self.coordination == Coordination::None)
     }
 
     /// Returns the cached price if the node has a lease and no write under that lease is pending.
     /// Does not check whether the lease has expired. With `coordination=none`, always returns the
     /// cached price.
-    fn own_price(&self, client: &Client) -> Option<i64> {
+    fn cached_price(&self, client: &Client) -> Option<i64> {
         let copied = client.copied?;
-        let may = match (self.coordination, client.holding) {
+        let is_usable = match (self.coordination, client.holding) {
             (Coordination::None, _) => true,
             (Coordination::Lease, Some(held)) => !client.writes_with(held.token),
             (Coordination::Lease, None) => false,
         };
-        may.then_some(copied.price)
+        is_usable.then_some(copied.price)
     }
 }
 
 impl Client {
     /// Caches `new`, unless the cache already includes a later update from this node.
-    fn copy(&mut self, new: Copied) {
+    fn cache(&mut self, new: CachedPrice) {
         if self.copied.is_none_or(|copied| copied.update < new.update) {
             self.copied = Some(new);
         }

@@ -9,14 +9,14 @@ use crate::lesson::algorithm::Pseudocode;
 /// Returns the pseudocode for these settings.
 pub(super) fn listing(lease: &Lease) -> Algorithm {
     let text = if lease.is_leased() { LEASES } else { NO_LEASES };
-    let mut code = Pseudocode::read(text, &RULES, switched_off(lease));
+    let mut code = Pseudocode::parse(text, &RULES, switched_off(lease));
     if lease.is_leased() {
-        vary(&mut code, lease);
+        adapt_to_settings(&mut code, lease);
     }
     code.finish(Line::Margin.into())
 }
 
-fn vary(code: &mut Pseudocode<Line>, lease: &Lease) {
+fn adapt_to_settings(code: &mut Pseudocode<Line>, lease: &Lease) {
     if lease.deadline >= lease.lease {
         code.replace(Line::Margin, "  term = {lease}  // no margin");
     }

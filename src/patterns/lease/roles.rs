@@ -2,7 +2,7 @@
 //! traders. This file creates them and dispatches each input to the handler for its role.
 
 use super::algorithm::{Line, switched_off};
-use super::client::{Client, Copied};
+use super::client::{CachedPrice, Client};
 use super::coordinator::Coordinator;
 use super::history::History;
 use super::message::{Command, Message, Note, Timer};
@@ -15,8 +15,8 @@ use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{
-    Clock, Context, Fault, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time,
-    World,
+    Clock, Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span,
+    Time, World,
 };
 
 /// Node A. The `skew` and `offset` settings apply to this node's clock.
@@ -147,7 +147,7 @@ impl Protocol for Lease {
     fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
         match node {
             Node::Client(client) => self.client(client, input, io),
-            Node::Coordinator(coordinator) => self.coordinate(coordinator, input, io),
+            Node::Coordinator(coordinator) => self.coordinator_step(coordinator, input, io),
             Node::Store(store) => self.store_step(store, input, io),
             Node::Trader(trader) => self.trader(trader, input, io),
         }
@@ -158,7 +158,7 @@ impl Protocol for Lease {
     }
 
     fn befalls(history: &mut History, now: Time, fault: &Fault) {
-        history.befalls(now, fault);
+        history.record_fault(now, fault);
     }
 
     fn dial(&self, node: NodeId) -> Clock {
@@ -178,13 +178,13 @@ impl Protocol for Lease {
 
     /// Nodes never stop requesting and renewing the lease. Those timers and messages therefore
     /// count as background activity, which does not keep a run from ending.
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
-            Routine::Timer(timer) => {
+            PendingActivity::Timer(timer) => {
                 use Timer::{Ask, Deadline, Expiry, Waited};
                 matches!(timer, Ask | Deadline | Expiry | Waited)
             }
-            Routine::Message(message) => {
+            PendingActivity::Message(message) => {
                 use Message::{
                     Acquire, Confirm, Free, Grant, Load, Loaded, Promise, Refuse, Release, Renew,
                 };
@@ -258,9 +258,9 @@ impl Lease {
 
     /// Returns the copy of the price with which a node starts. With leases it has none. With
     /// `coordination=none` it has a durable copy, which it always trusts.
-    fn first_copy(&self) -> Option<Copied> {
+    fn first_copy(&self) -> Option<CachedPrice> {
         match self.coordination {
-            Coordination::None => Some(Copied { price: FIRST_PRICE, update: 0 }),
+            Coordination::None => Some(CachedPrice { price: FIRST_PRICE, update: 0 }),
             Coordination::Lease => None,
         }
     }

@@ -7,7 +7,7 @@
 use super::Lease;
 use super::algorithm::Line;
 use super::message::{Message, Note};
-use crate::lesson::algorithm::SECOND_PLACE;
+use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Context, Input, NodeId, OpId};
 
@@ -82,7 +82,7 @@ impl Lease {
             return;
         }
         if self.fencing && highest < token {
-            io.line(SECOND_PLACE);
+            io.line(SECOND_OCCURRENCE);
             io.line(Line::RememberToken);
         }
         store.highest = highest.max(token);

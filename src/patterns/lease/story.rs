@@ -10,11 +10,11 @@ use super::message::{Command, Loss, Message, Note, Tenure, Why};
 use super::roles::{A, B};
 use super::text::{self, DeadlineRule, TokenPolicy};
 use super::{Lease, Line, Workload};
-use crate::lesson::{Beat, Cue, Elsewhere, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::kit::faults::{crashed, fault};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::{Envelope, Fault, Intervention, Journey, NodeId, Outcome, Span, Time};
+use crate::sim::{DeliveryStatus, Envelope, Fault, Intervention, NodeId, Outcome, Span, Time};
 
 type Now<'m> = Moment<'m, Lease>;
 
@@ -41,14 +41,14 @@ pub(super) fn script(lease: &Lease) -> Vec<Cue<Lease>> {
         at(26, read(2, B)),
     ];
     let others = lease.clients().filter(|id| *id != A);
-    let takes_over = |id| move |now: &Now| begins(now).is_some_and(|(who, _)| who == id);
+    let takes_over = |id| move |now: &Now| new_holder(now).is_some_and(|(who, _)| who == id);
     script.extend(others.map(|id| Cue::once(takes_over(id), later, update(id, 96))));
-    script.push(Cue::once(sets_again, later, read(1, B)));
+    script.push(Cue::once(has_new_writer, later, read(1, B)));
     script
 }
 
 /// Whether the store has just accepted a price from a node other than Node A.
-fn sets_again(now: &Now) -> bool {
+fn has_new_writer(now: &Now) -> bool {
     now.notes().any(|(_, note)| matches!(note, Note::Accepted { op, .. } if op.at != A))
 }
 
@@ -57,12 +57,16 @@ pub(super) fn parts() -> Vec<Beat<Lease>> {
     vec![
         part("price", |now| (now.step.index == 0).then(|| text::one_price(now.protocol))),
         part("asks", asks),
-        part("holds", holds).asking(text::WHAT_WITH_A_REQUEST, one_holds, another_asked),
-        part("update", update).asking(text::WHAT_WILL_B_SHOW, b_is_up, b_has_shown),
+        part("holds", holds).asking(
+            text::SECOND_REQUEST_QUESTION,
+            has_one_holder,
+            second_request_answer,
+        ),
+        part("update", update).asking(text::B_PRICE_QUESTION, b_is_up, b_price_answer),
         part("trade", trade),
         part("no-lease", no_lease),
         part("renewal", renewal),
-        part("crash", crash).asking(text::WHEN_WILL_ANOTHER, |_| true, another_holds),
+        part("crash", crash).asking(text::TAKEOVER_QUESTION, |_| true, takeover_answer),
         part("pause", pause),
         part("give-back", give_back),
         part("step-down", step_down),
@@ -70,7 +74,7 @@ pub(super) fn parts() -> Vec<Beat<Lease>> {
         part("restart", restart),
         part("takeover", takeover),
         part("two-holders", two_holders),
-        part("old-token", old_token).asking(text::WHAT_WITH_OLD_TOKEN, |_| true, store_decides),
+        part("old-token", old_token).asking(text::OLD_TOKEN_QUESTION, |_| true, old_token_answer),
         part("late-write", late_write),
         part("stale-trade", stale_trade),
     ]
@@ -78,7 +82,7 @@ pub(super) fn parts() -> Vec<Beat<Lease>> {
 
 /// Runs in which a question has a different answer than in the default story. Each link opens at
 /// the event where the question is asked.
-pub(super) const ELSEWHERE: &[Elsewhere] = &[
+pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
     when("holds", 1, "off=one-at-a-time&at=2"),
     when("update", 1, "coordination=none&at=1"),
     when("update", 2, "do=1.2s.crash.B&at=10"),
@@ -101,7 +105,7 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
 // Triggers and captions of the parts.
 
 /// Returns the node that has just acquired a new lease, with its token.
-fn begins(now: &Now) -> Option<(NodeId, u32)> {
+fn new_holder(now: &Now) -> Option<(NodeId, u32)> {
     now.notes().find_map(|(who, note)| match note {
         Note::Holds { token, tenure: Tenure::New, .. } => Some((who, *token)),
         _ => None,
@@ -128,10 +132,10 @@ fn deadline_rule(lease: &Lease) -> DeadlineRule {
 /// Returns how the store treats tokens.
 fn token_policy(lease: &Lease) -> TokenPolicy {
     match lease.fencing {
-        false => TokenPolicy::Nothing,
+        false => TokenPolicy::Ignores,
         true if !lease.is_enabled(Line::RejectLower) => TokenPolicy::AcceptsAll,
-        true if !lease.is_enabled(Line::GrowingToken) => TokenPolicy::Equals,
-        true => TokenPolicy::Tokens,
+        true if !lease.is_enabled(Line::GrowingToken) => TokenPolicy::SameToken,
+        true => TokenPolicy::RejectsLower,
     }
 }
 
@@ -142,7 +146,7 @@ fn asks(now: &Now) -> Option<String> {
 }
 
 fn holds(now: &Now) -> Option<String> {
-    let (who, token) = begins(now)?;
+    let (who, token) = new_holder(now)?;
     Some(text::holds(now.protocol, who, token, deadline_rule(now.protocol)))
 }
 
@@ -229,15 +233,15 @@ fn restart(now: &Now) -> Option<String> {
 }
 
 fn takeover(now: &Now) -> Option<String> {
-    let (who, token) = begins(now)?;
+    let (who, token) = new_holder(now)?;
     // This is a takeover if another node held the lease before. Every new holder sends `Load` to
     // the store, so a `Load` from another node proves that there was an earlier holder. But a
     // holder may have crashed before it sent its `Load`, so also check the history's `taken_over`.
     let held =
         |it: &Envelope<Lease>| matches!(it.message, Message::Load { .. }) && it.name.from != who;
     let failed = now.world.history().holders.taken_over == Some(who);
-    let shows = now.protocol.fencing && now.protocol.is_enabled(Line::ShowNewToken);
-    (failed || now.flights.iter().any(held)).then(|| text::takeover(who, token, shows))
+    let sends_token = now.protocol.fencing && now.protocol.is_enabled(Line::ShowNewToken);
+    (failed || now.flights.iter().any(held)).then(|| text::takeover(who, token, sends_token))
 }
 
 fn two_holders(now: &Now) -> Option<String> {
@@ -258,25 +262,28 @@ fn write(envelope: &Envelope<Lease>) -> Option<(NodeId, u32, i64)> {
 }
 
 fn old_token(now: &Now) -> Option<String> {
-    let after = |token| now.world.history().holders.after(token);
+    let after = |token| now.world.history().holders.newer_than(token);
     let sent = now.step.sent.iter().filter_map(|id| write(&now.flights[*id as usize]));
     let old = |write: (NodeId, u32, i64)| Some((write, after(write.1)?));
     if let Some((write, later)) = sent.filter_map(old).next() {
         return Some(text::sends_old_token(write, later));
     }
-    let (holder, later) = begins(now)?;
-    let travels = |it: &&Envelope<Lease>| {
-        matches!(it.journey, Journey::Due(_) | Journey::Held | Journey::Waiting)
+    let (holder, later) = new_holder(now)?;
+    let is_in_flight = |it: &&Envelope<Lease>| {
+        matches!(
+            it.journey,
+            DeliveryStatus::Due(_) | DeliveryStatus::Held | DeliveryStatus::Waiting
+        )
     };
-    let mut in_flight = now.flights.iter().filter(travels).filter_map(write);
+    let mut in_flight = now.flights.iter().filter(is_in_flight).filter_map(write);
     let write = in_flight.find(|(_, token, _)| *token < later)?;
-    Some(text::old_token_travels(write, (holder, later)))
+    Some(text::old_token_in_flight(write, (holder, later)))
 }
 
 /// Whether a token above `old` has reached the store.
 fn has_received_above(now: &Now, old: u32) -> bool {
     now.flights.iter().any(|it| match (&it.message, it.journey) {
-        (Message::Load { token } | Message::Write { token, .. }, Journey::Arrived(_)) => {
+        (Message::Load { token } | Message::Write { token, .. }, DeliveryStatus::Arrived(_)) => {
             *token > old
         }
         _ => false,
@@ -284,7 +291,7 @@ fn has_received_above(now: &Now, old: u32) -> bool {
 }
 
 fn late_write(now: &Now) -> Option<String> {
-    let after = |token| now.world.history().holders.after(token);
+    let after = |token| now.world.history().holders.newer_than(token);
     let decided = now.notes().find_map(|(_, note)| match note {
         Note::Rejected { op, price, token, highest } if *token > 0 => {
             Some(text::late_write_rejected((op.at, *token, *price), *highest))
@@ -318,18 +325,18 @@ fn stale_trade(now: &Now) -> Option<String> {
 // Each question has a precondition for asking it, and a function that returns the correct answer
 // once the run shows it. An answer is an index into the question's options in `text.rs`.
 
-fn one_holds(now: &Now) -> bool {
+fn has_one_holder(now: &Now) -> bool {
     holders(now.protocol, now.world).len() == 1
 }
 
-fn another_asked(now: &Now) -> Option<usize> {
+fn second_request_answer(now: &Now) -> Option<usize> {
     const IT_IS_REJECTED: usize = 0;
     const IT_GETS_THE_LEASE: usize = 1;
     now.notes().find_map(|(_, note)| match note {
         Note::Denied { why: Why::Held(_) } => Some(IT_IS_REJECTED),
         // This answer reads "It gets the lease too", so it is correct only if there are now two
         // holders. A node that gets the lease after the holder has lost it does not count.
-        Note::Holds { tenure: Tenure::New, .. } if !one_holds(now) => Some(IT_GETS_THE_LEASE),
+        Note::Holds { tenure: Tenure::New, .. } if !has_one_holder(now) => Some(IT_GETS_THE_LEASE),
         _ => None,
     })
 }
@@ -338,13 +345,13 @@ fn b_is_up(now: &Now) -> bool {
     now.world.is_up(B)
 }
 
-fn b_has_shown(now: &Now) -> Option<usize> {
+fn b_price_answer(now: &Now) -> Option<usize> {
     const THE_NEW_PRICE: usize = 0;
     const AN_OLDER_PRICE: usize = 1;
     const NOTHING: usize = 2;
-    let is = now.world.history().price();
+    let current = now.world.history().price();
     now.notes().find_map(|(_, note)| match note {
-        Note::Traded { at: B, price, .. } if *price == is => Some(THE_NEW_PRICE),
+        Note::Traded { at: B, price, .. } if *price == current => Some(THE_NEW_PRICE),
         Note::Traded { at: B, .. } => Some(AN_OLDER_PRICE),
         Note::Unanswered { op } => {
             let ask = Message::Ask { number: op.number };
@@ -355,7 +362,7 @@ fn b_has_shown(now: &Now) -> Option<usize> {
     })
 }
 
-fn another_holds(now: &Now) -> Option<usize> {
+fn takeover_answer(now: &Now) -> Option<usize> {
     const AS_SOON_AS_IT_ASKS: usize = 0;
     const WHEN_IT_HAS_EXPIRED: usize = 1;
     const WHEN_THE_OLD_HOLDER_IS_BACK: usize = 2;
@@ -369,13 +376,13 @@ fn another_holds(now: &Now) -> Option<usize> {
     })
 }
 
-fn store_decides(now: &Now) -> Option<usize> {
+fn old_token_answer(now: &Now) -> Option<usize> {
     const IT_REJECTS: usize = 0;
     const IT_ACCEPTS: usize = 1;
     now.notes().find_map(|(_, note)| match note {
         Note::Rejected { .. } => Some(IT_REJECTS),
         Note::Accepted { token, .. } => {
-            now.world.history().holders.after(*token).map(|_| IT_ACCEPTS)
+            now.world.history().holders.newer_than(*token).map(|_| IT_ACCEPTS)
         }
         _ => None,
     })

@@ -4,15 +4,15 @@
 //! is free to change. Text that depends on a run comes from functions that take the relevant facts
 //! as arguments. The callers decide when a text is shown.
 
-use super::history::Stale;
+use super::history::StaleTrade;
 use super::message::{Command, Loss, Message, Note, SHARES, Tenure, Timer, Why};
 use super::names::comparison;
 use super::roles::{FIRST_PRICE, FIRST_TOKEN};
 use super::{Coordination, Keeping, Lease, Line};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::names::named;
-use crate::patterns::kit::story::Asked;
+use crate::patterns::kit::story::Question;
 use crate::patterns::kit::tables::{bad, good};
 use crate::patterns::kit::words::{dollars, listed};
 use crate::sim::{LocalTime, NodeId, Span};
@@ -384,7 +384,7 @@ pub(super) fn asks(who: NodeId, deadline_rule: DeadlineRule) -> String {
     }
 }
 
-fn keeper(keeping: Keeping) -> &'static str {
+fn grantor(keeping: Keeping) -> &'static str {
     match keeping {
         Keeping::Single | Keeping::Durable => "the coordinator",
         Keeping::Replicated => "a majority of the coordinators",
@@ -392,7 +392,7 @@ fn keeper(keeping: Keeping) -> &'static str {
 }
 
 pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: DeadlineRule) -> String {
-    let (kept, used, keeper) = (lease.lease, lease.term(), keeper(lease.keeping));
+    let (kept, used, keeper) = (lease.lease, lease.term(), grantor(lease.keeping));
     let waits = format!("{keeper} waits for {kept} after the grant");
     let holds = format!("{} holds the lease, with token {token}.", node(who));
     if !lease.is_enabled(Line::OneAtATime) {
@@ -400,7 +400,7 @@ pub(super) fn holds(lease: &Lease, who: NodeId, token: u32, deadline_rule: Deadl
             "{holds} But nothing keeps {keeper} from granting it to another node, too."
         );
     }
-    if !lease.stops() {
+    if !lease.steps_down() {
         return format!("{holds} Nothing makes the node stop using it in time, and {waits}.");
     }
     let stops = format!("{holds} Unless the lease is renewed, the node stops using it");
@@ -432,14 +432,14 @@ pub(super) fn changes_copy(who: NodeId, to: i64) -> String {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum TokenPolicy {
     /// Rejects outdated tokens.
-    Tokens,
+    RejectsLower,
     /// Tracks tokens but accepts all of them (a broken rule).
     AcceptsAll,
     /// Ignores tokens.
-    Nothing,
+    Ignores,
     /// Compares tokens, but that has no effect, because every holder gets the same one (a broken
     /// rule).
-    Equals,
+    SameToken,
 }
 
 /// Narrates a price update that the store has just accepted. `token` is 0 if the write had none.
@@ -447,7 +447,7 @@ pub(super) fn update(who: NodeId, to: i64, token: u32, token_policy: TokenPolicy
     let sets = format!("{} sets the price to {}.", node(who), price(to));
     match (token, token_policy) {
         (0, _) => format!("{sets} It started without the lease, so it has no token to send."),
-        (_, TokenPolicy::Tokens) => format!(
+        (_, TokenPolicy::RejectsLower) => format!(
             "{sets} It sends its token, {token}, with the write, so that the store can tell \
              whether the lease is an old one. Such a number is called a fencing token."
         ),
@@ -455,20 +455,20 @@ pub(super) fn update(who: NodeId, to: i64, token: u32, token_policy: TokenPolicy
             "{sets} It sends its token, {token}, with the write. The store accepts it, whatever \
              the token is."
         ),
-        (_, TokenPolicy::Nothing) => format!(
+        (_, TokenPolicy::Ignores) => format!(
             "{sets} It sends its token, {token}, with the write, but this store does not check \
              tokens."
         ),
-        (_, TokenPolicy::Equals) => format!(
+        (_, TokenPolicy::SameToken) => format!(
             "{sets} It sends its token, {token}, with the write. But every holder has the same \
              one, so the store cannot tell them apart."
         ),
     }
 }
 
-pub(super) fn trade(at: NodeId, paid: i64, is: i64) -> String {
+pub(super) fn trade(at: NodeId, paid: i64, current: i64) -> String {
     // Do not mention an outdated price here, because a separate story part narrates it.
-    let now = if paid == is { " That is still the current price." } else { "" };
+    let now = if paid == current { " That is still the current price." } else { "" };
     format!("A trader buys at {}, the price shown by {}.{now}", price(paid), node(at))
 }
 
@@ -595,8 +595,8 @@ pub(super) fn restart(lease: &Lease, holder: Option<NodeId>, waits: Option<Span>
 
 /// Narrates a takeover. `sends_token` is true if the store receives the new token and checks
 /// tokens.
-pub(super) fn takeover(who: NodeId, token: u32, shows: bool) -> String {
-    let first = match shows {
+pub(super) fn takeover(who: NodeId, token: u32, sends_token: bool) -> String {
+    let first = match sends_token {
         true => "It sends the token to the store and asks for the current price.",
         false => "It asks the store for the current price.",
     };
@@ -628,7 +628,7 @@ pub(super) fn sends_old_token((who, token, to): Write, (holder, later): Holder) 
     )
 }
 
-pub(super) fn old_token_travels((who, token, to): Write, (holder, later): Holder) -> String {
+pub(super) fn old_token_in_flight((who, token, to): Write, (holder, later): Holder) -> String {
     format!(
         "{} gets the lease, with token {later}. Meanwhile a write of {} is still on its way to the \
          store: {}, with token {token}.",
@@ -652,12 +652,14 @@ pub(super) fn late_write_rejected((who, token, to): Write, highest: u32) -> Stri
 pub(super) fn late_write_accepted(
     (who, token, to): Write,
     (holder, later): Holder,
-    ignores: Option<TokenPolicy>,
+    policy: Option<TokenPolicy>,
 ) -> String {
-    let why = match ignores {
-        None | Some(TokenPolicy::Tokens | TokenPolicy::Equals) => "has not seen that token yet",
+    let why = match policy {
+        None | Some(TokenPolicy::RejectsLower | TokenPolicy::SameToken) => {
+            "has not seen that token yet"
+        }
         Some(TokenPolicy::AcceptsAll) => "accepts lower tokens",
-        Some(TokenPolicy::Nothing) => "does not check tokens",
+        Some(TokenPolicy::Ignores) => "does not check tokens",
     };
     format!(
         "{} sets {} with token {token}, although {} has acquired the lease with token {later}. \
@@ -677,7 +679,7 @@ pub(super) fn late_write_again((who, token, to): Write) -> String {
     )
 }
 
-pub(super) fn stale_trade(Stale { paid, at, is }: Stale, off: i64) -> String {
+pub(super) fn stale_trade(StaleTrade { paid, at, is }: StaleTrade, off: i64) -> String {
     format!(
         "The current price is {}, but {} showed {}, so a trade of {SHARES} shares is off by {}.",
         price(is),
@@ -693,22 +695,22 @@ pub(super) const UNFENCED: &str = " Without fencing, the store accepted a late w
 
 // Questions. The order of the options matters: `story.rs` refers to them by index.
 
-pub(super) const WHAT_WITH_A_REQUEST: Asked = (
+pub(super) const SECOND_REQUEST_QUESTION: Question = (
     "Another node asks for the lease now. What happens?",
     &["Its request is rejected", "It gets the lease too"],
 );
 
-pub(super) const WHAT_WILL_B_SHOW: Asked = (
+pub(super) const B_PRICE_QUESTION: Question = (
     "The price has changed. What will Node B show to the next trader who asks it?",
     &["The new price", "An older price", "Nothing"],
 );
 
-pub(super) const WHEN_WILL_ANOTHER: Asked = (
+pub(super) const TAKEOVER_QUESTION: Question = (
     "The holder has crashed. When can another node get the lease?",
     &["As soon as it asks", "When the lease has expired", "When the old holder is back"],
 );
 
-pub(super) const WHAT_WITH_OLD_TOKEN: Asked = (
+pub(super) const OLD_TOKEN_QUESTION: Question = (
     "A write with an old token is on its way. What will the store do with it?",
     &["Reject it", "Accept it"],
 );
@@ -738,11 +740,11 @@ pub(super) fn asked(who: NodeId, trader: u16, command: &Command) -> String {
 }
 
 /// Describes a trader's receipt of a price that its node fetched from the store.
-pub(super) fn fetched(trader: u16, is: i64, at: NodeId) -> String {
+pub(super) fn fetched(trader: u16, current: i64, at: NodeId) -> String {
     format!(
         "{} receives {} from {}, which has asked the store for it.",
         role::trader(trader),
-        price(is),
+        price(current),
         node(at)
     )
 }
@@ -1079,7 +1081,7 @@ pub(super) mod unless {
 
 /// Descriptions of guarantee violations.
 pub(super) mod broken {
-    use super::{Holder, Keeping, NodeId, keeper, node, price};
+    use super::{Holder, Keeping, NodeId, grantor, node, price};
 
     pub fn one((one, a): Holder, (other, b): Holder) -> String {
         format!(
@@ -1090,7 +1092,7 @@ pub(super) mod broken {
     }
 
     pub fn covered(holder: NodeId, keeping: Keeping) -> String {
-        format!("{} uses the lease, but {} has not reserved it", node(holder), keeper(keeping))
+        format!("{} uses the lease, but {} has not reserved it", node(holder), grantor(keeping))
     }
 
     pub fn tokens((who, token): Holder, (before, last): Holder) -> String {
@@ -1115,12 +1117,12 @@ pub(super) mod broken {
         format!("{to} is set {with}, although the store has seen token {highest}")
     }
 
-    pub fn fresh(paid: i64, at: NodeId, is: i64) -> String {
+    pub fn fresh(paid: i64, at: NodeId, current: i64) -> String {
         format!(
             "a trader bought at {}, shown by {}, when the price was {}",
             price(paid),
             node(at),
-            price(is)
+            price(current)
         )
     }
 
@@ -1212,7 +1214,7 @@ const CHECKS: &[Phrase] = &[
 
 /// Returns the title of the check `id`.
 pub(super) const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }
 
 // Cards.
@@ -1221,7 +1223,7 @@ pub(super) const fn check(id: &str) -> &'static str {
 pub(super) mod card {
     use super::{NodeId, SHARES, node, price};
     use crate::patterns::kit::names::letter;
-    use crate::patterns::lease::client::{Stage, Writing};
+    use crate::patterns::lease::client::{PendingWrite, Stage};
     use crate::sim::LocalTime;
 
     pub const OWN_COPY: &str = "own copy";
@@ -1268,7 +1270,7 @@ pub(super) mod card {
 
     /// Returns the caption that accompanies the price on a node's card: whether the node holds the
     /// lease.
-    pub fn time(holds: bool) -> &'static str {
+    pub fn lease_caption(holds: bool) -> &'static str {
         if holds { "lease" } else { "no lease" }
     }
 
@@ -1282,7 +1284,7 @@ pub(super) mod card {
         format!("holds, token {token}")
     }
 
-    pub fn has_it(holder: NodeId, token: Option<u32>) -> String {
+    pub fn reserved_for(holder: NodeId, token: Option<u32>) -> String {
         let holder = letter(holder.0);
         match token {
             Some(token) => format!("{holder} has it, token {token}"),
@@ -1301,10 +1303,10 @@ pub(super) mod card {
         format!("overwrote {}", price(replaced))
     }
 
-    pub fn copy(own: i64, is: i64) -> String {
-        match own == is {
+    pub fn copy(own: i64, current: i64) -> String {
+        match own == current {
             true => format!("{}, up to date", price(own)),
-            false => format!("{}, stale: the price is {}", price(own), price(is)),
+            false => format!("{}, stale: the price is {}", price(own), price(current)),
         }
     }
 
@@ -1327,7 +1329,7 @@ pub(super) mod card {
         format!("update {number}")
     }
 
-    pub fn writes(writing: &Writing) -> String {
+    pub fn writes(writing: &PendingWrite) -> String {
         let how = match writing.stage {
             Stage::Working => "not sent yet",
             Stage::Sent => "sent",
@@ -1423,7 +1425,7 @@ pub(super) mod card {
 // Metrics.
 
 /// The metrics of a run, each as (name in exports, label on the page).
-pub(super) const FIGURES: &[(&str, &str)] = &[
+pub(super) const METRICS: &[(&str, &str)] = &[
     ("unavailable_ms", "No holder after a crash, ms"),
     ("renewals_per_min", "Renewals per minute"),
     ("margin_ms", "Safety margin, ms"),

@@ -73,8 +73,9 @@ pub fn settings(lease: Span, deadline: Span, retry: Span) -> Result<(), &'static
 /// In this pattern, a holder counts from before its request, because it cannot know when the server
 /// granted the lease. It therefore also loses the travel time of the request. In return, it needs
 /// only its own clock.
-pub fn effective_term(lease: Span, way: Span, work: Span, uncertain: Span) -> Span {
-    let lost = [way.0, work.0, work.0, uncertain.0].into_iter().fold(0, u64::saturating_add);
+pub fn effective_term(lease: Span, propagation: Span, work: Span, uncertainty: Span) -> Span {
+    let lost =
+        [propagation.0, work.0, work.0, uncertainty.0].into_iter().fold(0, u64::saturating_add);
     Span(lease.0.saturating_sub(lost))
 }
 

@@ -4,7 +4,7 @@
 use super::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use super::text;
 use super::{Contact, Handoff, Mistake, Quorum};
-use crate::lesson::algorithm::{Pseudocode, words};
+use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
@@ -108,7 +108,7 @@ periodically:                               # +compare
 
 /// Returns the pseudocode for these settings.
 pub(super) fn algorithm(quorum: &Quorum) -> Algorithm {
-    let mut code = Pseudocode::read(LISTING, &RULES, switched_off(quorum));
+    let mut code = Pseudocode::parse(LISTING, &RULES, switched_off(quorum));
     code.add_after(Line::CountOnce, &hinted_handoff(quorum));
     if quorum.keeps_siblings() {
         code.replace(Line::NewVersion, SIBLING_VERSION);
@@ -169,10 +169,10 @@ pub(super) fn switched_off(quorum: &Quorum) -> Lines {
 }
 
 /// The values that the `off` parameter accepts in links.
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 /// A run in which Clinic C misses a write, and its own stale copy is the first reply to a read.
-const LATE: &str = "n=3&latency=constant&skip=all&do=0.hold.A-C.1~0.delay.A-C.2.20ms~\
+const STALE_FIRST_REPLY: &str = "n=3&latency=constant&skip=all&do=0.hold.A-C.1~0.delay.A-C.2.20ms~\
                     0.delay.B-C.1.15ms~5ms.write.A.latex~30ms.read.C";
 
 const WRITE: &[&str] = &["write.A.latex"];
@@ -213,12 +213,12 @@ pub(super) static RULES: [Rule; 14] = [
     },
     Rule {
         check: shortest("n=2&w=1&r=2&off=wait-for-r", WRITE_READ, Bounds::CALM, FRESH, 6),
-        ..WHY.rule("wait-for-r", FRESH, LATE)
+        ..WHY.rule("wait-for-r", FRESH, STALE_FIRST_REPLY)
     },
     Rule {
         off: Some(("mistake", "first-reply")),
         check: shortest("n=2&w=1&r=2&off=newest-copy", WRITE_READ, Bounds::CALM, FRESH, 8),
-        ..WHY.rule("newest-copy", FRESH, LATE)
+        ..WHY.rule("newest-copy", FRESH, STALE_FIRST_REPLY)
     },
     Rule {
         on: Some(("write_back", "on")),

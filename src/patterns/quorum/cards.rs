@@ -9,13 +9,13 @@ use super::record::{Copy, Version, letter};
 use super::replica::Clinic;
 use super::text::{self, card as words};
 use super::{Line, Quorum};
-use crate::lesson::{Card, Durability, Look, Outline, Row, Tone};
+use crate::lesson::{Card, Durability, MessageRole, Outline, Row, Tone};
 use crate::sim::{NodeId, Status, World};
 
 /// Whether this node's copy lacks a confirmed write.
 fn is_stale(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> bool {
-    let mine = &world.node(node).copy;
-    required_versions(quorum, world).any(|version| !mine.covers(version, quorum.conflict))
+    let copy = &world.node(node).copy;
+    required_versions(quorum, world).any(|version| !copy.covers(version, quorum.conflict))
 }
 
 /// Returns a clinic's badge: its version, in the warning tone if it lacks a confirmed write. A
@@ -36,7 +36,7 @@ pub(super) fn badge(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> (St
     (text::badge(&clinic.copy, is_ambiguous), tone)
 }
 
-fn waits(quorum: &Quorum, op: &Op) -> Option<String> {
+fn wait_status(quorum: &Quorum, op: &Op) -> Option<String> {
     match op.phase {
         Phase::Query => Some(words::waits(op.ask, op.counted, 'R', quorum.r)),
         Phase::Update => Some(words::waits(op.ask, op.counted, 'W', quorum.w)),
@@ -49,7 +49,7 @@ pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
     let slot = world.slot(node);
     let clinic: &Clinic = &slot.node;
     let replica = quorum.is_replica(node);
-    let busy = clinic.ops.values().any(|op| waits(quorum, op).is_some());
+    let busy = clinic.ops.values().any(|op| wait_status(quorum, op).is_some());
     let stale = replica && is_stale(quorum, world, node);
     let tone = match slot.status {
         Status::Down => Tone::Bad,
@@ -72,11 +72,13 @@ pub(super) fn card(quorum: &Quorum, world: &World<Quorum>, node: NodeId) -> Card
         rows.push(Row::durable(words::LAST_GIVEN, clinic.issued));
     }
     for (number, op) in &clinic.ops {
-        let Some(waits) = waits(quorum, op) else { continue };
+        let Some(waits) = wait_status(quorum, op) else { continue };
         rows.push(Row::volatile(&words::request(*number), waits).tone(Tone::Active));
         let from: Vec<String> = match op.phase {
-            Phase::Query => op.heard.iter().map(|(who, copy)| answer(*who, copy)).collect(),
-            _ => op.acks.iter().map(|who| letter(who.0).to_string()).collect(),
+            Phase::Query => {
+                op.heard.iter().map(|(sender, copy)| reply_label(*sender, copy)).collect()
+            }
+            _ => op.acks.iter().map(|sender| letter(sender.0).to_string()).collect(),
         };
         let from = if from.is_empty() { words::NO_ANSWER.to_string() } else { from.join(", ") };
         rows.push(Row::volatile(&words::answers(*number), from));
@@ -106,15 +108,19 @@ pub(super) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<Outline> {
     // Hide the read group once a member's copy changes, because the outlined copies would no longer
     // be the ones that the read saw.
     let is_unchanged = |(id, copy): &(NodeId, Copy)| world.node(*id).copy == *copy;
-    let replies = Some(history.answers()).filter(|all| all.iter().all(is_unchanged));
+    let replies = Some(history.last_replies()).filter(|all| all.iter().all(is_unchanged));
     let read: Vec<NodeId> = replies.into_iter().flatten().map(|(id, _)| *id).collect();
     let both = [
-        Outline { words: words::have_the_write(wrote.len()), nodes: wrote, look: Look::Request },
-        Outline { words: words::answered(read.len()), nodes: read, look: Look::Answer },
+        Outline {
+            words: words::have_the_write(wrote.len()),
+            nodes: wrote,
+            look: MessageRole::Request,
+        },
+        Outline { words: words::answered(read.len()), nodes: read, look: MessageRole::Answer },
     ];
     both.into_iter().filter(|outline| !outline.nodes.is_empty()).collect()
 }
 
-fn answer(who: NodeId, copy: &Copy) -> String {
-    format!("{} {copy}", letter(who.0))
+fn reply_label(sender: NodeId, copy: &Copy) -> String {
+    format!("{} {copy}", letter(sender.0))
 }

@@ -44,7 +44,7 @@ const PROBLEM: Chapter = Chapter {
             "Five clinics each keep a copy of a patient’s chart, so one outage cannot stop \
              treatment. Every copy is at version 1 (v1): no allergies.",
         )
-        .about(CLINICS),
+        .with_focus(CLINICS),
         Part::new(
             "records-allergy",
             8,
@@ -53,7 +53,7 @@ const PROBLEM: Chapter = Chapter {
              sends it to all five clinics. After one reply, it reports success. [[Clinic D]] and \
              [[Clinic E]] still have the old chart.",
         )
-        .about(&["writer"]),
+        .with_focus(&["writer"]),
         Part::new(
             "another-clinic",
             12,
@@ -62,8 +62,8 @@ const PROBLEM: Chapter = Chapter {
              and opens the chart. Her coordinator asks all five clinics and will trust the first \
              reply.",
         )
-        .about(&["reader"])
-        .asking(Quiz {
+        .with_focus(&["reader"])
+        .with_quiz(Quiz {
             question: "Doctor 1 was told that the allergy is saved. Is Doctor 2 sure to see it?",
             options: &["Yes, because it was saved", "Yes, because most clinics have it", "No"],
             answer: 2,
@@ -77,7 +77,7 @@ const PROBLEM: Chapter = Chapter {
             "The first reply comes from [[Clinic D]], which does not have the write yet. \
              [[Doctor 2]] sees [[“No allergies”]], although the allergy was saved.",
         )
-        .about(&["reader", "clinic-D"]),
+        .with_focus(&["reader", "clinic-D"]),
     ],
 };
 
@@ -96,11 +96,11 @@ const PATTERN: Chapter = Chapter {
              acknowledgments (ACKs), which mean “stored”. A read needs three replies. Each ACK or \
              reply fills a circle.",
         )
-        .detailed(
+        .with_detail(
             "The settings use the usual letters. N is the number of copies, W the number of ACKs \
              that a write needs, and R the number of replies that a read needs.",
         )
-        .cued(&[SETUP]),
+        .with_cues(&[SETUP]),
         Part::new(
             "to-every-clinic",
             2,
@@ -108,8 +108,8 @@ const PATTERN: Chapter = Chapter {
             "[[Clinic E]] has [[crashed]]. [[Doctor 1]] records a penicillin allergy as version 2 \
              (v2). Her coordinator sends it to all five clinics and starts counting.",
         )
-        .about(&["writer"])
-        .detailed(
+        .with_focus(&["writer"])
+        .with_detail(
             "Every write also gets a timestamp, the time at which it was made. Of two versions, \
              the one with the later timestamp counts as newer.",
         ),
@@ -120,7 +120,7 @@ const PATTERN: Chapter = Chapter {
             "Clinics A, B, and C have stored the allergy. They form the [[write quorum]]. \
              [[Doctor 1]] does not wait for the slow clinic or the [[crashed]] one.",
         )
-        .about(&["write-row"]),
+        .with_focus(&["write-row"]),
         Part::new(
             "asks-every-clinic",
             12,
@@ -128,8 +128,8 @@ const PATTERN: Chapter = Chapter {
             "[[Clinic E]] is back with its old chart. [[Doctor 2]] opens the chart at \
              [[Clinic D]], whose copy is old, too. Her coordinator asks all five clinics.",
         )
-        .about(&["reader"])
-        .asking(Quiz {
+        .with_focus(&["reader"])
+        .with_quiz(Quiz {
             question: "Could all three replies say “No allergies”?",
             options: &["Yes, if the old clinics are fastest", "No"],
             answer: 1,
@@ -143,7 +143,7 @@ const PATTERN: Chapter = Chapter {
             "[[Clinic A]] replies with v2, and [[Clinic D]] with v1. That is two replies out of \
              the three required, so [[Doctor 2]] keeps waiting.",
         )
-        .about(&["read-row"]),
+        .with_focus(&["read-row"]),
         Part::new(
             "newest-wins",
             20,
@@ -151,8 +151,8 @@ const PATTERN: Chapter = Chapter {
             "The third reply completes the [[read quorum]]. The coordinator returns the newest \
              version among the replies. Even one v2 would beat two v1 replies.",
         )
-        .about(&["reader", "read-row"])
-        .cued(&[NO_OVERLAP, NO_REPAIR]),
+        .with_focus(&["reader", "read-row"])
+        .with_cues(&[NO_OVERLAP, NO_REPAIR]),
         Part::new(
             "quorums-overlap",
             20,
@@ -161,9 +161,9 @@ const PATTERN: Chapter = Chapter {
              only five (N), so at least one is in [[both]] quorums. This holds whenever \
              R\u{a0}+\u{a0}W\u{a0}>\u{a0}N.",
         )
-        .about(&["overlap-A", "overlap-C"])
-        .cued(&[NO_REPAIR])
-        .offering(&[("See a stale read with R = 1 and W = 1", "r=1&w=1&seed=2")]),
+        .with_focus(&["overlap-A", "overlap-C"])
+        .with_cues(&[NO_REPAIR])
+        .with_runs(&[("See a stale read with R = 1 and W = 1", "r=1&w=1&seed=2")]),
         Part::new(
             "read-repairs",
             24,
@@ -171,8 +171,8 @@ const PATTERN: Chapter = Chapter {
             "[[Clinic D]] replied with the old chart, and so did [[Clinic E]] a little later. The \
              coordinator of the read sends v2 to them. This is called read repair.",
         )
-        .about(&["clinic-D", "clinic-E"])
-        .cued(&[NO_OVERLAP, REPAIR]),
+        .with_focus(&["clinic-D", "clinic-E"])
+        .with_cues(&[NO_OVERLAP, REPAIR]),
         Part::new(
             "choose-quorums",
             26,
@@ -181,9 +181,9 @@ const PATTERN: Chapter = Chapter {
              crashes. Reading one clinic is faster, but safe only if all five store every write. \
              Then one crash stops all writes.",
         )
-        .about(&["callout"])
-        .cued(&[CHOICES, NO_REPAIR])
-        .offering(&[("See a write fail with W = 5", "r=1&w=5")]),
+        .with_focus(&["callout"])
+        .with_cues(&[CHOICES, NO_REPAIR])
+        .with_runs(&[("See a write fail with W = 5", "r=1&w=5")]),
     ],
 };
 
@@ -204,8 +204,8 @@ const LIMIT: Chapter = Chapter {
             "All five charts say “No allergies” again, and a write still needs three ACKs. Read \
              repair is off in this run.",
         )
-        .about(&["rules"])
-        .cued(&[SETUP]),
+        .with_focus(&["rules"])
+        .with_cues(&[SETUP]),
         Part::new(
             "three-down",
             8,
@@ -213,7 +213,7 @@ const LIMIT: Chapter = Chapter {
             "[[Doctor 1]] records the allergy after three clinics have [[crashed]]. Only two can \
              answer, and the write needs three.",
         )
-        .about(&["writer"]),
+        .with_focus(&["writer"]),
         Part::new(
             "not-undone",
             16,
@@ -221,7 +221,7 @@ const LIMIT: Chapter = Chapter {
             "Without a quorum, the write times out. Nothing rolls it back: [[Clinic A]] and \
              [[Clinic B]] keep v2. [[Doctor 1]] cannot tell whether it was saved.",
         )
-        .about(&["writer", "clinic-A", "clinic-B"]),
+        .with_focus(&["writer", "clinic-A", "clinic-B"]),
         Part::new(
             "finds-allergy",
             28,
@@ -229,8 +229,8 @@ const LIMIT: Chapter = Chapter {
             "The clinics are back. [[Doctor 2]] opens the chart, and B, D, and E reply first. \
              [[Clinic B]] has v2, so she sees the allergy.",
         )
-        .about(&["reader"])
-        .asking(Quiz {
+        .with_focus(&["reader"])
+        .with_quiz(Quiz {
             question: "Doctor 2 has seen the allergy, and R\u{a0}+\u{a0}W\u{a0}>\u{a0}N. Is her \
                        next read sure to show it?",
             options: &["No", "Yes, because quorums overlap", "Yes, because she has seen it"],
@@ -246,8 +246,8 @@ const LIMIT: Chapter = Chapter {
              allergies”]]. A read can miss any write that has not reached three clinics, whether \
              it failed or is still running.",
         )
-        .about(&["reader", "second-read-row"])
-        .detailed(
+        .with_focus(&["reader", "second-read-row"])
+        .with_detail(
             "Some systems let a spare server store a write in place of a clinic that is down. \
              This is called a sloppy quorum. Reads do not ask the spare, so they can miss even a \
              confirmed write.",
@@ -260,15 +260,15 @@ const LIMIT: Chapter = Chapter {
              only then answers. The next read must reach one of those three, so the allergy stays \
              visible.",
         )
-        .detailed(
+        .with_detail(
             "Read repair happens after the doctor has her answer, so she may read again before \
              the repair is done. Write-back comes before the answer. The clinics then behave like \
              a single copy, which is called linearizable. Quorums with write-back are known as \
              the ABD algorithm.",
         )
-        .about(&["write-row"])
-        .cued(&[WRITE_BACK])
-        .offering(&[(
+        .with_focus(&["write-row"])
+        .with_cues(&[WRITE_BACK])
+        .with_runs(&[(
             "See reads that write back",
             "read_repair=off&write_back=on&latency=constant&skip=all&do=0.drop.A-C.2~0.drop.A-D.2~\
              0.drop.A-E.2~0.delay.A-D.3.30ms~0.delay.C-D.1.20ms~6ms.write.A.penicillin~\
@@ -282,16 +282,16 @@ const LIMIT: Chapter = Chapter {
              clinics keep only the later one. The penicillin allergy is silently lost. To prevent \
              that, clinics can keep both versions (siblings).",
         )
-        .detailed(
+        .with_detail(
             "With siblings, the next reader gets both versions and merges them. Without them, the \
              timestamps decide. A clinic whose clock is behind gives too early a timestamp, so \
              even the later write can lose. If all writes must take effect in one order, let one \
              machine order them, as in the lesson on Raft.",
         )
-        .about(&["write-row"])
-        .cued(&[TWO_WRITERS])
+        .with_focus(&["write-row"])
+        .with_cues(&[TWO_WRITERS])
         .lasting()
-        .offering(&[
+        .with_runs(&[
             ("See the last writer win", "do=6ms.write.B.latex"),
             ("See both writes kept", "conflict=siblings&do=6ms.write.B.latex"),
         ]),

@@ -3,9 +3,9 @@
 //! repairs stale copies.
 
 use super::algorithm::Line;
-use super::message::{Ask, Message, Note, Timer};
+use super::message::{Message, Note, OpKind, Timer};
 use super::record::{Copy, Item, Version};
-use super::replica::{Clinic, STAND_INS};
+use super::replica::{Clinic, FALLBACK_NODES};
 use super::{Conflict, Contact, Handoff, Latency, Quorum};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, OpId};
@@ -30,7 +30,7 @@ pub enum Phase {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Op {
     /// Read or write.
-    pub ask: Ask,
+    pub ask: OpKind,
     /// The current phase.
     pub phase: Phase,
     /// The value to write.
@@ -58,7 +58,7 @@ pub struct Op {
 
 impl Op {
     /// Returns the read replies with their senders.
-    fn answers(&self) -> Vec<(NodeId, Copy)> {
+    fn reply_list(&self) -> Vec<(NodeId, Copy)> {
         self.heard.iter().map(|(node, copy)| (*node, copy.clone())).collect()
     }
 }
@@ -116,8 +116,8 @@ impl Quorum {
         let id = Quorum::next_op_id(clinic, io.me());
         io.line(Line::OnRead);
         io.line(Line::SendRead);
-        io.note(Note::Reading { op: id, needs: self.answers_needed() });
-        self.query(clinic, id, Ask::Read, String::new(), io);
+        io.note(Note::Reading { op: id, needs: self.replies_needed() });
+        self.query(clinic, id, OpKind::Read, String::new(), io);
     }
 
     /// Starts a write. Its version must be newer than every write confirmed earlier. With
@@ -134,26 +134,26 @@ impl Quorum {
         io.line(Line::OnWrite);
         if io.line(Line::AskFirst) {
             io.note(Note::Asking { op: id, value: value.clone(), needs: self.r });
-            self.query(clinic, id, Ask::Write, value, io);
+            self.query(clinic, id, OpKind::Write, value, io);
             return;
         }
         let base = clinic.copy.clone();
-        let mut op = self.new_op(Ask::Write, value, io);
+        let mut op = self.new_op(OpKind::Write, value, io);
         self.write(clinic, id, &mut op, &base, io);
-        self.await_answers(clinic, id, op, io);
+        self.await_replies(clinic, id, op, io);
     }
 
     /// Stores the operation and, unless it is already complete, starts its timeout.
-    fn await_answers(&self, clinic: &mut Clinic, id: OpId, op: Op, io: &mut Context<'_, Self>) {
-        let waits = op.phase != Phase::Over;
+    fn await_replies(&self, clinic: &mut Clinic, id: OpId, op: Op, io: &mut Context<'_, Self>) {
+        let is_pending = op.phase != Phase::Over;
         clinic.ops.insert(id.number, op);
-        if waits && self.is_enabled(Line::GiveUp) {
+        if is_pending && self.is_enabled(Line::GiveUp) {
             io.arm(Timer::Deadline(id.number), self.timeout);
         }
     }
 
     /// Number of replies that the query phase waits for.
-    pub(super) fn answers_needed(&self) -> u16 {
+    pub(super) fn replies_needed(&self) -> u16 {
         if self.is_enabled(Line::WaitForR) { self.r } else { 1 }
     }
 
@@ -162,7 +162,7 @@ impl Quorum {
         if self.is_enabled(Line::WaitForW) { self.w } else { 0 }
     }
 
-    fn new_op(&self, ask: Ask, value: String, io: &mut Context<'_, Self>) -> Op {
+    fn new_op(&self, ask: OpKind, value: String, io: &mut Context<'_, Self>) -> Op {
         let near = (self.latency == Latency::Wan).then(|| NodeId(io.roll(self.n.into()) as u16));
         Op {
             ask,
@@ -182,14 +182,14 @@ impl Quorum {
     /// Returns the replicas to contact: all of them, or `needs` random ones if only a quorum is
     /// contacted.
     fn choose_replicas(&self, needs: u16, io: &mut Context<'_, Self>) -> SortedSet<NodeId> {
-        let mut left: Vec<NodeId> = self.replicas().collect();
+        let mut remaining: Vec<NodeId> = self.replicas().collect();
         if self.contact == Contact::All {
-            return left.into_iter().collect();
+            return remaining.into_iter().collect();
         }
         let mut chosen = SortedSet::new();
         for _ in 0..needs {
-            let index = io.roll(left.len() as u32);
-            chosen.insert(left.swap_remove(index as usize));
+            let index = io.roll(remaining.len() as u32);
+            chosen.insert(remaining.swap_remove(index as usize));
         }
         chosen
     }
@@ -198,7 +198,7 @@ impl Quorum {
         &self,
         clinic: &mut Clinic,
         id: OpId,
-        ask: Ask,
+        ask: OpKind,
         value: String,
         io: &mut Context<'_, Self>,
     ) {
@@ -207,7 +207,7 @@ impl Quorum {
         for to in &op.asked {
             io.send(*to, Message::Read { op: id, near: op.near == Some(*to) });
         }
-        self.await_answers(clinic, id, op, io);
+        self.await_replies(clinic, id, op, io);
     }
 
     /// Assigns a version to a write and sends it to the replicas.
@@ -258,11 +258,11 @@ impl Quorum {
         let once = io.line(Line::CountOnce);
         if op.phase == Phase::Query && (!is_duplicate || !once) {
             op.counted += 1;
-            io.line(if op.ask == Ask::Read { Line::WaitForR } else { Line::AskFirst });
-            if op.counted >= self.answers_needed() {
+            io.line(if op.ask == OpKind::Read { Line::WaitForR } else { Line::AskFirst });
+            if op.counted >= self.replies_needed() {
                 self.on_read_quorum(clinic, id, &mut op, from, io);
             }
-        } else if op.phase == Phase::Over && op.ask == Ask::Read && !is_duplicate {
+        } else if op.phase == Phase::Over && op.ask == OpKind::Read && !is_duplicate {
             self.repair(&op, Some(from), io);
         }
         self.keep_or_drop(clinic, id, op, io);
@@ -278,15 +278,15 @@ impl Quorum {
         io: &mut Context<'_, Self>,
     ) {
         let newest = self.newest(op);
-        let reads = op.ask == Ask::Read;
+        let is_read = op.ask == OpKind::Read;
         let shows_newest =
-            if reads { io.line(Line::NewestCopy) } else { self.is_enabled(Line::NewestCopy) };
+            if is_read { io.line(Line::NewestCopy) } else { self.is_enabled(Line::NewestCopy) };
         let copy = match op.first.filter(|_| !shows_newest) {
             Some(first) => op.heard[&first].clone(),
             None => newest.clone(),
         };
         op.newest = Some(newest.clone());
-        if op.ask == Ask::Write {
+        if op.ask == OpKind::Write {
             let mut base = copy;
             base.merge(&clinic.copy, self.conflict);
             op.counted = 0;
@@ -298,7 +298,7 @@ impl Quorum {
         } else {
             op.phase = Phase::Over;
             io.disarm(Timer::Deadline(id.number));
-            let (needs, heard) = (self.answers_needed(), op.answers());
+            let (needs, heard) = (self.replies_needed(), op.reply_list());
             io.note(Note::Answered { op: id, copy, newest, last, needs, heard });
             self.repair(op, None, io);
         }
@@ -329,8 +329,8 @@ impl Quorum {
             others != newest
         });
         for (owner, had) in &op.heard {
-            let concerned = late_is_newest || late.is_none_or(|late| late == *owner);
-            if concerned && *had != newest && io.line(Line::ReadRepair) {
+            let is_target = late_is_newest || late.is_none_or(|late| late == *owner);
+            if is_target && *had != newest && io.line(Line::ReadRepair) {
                 let (had, owner) = (had.clone(), *owner);
                 io.note(Note::Stale { owner, had, newest: newest.clone() });
                 io.send(owner, Message::Repair { copy: newest.clone() });
@@ -353,7 +353,7 @@ impl Quorum {
         let once = io.line(Line::CountOnce);
         if op.phase == Phase::Update && (new || !once) {
             op.counted += 1;
-            io.line(if op.ask == Ask::Write { Line::WaitForW } else { Line::WriteBack });
+            io.line(if op.ask == OpKind::Write { Line::WaitForW } else { Line::WriteBack });
             if op.counted >= self.w {
                 self.confirm(id, &mut op, last, io);
             }
@@ -367,14 +367,14 @@ impl Quorum {
         op.phase = Phase::Over;
         io.disarm(Timer::Deadline(id.number));
         match op.ask {
-            Ask::Write => {
+            OpKind::Write => {
                 let version = copy.newest();
                 io.line(Line::Confirm);
                 io.note(Note::Saved { op: id, version, last, needs: self.acks_needed() });
             }
-            Ask::Read => {
+            OpKind::Read => {
                 let newest = op.newest.clone().expect("a write-back follows a question");
-                let (needs, heard) = (self.w, op.answers());
+                let (needs, heard) = (self.w, op.reply_list());
                 io.note(Note::Answered { op: id, copy, newest, last, needs, heard });
             }
         }
@@ -383,11 +383,11 @@ impl Quorum {
     /// Keeps an operation for further replies, or drops it once it is complete and every contacted
     /// replica has replied.
     fn keep_or_drop(&self, clinic: &mut Clinic, id: OpId, op: Op, io: &mut Context<'_, Self>) {
-        let heard = |node: &NodeId| match op.copy {
+        let has_replied = |node: &NodeId| match op.copy {
             Some(_) => op.acks.contains(node),
             None => op.heard.contains_key(node),
         };
-        if op.phase == Phase::Over && op.asked.iter().all(heard) {
+        if op.phase == Phase::Over && op.asked.iter().all(has_replied) {
             if self.handoff != Handoff::Off {
                 io.disarm(Timer::Handoff(id.number));
             }
@@ -400,7 +400,7 @@ impl Quorum {
         let Some(op) = clinic.ops.get_mut(&number) else { return };
         let id = OpId { at: io.me(), number };
         io.line(Line::GiveUp);
-        let needs = if op.phase == Phase::Query { self.answers_needed() } else { self.w };
+        let needs = if op.phase == Phase::Query { self.replies_needed() } else { self.w };
         let (ask, had, sent) = (op.ask, op.counted, op.phase == Phase::Update);
         op.phase = Phase::Over;
         io.note(Note::Refused { op: id, ask, had, needs, sent });
@@ -420,8 +420,8 @@ impl Quorum {
                 Handoff::Off => {}
                 Handoff::Hints => self.keep_hint(clinic, owner, &copy, io),
                 Handoff::Sloppy => {
-                    let stand_in = NodeId(self.n + turn % STAND_INS);
-                    io.send(stand_in, Message::Hint { op: id, copy: copy.clone(), owner });
+                    let fallback = NodeId(self.n + turn % FALLBACK_NODES);
+                    io.send(fallback, Message::Hint { op: id, copy: copy.clone(), owner });
                 }
             }
         }

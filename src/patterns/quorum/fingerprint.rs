@@ -5,7 +5,7 @@
 //! not list a new struct field here, and put a new enum variant at the end of its list.
 
 use super::coordinator::{Op, Phase};
-use super::message::Ask;
+use super::message::OpKind;
 use super::record::{Copy, Item, Version};
 use super::replica::Clinic;
 use crate::sim::fingerprint::fingerprints;
@@ -15,7 +15,7 @@ fingerprints! {
     struct Copy { items }
     struct Op { ask, phase, value, asked, heard, newest, copy, acks, counted, first, near }
     struct Item { version, value, past }
-    enum Ask { Read, Write }
+    enum OpKind { Read, Write }
     enum Phase { Query, Update, Over }
     struct Version { time, counter, clinic }
 }

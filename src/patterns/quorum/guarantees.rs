@@ -26,7 +26,7 @@ pub const PROGRESS: &str = "progress";
 
 pub(super) fn all() -> Vec<Property<Quorum>> {
     vec![
-        guarantee(FRESH, Always, fresh).of_history().given(quorums_meet),
+        guarantee(FRESH, Always, fresh).of_history().given(has_overlapping_quorums),
         guarantee(NEWEST, Always, newest).of_history(),
         guarantee(DURABLE, Always, durable).given(no_hints_counted),
         guarantee(LINEARIZABLE, Always, linearizable)
@@ -39,7 +39,7 @@ pub(super) fn all() -> Vec<Property<Quorum>> {
     ]
 }
 
-fn quorums_meet(quorum: &Quorum) -> Result<(), String> {
+fn has_overlapping_quorums(quorum: &Quorum) -> Result<(), String> {
     match quorum.handoff {
         _ if !quorum.quorums_meet() => Err(unless::quorums_meet(quorum)),
         Handoff::Sloppy => Err(unless::SLOPPY_READS.to_string()),
@@ -55,7 +55,7 @@ fn no_hints_counted(quorum: &Quorum) -> Result<(), String> {
 }
 
 fn has_write_back(quorum: &Quorum) -> Result<(), String> {
-    quorums_meet(quorum)?;
+    has_overlapping_quorums(quorum)?;
     match (quorum.conflict, quorum.write_back) {
         (Conflict::Siblings, _) => Err(unless::SIBLINGS.to_string()),
         (Conflict::LastWriterWins, true) => Ok(()),
@@ -73,8 +73,8 @@ fn has_anti_entropy(quorum: &Quorum) -> Result<(), String> {
 /// Two writes are ordered only by their timestamps, unless writes first query a read quorum. So a
 /// skewed clock can make the later write lose.
 pub(super) fn excuse(world: &World<Quorum>, guarantee: &str) -> Option<String> {
-    let who = world.history().skewed().filter(|_| guarantee == FRESH)?;
-    Some(unless::clocks_are_right(who))
+    let clinic = world.history().skewed().filter(|_| guarantee == FRESH)?;
+    Some(unless::clocks_are_right(clinic))
 }
 
 fn fresh(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
@@ -126,9 +126,9 @@ fn converged(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     let live: Vec<NodeId> = quorum.replicas().filter(|id| world.is_up(*id)).collect();
     for a in &live {
         for b in &live {
-            let together = world.reaches(*a, *b) && world.reaches(*b, *a);
+            let are_connected = world.reaches(*a, *b) && world.reaches(*b, *a);
             let (mine, theirs): (&Copy, &Copy) = (&world.node(*a).copy, &world.node(*b).copy);
-            if together && mine != theirs {
+            if are_connected && mine != theirs {
                 return Err(broken::converged(*a, mine, *b, theirs));
             }
         }

@@ -1,19 +1,24 @@
 //! The ordered history of client requests and results, against which the guarantees are checked.
 
-use super::message::{Ask, Note};
-use super::record::{Copy, OPENING, Version};
+use super::message::{Note, OpKind};
+use super::record::{Copy, INITIAL_VERSION, Version};
 use super::{Conflict, text};
-use crate::lesson::text::{no_order, too_long};
-use crate::patterns::kit::history::{JUDGED, SHORT, Shown, judged, unexplained};
+use crate::lesson::text::{not_linearizable, too_long};
+use crate::patterns::kit::history::{
+    DisplayOnly, MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops,
+};
 use crate::sim::linearizable::{Operation, Register, RegisterCall};
 use crate::sim::sorted::SortedMap;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, OpId, Span, Time};
 use std::rc::Rc;
 
+#[doc(hidden)]
+pub use super::compat::renamed::history::*;
+
 /// The outcome of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Ended {
+pub enum Outcome {
     /// The write was confirmed.
     Saved,
     /// The read returned `copy`; `newest` is the newest copy among its replies.
@@ -26,7 +31,7 @@ pub enum Ended {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// Read or write.
-    pub ask: Ask,
+    pub ask: OpKind,
     /// The value, if this is a write.
     pub value: String,
     /// The version, if this is a write that has been sent.
@@ -36,7 +41,7 @@ pub struct Entry {
     /// The simulated time of the invocation.
     pub began_at: Time,
     /// The completion: logical time, simulated time and outcome.
-    pub ended: Option<(u32, Time, Ended)>,
+    pub ended: Option<(u32, Time, Outcome)>,
 }
 
 /// The history of all operations.
@@ -48,15 +53,15 @@ pub struct History {
     saved: Vec<(Version, u32)>,
     /// The `Entry` of each write in `saved`, in the same order. They are cached here because every
     /// read scans them all.
-    writers: Vec<Rc<Entry>>,
+    confirmed_writes: Vec<Rc<Entry>>,
     /// The coordinator of the first write whose timestamp differed from true time.
     skewed: Option<NodeId>,
     /// The highest confirmed version.
     highest: Option<Version>,
     /// The operation that just ended. It is reset to `None` when the next invocation is recorded.
-    ended: Option<OpId>,
+    just_ended: Option<OpId>,
     /// The replies to the most recently completed read. Cleared when the next request begins.
-    answers: Shown<Vec<(NodeId, Copy)>>,
+    last_replies: DisplayOnly<Vec<(NodeId, Copy)>>,
     clock: u32,
 }
 
@@ -67,25 +72,25 @@ type RegisterOp = Operation<RegisterCall<u32>, Option<u32>>;
 const INITIAL_VALUE_ID: u32 = 0;
 
 impl History {
-    pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
+    pub(super) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
         match note {
-            Note::Reading { op, .. } => self.begin(*op, now, Ask::Read, ""),
-            Note::Asking { op, value, .. } => self.begin(*op, now, Ask::Write, value),
+            Note::Reading { op, .. } => self.begin(*op, now, OpKind::Read, ""),
+            Note::Asking { op, value, .. } => self.begin(*op, now, OpKind::Write, value),
             Note::Writing { op, version, value, .. } => {
-                self.begin(*op, now, Ask::Write, value);
+                self.begin(*op, now, OpKind::Write, value);
                 let entry = Rc::make_mut(self.entries.get_mut(op).expect("just begun"));
                 entry.version = Some(*version);
                 if version.time.is_some_and(|time| i128::from(time.0) != i128::from(now.0)) {
-                    self.skewed.get_or_insert(who);
+                    self.skewed.get_or_insert(node);
                 }
             }
-            Note::Saved { op, .. } => self.end(*op, now, Ended::Saved),
+            Note::Saved { op, .. } => self.end(*op, now, Outcome::Saved),
             Note::Answered { op, copy, newest, heard, .. } => {
                 let (copy, newest) = (copy.clone(), newest.clone());
-                self.end(*op, now, Ended::Answered { copy, newest });
-                self.answers = Shown(heard.clone());
+                self.end(*op, now, Outcome::Answered { copy, newest });
+                self.last_replies = DisplayOnly(heard.clone());
             }
-            Note::Refused { op, .. } => self.end(*op, now, Ended::Refused),
+            Note::Refused { op, .. } => self.end(*op, now, Outcome::Refused),
             Note::WritingBack { .. }
             | Note::Stale { .. }
             | Note::Hinted { .. }
@@ -95,10 +100,10 @@ impl History {
 
     /// Records an invocation. If the operation is already recorded, its start is kept: with
     /// `write_back`, a write is announced twice, first for its query and then with its version.
-    fn begin(&mut self, op: OpId, now: Time, ask: Ask, value: &str) {
+    fn begin(&mut self, op: OpId, now: Time, ask: OpKind, value: &str) {
         self.clock += 1;
-        self.ended = None;
-        self.answers = Shown::default();
+        self.just_ended = None;
+        self.last_replies = DisplayOnly::default();
         let clock = self.clock;
         self.entries.entry(op).or_insert_with(|| {
             Rc::new(Entry {
@@ -112,15 +117,15 @@ impl History {
         });
     }
 
-    fn end(&mut self, op: OpId, now: Time, ended: Ended) {
+    fn end(&mut self, op: OpId, now: Time, ended: Outcome) {
         self.clock += 1;
-        self.ended = Some(op);
+        self.just_ended = Some(op);
         let entry = self.entries.get_mut(&op).expect("what ends has begun");
-        let saved = entry.version.filter(|_| ended == Ended::Saved);
+        let saved = entry.version.filter(|_| ended == Outcome::Saved);
         Rc::make_mut(entry).ended.get_or_insert((self.clock, now, ended));
         if let Some(version) = saved {
             self.saved.push((version, self.clock));
-            self.writers.push(Rc::clone(entry));
+            self.confirmed_writes.push(Rc::clone(entry));
             self.highest = self.highest.max(Some(version));
         }
     }
@@ -132,15 +137,15 @@ impl History {
 
     /// Returns the version of the most recently started write, if it is confirmed.
     pub(super) fn last_write(&self) -> Option<Version> {
-        let writes = self.entries.values().filter(|entry| entry.ask == Ask::Write);
+        let writes = self.entries.values().filter(|entry| entry.ask == OpKind::Write);
         let last = writes.max_by_key(|entry| entry.began)?;
-        last.version.filter(|_| matches!(last.ended, Some((_, _, Ended::Saved))))
+        last.version.filter(|_| matches!(last.ended, Some((_, _, Outcome::Saved))))
     }
 
     /// Returns the replies to the most recently completed read, unless another request has begun
     /// since.
-    pub(super) fn answers(&self) -> &[(NodeId, Copy)] {
-        &self.answers.0
+    pub(super) fn last_replies(&self) -> &[(NodeId, Copy)] {
+        &self.last_replies.0
     }
 
     /// Returns the completed reads in order of invocation: id, entry, returned copy, and newest
@@ -149,7 +154,7 @@ impl History {
         let mut reads: Vec<_> = self
             .entries()
             .filter_map(|(id, entry)| match &entry.ended {
-                Some((_, _, Ended::Answered { copy, newest })) => Some((id, entry, copy, newest)),
+                Some((_, _, Outcome::Answered { copy, newest })) => Some((id, entry, copy, newest)),
                 _ => None,
             })
             .collect();
@@ -172,18 +177,18 @@ impl History {
     /// replies. Properties check only this read, because earlier reads were checked when they
     /// completed.
     pub fn last_read(&self) -> Option<(OpId, &Entry, &Copy, &Copy)> {
-        let op = self.ended?;
+        let op = self.just_ended?;
         let entry = &self.entries[&op];
         match &entry.ended {
-            Some((_, _, Ended::Answered { copy, newest })) => Some((op, entry, copy, newest)),
+            Some((_, _, Outcome::Answered { copy, newest })) => Some((op, entry, copy, newest)),
             _ => None,
         }
     }
 
     /// Returns the versions confirmed before the logical time `position`.
-    pub fn saved_before(&self, place: u32) -> impl Iterator<Item = Version> {
+    pub fn saved_before(&self, position: u32) -> impl Iterator<Item = Version> {
         let saved = self.saved.iter();
-        saved.take_while(move |(_, saved)| *saved < place).map(|(version, _)| *version)
+        saved.take_while(move |(_, saved)| *saved < position).map(|(version, _)| *version)
     }
 
     /// Returns the first clinic to issue a timestamp other than the true time. Either its clock was
@@ -195,14 +200,14 @@ impl History {
     /// Returns the write with this version. Searches recently confirmed writes first, as the
     /// likeliest match.
     pub fn write_of(&self, version: Version) -> Option<&Entry> {
-        let is_it = |entry: &&Entry| entry.version == Some(version);
-        let known = self.confirmed().rev().find(is_it);
-        known.or_else(|| self.entries.values().map(|entry| &**entry).find(is_it))
+        let has_version = |entry: &&Entry| entry.version == Some(version);
+        let known = self.confirmed().rev().find(has_version);
+        known.or_else(|| self.entries.values().map(|entry| &**entry).find(has_version))
     }
 
     /// Confirmed writes, in the order in which they were confirmed.
     pub fn confirmed(&self) -> impl DoubleEndedIterator<Item = &Entry> {
-        self.writers.iter().map(|entry| &**entry)
+        self.confirmed_writes.iter().map(|entry| &**entry)
     }
 
     /// Returns the versions that a read missed. The read began at logical time `position` and
@@ -211,7 +216,7 @@ impl History {
     ///
     /// "Later" follows real time where possible: a write is later than another if it began after
     /// the other was confirmed. Only concurrent writes are compared by version.
-    pub fn missed(&self, copy: &Copy, place: u32, conflict: Conflict) -> Vec<Version> {
+    pub fn missed(&self, copy: &Copy, position: u32, conflict: Conflict) -> Vec<Version> {
         let returned = match conflict {
             Conflict::LastWriterWins => self.write_of(copy.newest()),
             Conflict::Siblings => None,
@@ -222,7 +227,7 @@ impl History {
             (_, Some(returned)) if write.precedes(returned) => false,
             (version, _) => version.is_some_and(|version| !copy.covers(version, conflict)),
         };
-        let before = self.saved.iter().take_while(|(_, saved)| *saved < place).count();
+        let before = self.saved.iter().take_while(|(_, saved)| *saved < position).count();
         self.confirmed().take(before).filter(later).filter_map(|write| write.version).collect()
     }
 
@@ -232,20 +237,20 @@ impl History {
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the check unless an operation just completed, because an invocation cannot break
         // linearizability. Also skip a history that is too long: its prefix was checked earlier.
-        if self.ended.is_none() || self.entries.len() > JUDGED {
+        if self.just_ended.is_none() || self.entries.len() > MAX_CHECKED_OPS {
             return Ok(());
         }
         let (entries, ops) = self.operations();
-        let set = unexplained(&Register { start: INITIAL_VALUE_ID }, &ops);
-        let words: Vec<String> = set.iter().map(|at| entries[*at].words()).collect();
-        if words.is_empty() { Ok(()) } else { Err(no_order(&words)) }
+        let set = non_linearizable_ops(&Register { start: INITIAL_VALUE_ID }, &ops);
+        let descriptions: Vec<String> = set.iter().map(|at| entries[*at].describe()).collect();
+        if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable(&descriptions)) }
     }
 
     /// Whether the whole history could be checked. The error names the limit that was reached.
     pub fn judged(&self) -> Result<(), String> {
         match self.entries.len() {
             count if count <= SHORT => Ok(()),
-            count if count > JUDGED => Err(too_long(JUDGED)),
+            count if count > MAX_CHECKED_OPS => Err(too_long(MAX_CHECKED_OPS)),
             _ => judged(&Register { start: INITIAL_VALUE_ID }, &self.operations().1),
         }
     }
@@ -258,13 +263,13 @@ impl History {
         sort_by_key(&mut entries, |entry| entry.began);
         entries.retain(|entry| match (&entry.ended, entry.ask) {
             // An unanswered read and a write that was never sent constrain nothing.
-            (None | Some((_, _, Ended::Refused)), Ask::Read) => false,
-            (Some((_, _, Ended::Refused)), Ask::Write) => entry.version.is_some(),
+            (None | Some((_, _, Outcome::Refused)), OpKind::Read) => false,
+            (Some((_, _, Outcome::Refused)), OpKind::Write) => entry.version.is_some(),
             _ => true,
         });
         // Values may repeat, so identify a read's result by its set of versions. Intern the sets as
         // integers, which compare quickly.
-        let mut names = vec![vec![OPENING.name()]];
+        let mut names = vec![vec![INITIAL_VERSION.id()]];
         let mut name = |versions: Vec<(u32, u16)>| {
             let known = names.iter().position(|name| *name == versions);
             known.unwrap_or_else(|| {
@@ -282,35 +287,37 @@ impl Entry {
     /// same microsecond count as concurrent, because no clock can order them.
     pub fn precedes(&self, other: &Entry) -> bool {
         match &self.ended {
-            Some((place, at, Ended::Saved)) => *place < other.began && *at != other.began_at,
+            Some((position, at, Outcome::Saved)) => {
+                *position < other.began && *at != other.began_at
+            }
             _ => false,
         }
     }
 
     fn operation(&self, name: &mut impl FnMut(Vec<(u32, u16)>) -> u32) -> RegisterOp {
         let call = match (self.ask, self.version) {
-            (Ask::Write, Some(version)) => RegisterCall::Write(name(vec![version.name()])),
+            (OpKind::Write, Some(version)) => RegisterCall::Write(name(vec![version.id()])),
             // A write that has not been sent has no version, so no read can have seen it. Give it a
             // value that no read returns.
-            (Ask::Write, None) => RegisterCall::Write(u32::MAX),
-            (Ask::Read, _) => RegisterCall::Read,
+            (OpKind::Write, None) => RegisterCall::Write(u32::MAX),
+            (OpKind::Read, _) => RegisterCall::Read,
         };
         let returned = match &self.ended {
-            Some((place, _, Ended::Saved)) => Some((*place, None)),
-            Some((place, _, Ended::Answered { copy, .. })) => {
-                let versions = copy.items().iter().map(|item| item.version.name());
-                Some((*place, Some(name(versions.collect()))))
+            Some((position, _, Outcome::Saved)) => Some((*position, None)),
+            Some((position, _, Outcome::Answered { copy, .. })) => {
+                let versions = copy.items().iter().map(|item| item.version.id());
+                Some((*position, Some(name(versions.collect()))))
             }
-            Some((_, _, Ended::Refused)) | None => None,
+            Some((_, _, Outcome::Refused)) | None => None,
         };
         Operation { call, invoked: self.began, returned }
     }
 
-    fn words(&self) -> String {
+    fn describe(&self) -> String {
         let (saw, to) = match &self.ended {
-            Some((_, at, Ended::Saved)) => (None, Some(*at)),
-            Some((_, at, Ended::Answered { copy, .. })) => (Some(copy), Some(*at)),
-            Some((_, _, Ended::Refused)) | None => (None, None),
+            Some((_, at, Outcome::Saved)) => (None, Some(*at)),
+            Some((_, at, Outcome::Answered { copy, .. })) => (Some(copy), Some(*at)),
+            Some((_, _, Outcome::Refused)) | None => (None, None),
         };
         text::broken::operation(saw, self.version, self.began_at, to)
     }
@@ -318,7 +325,9 @@ impl Entry {
     /// Returns the latency, if the operation succeeded.
     pub fn latency(&self) -> Option<Span> {
         match &self.ended {
-            Some((_, at, Ended::Saved | Ended::Answered { .. })) => Some(at.since(self.began_at)),
+            Some((_, at, Outcome::Saved | Outcome::Answered { .. })) => {
+                Some(at.since(self.began_at))
+            }
             _ => None,
         }
     }

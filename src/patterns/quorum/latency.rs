@@ -28,7 +28,7 @@ choice! {
 ///
 /// The fits to measurements are from table 3 of Probabilistically Bounded Staleness (PBS, Bailis
 /// and others 2012), with its rates per millisecond converted to means in microseconds.
-pub(super) fn legs(latency: Latency, delay: Span) -> Vec<Delay> {
+pub(super) fn leg_delays(latency: Latency, delay: Span) -> Vec<Delay> {
     let mix = |share, least, alpha, mean| {
         let pareto = Delay::Pareto { least: Span(least), alpha };
         Delay::Mix(share, Box::new(pareto), Box::new(Delay::Exponential(Span(mean))))

@@ -18,14 +18,17 @@
 //! write's latency until its confirmation, and t the delay before the read. Then the reply of
 //! replica i is fresh if w_t + t + R_i ≥ W_i.
 
-use super::history::Ended;
-use super::message::Ask;
+use super::history::Outcome;
+use super::message::OpKind;
 use super::{Contact, Handoff, Latency, Mistake, Quorum, Workload, text};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Lesson, Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 use crate::sim::Span;
 use crate::sim::random::{Random, Tag, below};
 use crate::sim::sorted::{sort_by_key, sort_numbers};
+
+#[doc(hidden)]
+pub use super::compat::renamed::measures::*;
 
 /// Returns the metrics of a run. Latencies are those of the first successful write and read.
 pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
@@ -45,12 +48,13 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
         .map(|(_, entry, copy, _)| history.missed(copy, entry.began, quorum.conflict).len())
         .collect();
     let stale = behind.iter().filter(|missed| **missed > 0).count();
-    let failed =
-        history.entries().filter(|(_, entry)| matches!(entry.ended, Some((_, _, Ended::Refused))));
+    let failed = history
+        .entries()
+        .filter(|(_, entry)| matches!(entry.ended, Some((_, _, Outcome::Refused))));
     let count = |number: usize| Some(number as f64);
     let values = [
-        latency(Ask::Write),
-        latency(Ask::Read),
+        latency(OpKind::Write),
+        latency(OpKind::Read),
         behind.first().map(|missed| if *missed == 0 { 1.0 } else { 0.0 }),
         behind.first().map(|missed| *missed as f64),
         count(reads.len()),
@@ -58,13 +62,13 @@ pub(super) fn metrics(quorum: &Quorum, run: &Run<'_, Quorum>) -> Vec<Metric> {
         count(history.saved().len()),
         count(failed.count()),
     ];
-    let figures = text::METRICS.iter().zip(values);
-    figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+    let named = text::METRICS.iter().zip(values);
+    named.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
 /// Returns the probability that a random set of R clinics and a random set of W clinics, both out
 /// of N, have no clinic in common. It is C(N−W, R) / C(N, R), where C is the binomial coefficient.
-pub fn miss(n: u16, r: u16, w: u16) -> f64 {
+pub fn miss_probability(n: u16, r: u16, w: u16) -> f64 {
     (0..r)
         .map(|k| (f64::from(n) - f64::from(w) - f64::from(k)).max(0.0) / f64::from(n - k))
         .product()
@@ -108,7 +112,7 @@ fn is_among_first(trips: &[RoundTrip], at: usize, count: u16) -> bool {
 /// WARS model. `after` is the time from the confirmation of a write to the start of its read.
 pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
     let (mut reads, mut writes) = (Vec::new(), Vec::new());
-    let fresh = draw(quorum, after, runs, |read, write| {
+    let fresh = simulate_wars(quorum, after, runs, |read, write| {
         reads.push(read);
         writes.push(write);
     });
@@ -133,7 +137,7 @@ pub struct Means {
 /// Returns the means of [`wars`] without storing or sorting the samples.
 pub fn wars_means(quorum: &Quorum, after: Span, runs: u32) -> Means {
     let (mut reads, mut writes) = (0, 0);
-    let fresh = draw(quorum, after, runs, |read, write| {
+    let fresh = simulate_wars(quorum, after, runs, |read, write| {
         reads += read;
         writes += write;
     });
@@ -143,7 +147,7 @@ pub fn wars_means(quorum: &Quorum, after: Span, runs: u32) -> Means {
 
 /// Returns the fraction of fresh reads. Calls `each` with the read and write latency of every
 /// sample, in microseconds.
-fn draw(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u64, u64)) -> f64 {
+fn simulate_wars(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u64, u64)) -> f64 {
     let (network, near) = (quorum.network(), quorum.latency == Latency::Wan);
     let mut rng = Random::stream(0, Tag::Test, [0; 3]);
     let mut spans = vec![[Span(0); 2]; quorum.n.into()];
@@ -197,7 +201,7 @@ pub(super) fn expected(quorum: &Quorum) -> Vec<Theory> {
     let theory = |metric, mean, source| Theory { metric, mean, source };
     match quorum.contact {
         Contact::Quorum => {
-            let fresh = 1.0 - miss(quorum.n, quorum.r, quorum.w);
+            let fresh = 1.0 - miss_probability(quorum.n, quorum.r, quorum.w);
             vec![theory("fresh", fresh, text::RANDOM_QUORUMS)]
         }
         Contact::All => {
@@ -218,8 +222,8 @@ const SIZES: &[&str] = &["1", "2", "3", "4", "5"];
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "latency",
-        title: said_of("latency", text::SWEEPS).title,
-        watch: said_of("latency", text::SWEEPS).text,
+        title: phrase_by_id("latency", text::SWEEPS).title,
+        watch: phrase_by_id("latency", text::SWEEPS).text,
         claim: 7,
         base: "workload=probe&n=5&r=1",
         over: "w",
@@ -235,8 +239,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "fresh",
-        title: said_of("fresh", text::SWEEPS).title,
-        watch: said_of("fresh", text::SWEEPS).text,
+        title: phrase_by_id("fresh", text::SWEEPS).title,
+        watch: phrase_by_id("fresh", text::SWEEPS).text,
         claim: 4,
         base: "workload=probe&n=5&contact=quorum&read_repair=off&latency=exponential",
         over: "r",

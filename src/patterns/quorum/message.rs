@@ -5,6 +5,9 @@
 use super::record::{Copy, Version};
 use crate::sim::{NodeId, OpId};
 
+#[doc(hidden)]
+pub use super::compat::renamed::message::*;
+
 /// A message between clinics. `near` marks a message to or from the one replica that has short
 /// delays under `latency=wan`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -57,7 +60,7 @@ pub enum Command {
 
 /// Whether an operation reads or writes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Ask {
+pub enum OpKind {
     /// A read.
     Read,
     /// A write.
@@ -90,7 +93,7 @@ pub enum Note {
     },
     /// An operation timed out with only `had` replies. `sent` is true if it had already sent a copy
     /// to the replicas, which may therefore have stored it.
-    Refused { op: OpId, ask: Ask, had: u16, needs: u16, sent: bool },
+    Refused { op: OpId, ask: OpKind, had: u16, needs: u16, sent: bool },
     /// Read repair found that the replica `owner` replied with the stale copy `had`. The
     /// coordinator sends `newest` to that replica.
     Stale { owner: NodeId, had: Copy, newest: Copy },

@@ -28,6 +28,7 @@
 pub mod algorithm;
 mod cards;
 mod chapters;
+mod compat;
 pub mod coordinator;
 mod fingerprint;
 pub mod guarantees;
@@ -47,6 +48,9 @@ mod tests;
 mod text;
 mod verdicts;
 
+#[doc(hidden)]
+pub use compat::*;
+
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Choice;
 use crate::lesson::Shot;
@@ -56,14 +60,14 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Group, Lesson,
-    Look, Metric, Milestone, Moment, Outline, Param, Params, Phrase, Phrases, Preset, Run, Study,
-    Sweep, Switch, Theory, Tone, Value, Values,
+    MessageRole, Metric, Milestone, Moment, Outline, Param, Params, Phrase, Phrases, Preset, Run,
+    Study, Sweep, Switch, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
 use crate::sim::{Delay, Lines, Network, NodeId, Span, World};
 use algorithm::Line;
-use message::{Ask, Command, Message, Note};
+use message::{Command, Message, Note, OpKind};
 use text::{CONFLICT, CONTACT, EXPERIMENTS, HANDOFF, MISTAKE, SETTINGS, WORKLOAD};
 
 pub use latency::Latency;
@@ -105,17 +109,17 @@ settings! {
         workload: Workload, group(Group::More);
         /// Number of consecutive writes in the probe workload.
         writes: u32, group(Group::More), range(|_| (1, 20)), default(|_| Value::Number(1)),
-            when(probes);
+            when(is_probe);
         /// Delay between the last write and the read in the probe workload.
         after: Span, group(Group::More), range(|_| (0, 60_000_000)),
-            default(|_| Value::Span(Span(0))), when(probes);
+            default(|_| Value::Span(Span(0))), when(is_probe);
         /// A deliberately disabled rule. Links from the first release use this setting instead of
         /// `off`.
         mistake: Mistake, group(Group::Mistake);
     }
     and {
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
 }
 
@@ -136,7 +140,7 @@ fn default_timeout(values: &Values) -> Value {
     })
 }
 
-fn probes(values: &Values) -> bool {
+fn is_probe(values: &Values) -> bool {
     values.choice::<Workload>("workload") == Workload::Probe
 }
 
@@ -186,104 +190,108 @@ choice! {
     }
 }
 
-const WORDS: Experiments = Experiments(EXPERIMENTS);
+const PRESET_TEXTS: Experiments = Experiments(EXPERIMENTS);
 
 /// The experiments: one or more links for each claim, in claim order, and then one for each value
 /// of the `mistake` setting.
 const PRESETS: &[Preset] = &[
-    WORDS.claim(1, "two-down", "skip=all&do=1ms.crash.D~2ms.crash.E~6ms.write.A.penicillin"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(1, "two-down", "skip=all&do=1ms.crash.D~2ms.crash.E~6ms.write.A.penicillin"),
+    PRESET_TEXTS.claim(
         2,
         "three-down",
         "skip=all&do=1ms.crash.C~2ms.crash.D~3ms.crash.E~6ms.write.A.penicillin~\
          120ms.restart.C~121ms.restart.D~122ms.restart.E~130ms.read.B",
     ),
-    WORDS.claim(3, "busy", "workload=busy&clients=4&latency=exponential&timeout=2s"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(3, "busy", "workload=busy&clients=4&latency=exponential&timeout=2s"),
+    PRESET_TEXTS.claim(
         4,
         "stale",
         "n=3&r=1&w=1&workload=probe&latency=exponential&read_repair=off&seed=5",
     ),
-    WORDS.claim(4, "one-asked", "n=3&r=1&w=1&workload=probe&contact=quorum&read_repair=off&seed=2"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
+        4,
+        "one-asked",
+        "n=3&r=1&w=1&workload=probe&contact=quorum&read_repair=off&seed=2",
+    ),
+    PRESET_TEXTS.claim(
         5,
         "read-repair",
         "r=5&skip=all&do=1ms.crash.E~6ms.write.A.penicillin~30ms.restart.E~40ms.read.C",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         6,
         "split",
         "read_repair=off&anti_entropy=40ms&skip=all&\
          do=2ms.split.A,B,C.D,E~6ms.write.A.penicillin~90ms.heal",
     ),
-    WORDS.claim(7, "wait-for-all", "r=5&w=5&workload=probe&latency=exponential"),
-    WORDS.claim(7, "wait-for-one", "r=1&w=1&workload=probe&latency=exponential"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(7, "wait-for-all", "r=5&w=5&workload=probe&latency=exponential"),
+    PRESET_TEXTS.claim(7, "wait-for-one", "r=1&w=1&workload=probe&latency=exponential"),
+    PRESET_TEXTS.claim(
         8,
         "sloppy",
         "n=3&handoff=sloppy&skip=all&\
          do=1ms.split.A,D,E.B,C~5ms.write.A.penicillin~60ms.read.B~100ms.heal",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         9,
         "last-writer-wins",
         "skip=all&do=5ms.write.A.penicillin~5ms.write.B.latex~40ms.read.C",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         9,
         "siblings",
         "conflict=siblings&skip=all&\
          do=5ms.write.A.penicillin~5ms.write.B.latex~40ms.read.C~\
          80ms.write.D.penicillin, latex~120ms.read.E",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         9,
         "clock-behind",
         "latency=constant&skip=all&do=1ms.clock.A.-1s,100%~0.delay.C-A.1.40ms~5ms.write.C.latex~\
          20ms.write.A.iodine~60ms.read.A",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         10,
         "new-then-old",
         "n=3&read_repair=off&latency=constant&skip=all&do=0.hold.A-B.1~0.hold.A-C.1~0.hold.A-C.3~\
          5ms.write.A.penicillin~20ms.read.A~40ms.read.C~80ms.deliver.A-B.1~81ms.deliver.A-C.1~\
          82ms.deliver.A-C.3",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         10,
         "write-back",
         "n=3&read_repair=off&write_back=on&latency=constant&skip=all&do=0.hold.A-B.2~0.hold.A-C.2~\
          5ms.write.A.penicillin~30ms.read.A~60ms.read.C~85ms.deliver.A-B.2~86ms.deliver.A-C.2",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         11,
         "hint",
         "n=3&handoff=hints&read_repair=off&skip=all&\
          do=1ms.crash.C~5ms.write.A.penicillin~60ms.restart.C",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         11,
         "hint-lost",
         "n=3&handoff=hints&read_repair=off&skip=all&\
          do=1ms.crash.C~5ms.write.A.penicillin~40ms.crash.A~50ms.restart.A~60ms.restart.C",
     ),
-    WORDS.broken(
+    PRESET_TEXTS.broken(
         "count-once",
         "mistake=count-duplicates&skip=all&\
          do=0.dup.A-A.2~0.dup.A-A.1~1ms.crash.C~2ms.crash.D~3ms.crash.E~6ms.write.A.penicillin",
     ),
-    WORDS.broken(
+    PRESET_TEXTS.broken(
         "newest-copy",
         "mistake=first-reply&n=3&latency=constant&skip=all&\
          do=0.hold.A-A.1~5ms.write.A.penicillin~20ms.read.C~60ms.deliver.A-A.1",
     ),
-    WORDS.broken(
+    PRESET_TEXTS.broken(
         "keep-newest",
         "mistake=arrival-order&n=3&read_repair=off&skip=all&do=0.delay.A-A.1.60ms~\
          0.delay.A-B.1.60ms~0.delay.A-C.1.60ms~5ms.write.A.penicillin~30ms.write.B.latex~\
          120ms.read.C",
     ),
-    WORDS.broken(
+    PRESET_TEXTS.broken(
         "save-first",
         "mistake=forgetful&skip=all&do=6ms.write.A.penicillin~40ms.crash.A~41ms.crash.B~\
          42ms.crash.C~50ms.restart.A~51ms.restart.B~52ms.restart.C~60ms.read.A",
@@ -371,7 +379,7 @@ impl Lesson for Quorum {
 
     fn network(&self) -> Network {
         Network {
-            legs: latency::legs(self.latency, self.delay),
+            legs: latency::leg_delays(self.latency, self.delay),
             ..Network::calm(Delay::Constant(Span(0)))
         }
     }
@@ -423,14 +431,16 @@ impl Lesson for Quorum {
         }
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
             Message::Write { .. }
             | Message::Hint { .. }
             | Message::Repair { .. }
-            | Message::Replay { .. } => Look::Request,
-            Message::Ack { .. } | Message::Has { .. } | Message::Replayed { .. } => Look::Answer,
-            Message::Read { .. } | Message::Sync { .. } => Look::Question,
+            | Message::Replay { .. } => MessageRole::Request,
+            Message::Ack { .. } | Message::Has { .. } | Message::Replayed { .. } => {
+                MessageRole::Answer
+            }
+            Message::Read { .. } | Message::Sync { .. } => MessageRole::Question,
         }
     }
 
@@ -450,7 +460,7 @@ impl Lesson for Quorum {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::tell(moment)
+        story::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -475,8 +485,8 @@ impl Lesson for Quorum {
             Note::WritingBack { .. } => "writes-back",
             Note::Saved { .. } => "confirmed",
             Note::Answered { .. } => "answered",
-            Note::Refused { ask: Ask::Read, .. } => "read-fails",
-            Note::Refused { ask: Ask::Write, .. } => "write-fails",
+            Note::Refused { ask: OpKind::Read, .. } => "read-fails",
+            Note::Refused { ask: OpKind::Write, .. } => "write-fails",
             Note::Stale { .. } => "repairs",
             Note::Hinted { .. } => "keeps-hint",
             Note::HandedOver { .. } => "hint-delivered",
@@ -485,12 +495,12 @@ impl Lesson for Quorum {
 
     fn flag(&self, note: &Note) -> Option<String> {
         match note {
-            Note::Saved { needs, .. } => Some(text::enough('W', *needs, self.w)),
+            Note::Saved { needs, .. } => Some(text::quorum_flag('W', *needs, self.w)),
             Note::Answered { needs, .. } if self.write_back => {
-                Some(text::enough('W', *needs, self.w))
+                Some(text::quorum_flag('W', *needs, self.w))
             }
-            Note::Answered { needs, .. } => Some(text::enough('R', *needs, self.r)),
-            Note::Refused { had, needs, .. } => Some(text::too_few(*had, *needs)),
+            Note::Answered { needs, .. } => Some(text::quorum_flag('R', *needs, self.r)),
+            Note::Refused { had, needs, .. } => Some(text::shortfall_flag(*had, *needs)),
             _ => None,
         }
     }
@@ -515,47 +525,3 @@ impl Lesson for Quorum {
         measures::expected(self)
     }
 }
-
-/// The former name of `guarantees`, kept for compatibility with the first release.
-#[deprecated(note = "now called `guarantees`")]
-pub mod properties {
-    pub use super::guarantees::{
-        ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE, NEWEST, PROGRESS,
-    };
-}
-
-/// The former location of the setting types, which are now in `quorum` itself.
-#[deprecated(note = "now in `quorum` itself")]
-pub mod params {
-    pub use super::{Conflict, Contact, Handoff, Latency, Mistake, Workload};
-}
-
-/// The former name of `replica`.
-#[deprecated(note = "now called `replica`")]
-pub mod protocol {
-    pub use super::Quorum;
-    pub use super::coordinator::{Op, Phase};
-    pub use super::replica::{Clinic, STAND_INS};
-}
-
-/// The former location of the experiments, which [`Lesson`] now provides.
-#[deprecated(note = "ask `Lesson::presets`")]
-pub mod presets {
-    use crate::lesson::Preset;
-    use crate::lesson::phrase::said_of;
-
-    /// All experiments.
-    pub const ALL: &[Preset] = super::PRESETS;
-    /// The title of the experiment that shows a stale read with R + W ≤ N.
-    pub const STALE: &str = said_of("stale", super::EXPERIMENTS).title;
-}
-
-/// The former location of the models that are now in `measures`.
-#[deprecated(note = "now in `measures`")]
-pub mod theory {
-    pub use super::measures::{Wars, miss, wars};
-}
-
-/// An empty module, kept so that imports of it compile.
-#[deprecated(note = "it never exported anything; remove the import")]
-pub mod inspect {}

@@ -10,6 +10,9 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+#[doc(hidden)]
+pub use super::compat::renamed::record::*;
+
 /// The version of a value. Last-writer-wins orders versions by time, then by counter, then by
 /// clinic.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -25,7 +28,7 @@ pub struct Version {
 
 impl Version {
     /// Returns the counter and the clinic, which identify the version without its timestamp.
-    pub(super) fn name(self) -> (u32, u16) {
+    pub(super) fn id(self) -> (u32, u16) {
         (self.counter, self.clinic)
     }
 
@@ -36,9 +39,9 @@ impl Version {
 }
 
 /// The version every copy starts with.
-pub const OPENING: Version = Version { time: None, counter: 1, clinic: 0 };
+pub const INITIAL_VERSION: Version = Version { time: None, counter: 1, clinic: 0 };
 /// The value every copy starts with.
-pub const OPENING_VALUE: &str = "none";
+pub const INITIAL_VALUE: &str = "none";
 
 /// The name of a clinic: "Clinic A".
 pub fn clinic(node: NodeId) -> String {
@@ -91,8 +94,8 @@ impl Hash for Copy {
 thread_local! {
     /// The initial contents, shared by all copies.
     static INITIAL_COPY: Copy = {
-        let value = OPENING_VALUE.to_string();
-        Copy::of(Item { version: OPENING, value, past: SortedSet::new() })
+        let value = INITIAL_VALUE.to_string();
+        Copy::of(Item { version: INITIAL_VERSION, value, past: SortedSet::new() })
     };
 }
 
@@ -154,7 +157,7 @@ impl Copy {
     fn merge_siblings(&mut self, other: &Copy) -> bool {
         let mut all = self.items.to_vec();
         for item in &*other.items {
-            if let Err(at) = all.binary_search_by_key(&item.version, |mine| mine.version) {
+            if let Err(at) = all.binary_search_by_key(&item.version, |own| own.version) {
                 all.insert(at, item.clone());
             }
         }

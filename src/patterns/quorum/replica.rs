@@ -15,12 +15,15 @@ use super::{Conflict, Handoff, Quorum, guarantees, symmetry};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
-    Context, Input, Lines, LocalTime, NodeId, Property, Protocol, Role, Routine, Span, Symmetry,
-    Time, World,
+    Context, Input, Lines, LocalTime, NodeId, PendingActivity, Property, Protocol, Role, Span,
+    Symmetry, Time, World,
 };
 
+#[doc(hidden)]
+pub use super::compat::renamed::replica::*;
+
 /// Number of fallback nodes that are added when the quorum is sloppy.
-pub const STAND_INS: u16 = 2;
+pub const FALLBACK_NODES: u16 = 2;
 
 /// A clinic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -49,13 +52,13 @@ impl Protocol for Quorum {
     type History = History;
 
     fn cast(&self) -> Vec<Role> {
-        let stand_ins = if self.handoff == Handoff::Sloppy { STAND_INS } else { 0 };
+        let fallbacks = if self.handoff == Handoff::Sloppy { FALLBACK_NODES } else { 0 };
         let role = |at: u16| Role {
             code: letter(at).to_string(),
             name: clinic(NodeId(at)),
             kind: if at < self.n { "clinic" } else { "stand-in" },
         };
-        (0..self.n + stand_ins).map(role).collect()
+        (0..self.n + fallbacks).map(role).collect()
     }
 
     fn boot(&self, _me: NodeId, before: Option<&Clinic>) -> Clinic {
@@ -84,14 +87,14 @@ impl Protocol for Quorum {
             Input::Message { from, message } => self.receive(clinic, from, message, io),
             Input::Timer(Timer::Deadline(number)) => self.give_up(clinic, number, io),
             Input::Timer(Timer::Handoff(number)) => self.hand_off(clinic, number, io),
-            Input::Timer(Timer::Replay) => self.replay(clinic, io),
+            Input::Timer(Timer::Replay) => self.deliver_hints(clinic, io),
             Input::Timer(Timer::AntiEntropy) => self.run_anti_entropy(clinic, io),
             Input::Forced(_) => {}
         }
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
-        history.record(now, who, note);
+    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+        history.record(now, node, note);
     }
 
     /// Whether timestamps order versions. This is false with siblings, which are ordered by causal
@@ -126,10 +129,10 @@ impl Protocol for Quorum {
         leg + if near { 4 } else { 0 }
     }
 
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
-            Routine::Timer(timer) => matches!(timer, Timer::AntiEntropy | Timer::Replay),
-            Routine::Message(message) => {
+            PendingActivity::Timer(timer) => matches!(timer, Timer::AntiEntropy | Timer::Replay),
+            PendingActivity::Message(message) => {
                 use Message::{Replay, Replayed, Sync};
                 matches!(message, Sync { .. } | Replay { .. } | Replayed { .. })
             }
@@ -226,12 +229,12 @@ impl Quorum {
                 self.store(clinic, &copy, io);
                 io.send(from, Message::Replayed { version: copy.newest() });
             }
-            Message::Replayed { version } => self.replayed(clinic, from, version, io),
+            Message::Replayed { version } => self.on_hint_ack(clinic, from, version, io),
             Message::Sync { copy, answer } => {
-                let mine = clinic.copy.clone();
+                let local = clinic.copy.clone();
                 io.line(Line::Compare);
                 self.store(clinic, &copy, io);
-                if !answer && mine != copy {
+                if !answer && local != copy {
                     let copy = clinic.copy.clone();
                     io.send(from, Message::Sync { copy, answer: true });
                 }
@@ -242,8 +245,8 @@ impl Quorum {
     /// Stores `copy` if it is newer than the replica's own. The result is durable at once: the
     /// fsync is part of the message delay and is not counted as a cost.
     fn store(&self, clinic: &mut Clinic, copy: &Copy, io: &mut Context<'_, Self>) {
-        let (mine, theirs) = (clinic.copy.newest(), copy.newest());
-        let tied = !self.keeps_siblings() && mine.ties(theirs);
+        let (local, incoming) = (clinic.copy.newest(), copy.newest());
+        let tied = !self.keeps_siblings() && local.ties(incoming);
         let keeps_newest = io.line(Line::KeepNewest);
         let changed = if keeps_newest && tied && !io.line(Line::BreakTies) {
             false
@@ -287,7 +290,7 @@ impl Quorum {
         io.note(Note::Hinted { owner, version: copy.newest() });
     }
 
-    fn replay(&self, clinic: &Clinic, io: &mut Context<'_, Self>) {
+    fn deliver_hints(&self, clinic: &Clinic, io: &mut Context<'_, Self>) {
         io.line(Line::KeepHint);
         for (owner, copy) in &clinic.hints {
             io.send(*owner, Message::Replay { copy: copy.clone() });
@@ -297,7 +300,7 @@ impl Quorum {
         }
     }
 
-    fn replayed(
+    fn on_hint_ack(
         &self,
         clinic: &mut Clinic,
         owner: NodeId,

@@ -6,15 +6,15 @@
 //! run. The wording of the parts is in `text.rs`.
 
 use super::history::Entry;
-use super::message::{Ask, Command, Message, Note};
-use super::record::{Copy, OPENING, Version};
-use super::text::{self, Loses, Miss};
+use super::message::{Command, Message, Note, OpKind};
+use super::record::{Copy, INITIAL_VERSION, Version};
+use super::text::{self, CrashLoss, MissReason};
 use super::{Conflict, Line, Quorum, Workload};
-use crate::lesson::{Beat, Cue, Elsewhere, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::kit::faults::{crashed, restarted};
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::simulation::Journey;
+use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{
     Fault, Intervention, MessageFault, NodeId, Outcome, Protocol, Span, Status, Time,
 };
@@ -58,11 +58,15 @@ fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     let mut cues = Vec::new();
     let slow = (n >= 5).then(|| NodeId(n - 2));
     if let Some(to) = slow {
-        let took = quorum.delay.times(12);
-        let is_it = move |from, to_, message: &Message| {
+        let delay = quorum.delay.times(12);
+        let is_slow_write = move |from, to_, message: &Message| {
             (from, to_) == (A, to) && matches!(message, Message::Write { .. })
         };
-        cues.push(Cue::sent(is_it, MessageFault::Delay(took), text::slow(to, took)));
+        cues.push(Cue::sent(
+            is_slow_write,
+            MessageFault::Delay(delay),
+            text::slow_write(to, delay),
+        ));
     }
     if n >= 3 {
         cues.push(Cue::at(Time(3_000), Intervention::Fault(Fault::Crash(last))));
@@ -70,18 +74,18 @@ fn scenario(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     cues.push(Cue::at(Time(6_000), write(A, "penicillin")));
     if n >= 3 {
         let back = Intervention::Fault(Fault::Restart(last));
-        cues.push(Cue::once(ended(Ask::Write, 1), Span::ms(2), back));
+        cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(2), back));
     }
     let first = match (quorum.clients, slow) {
         (1, _) => A,
         (_, Some(slow)) => slow,
         (_, None) => NodeId(1 % n),
     };
-    cues.push(Cue::once(ended(Ask::Write, 1), Span::ms(6), read(first)));
+    cues.push(Cue::once(ended(OpKind::Write, 1), Span::ms(6), read(first)));
     for doctor in 3..=quorum.clients {
         let at = NodeId((doctor - 2) % n);
         let earlier = usize::from(doctor - 2);
-        cues.push(Cue::once(ended(Ask::Read, earlier), Span::ms(6), read(at)));
+        cues.push(Cue::once(ended(OpKind::Read, earlier), Span::ms(6), read(at)));
     }
     cues
 }
@@ -96,9 +100,9 @@ fn probe(quorum: &Quorum) -> Vec<Cue<Quorum>> {
     for number in 1..writes {
         let earlier = number as usize;
         let next = write(A, allergy(number.into()));
-        cues.push(Cue::once(ended(Ask::Write, earlier), Span(0), next));
+        cues.push(Cue::once(ended(OpKind::Write, earlier), Span(0), next));
     }
-    cues.push(Cue::once(ended(Ask::Write, writes as usize), after, read(reader)));
+    cues.push(Cue::once(ended(OpKind::Write, writes as usize), after, read(reader)));
     cues
 }
 
@@ -123,11 +127,11 @@ fn busy(quorum: &Quorum) -> Vec<Cue<Quorum>> {
 }
 
 /// Returns a trigger that fires once `count` operations of this kind have succeeded or failed.
-fn ended(ask: Ask, count: usize) -> impl Fn(&Now) -> bool {
+fn ended(ask: OpKind, count: usize) -> impl Fn(&Now) -> bool {
     move |now| {
         let has_ended = now.notes().any(|(_, note)| match note {
-            Note::Saved { .. } => ask == Ask::Write,
-            Note::Answered { .. } => ask == Ask::Read,
+            Note::Saved { .. } => ask == OpKind::Write,
+            Note::Answered { .. } => ask == OpKind::Read,
             Note::Refused { ask: failed, .. } => ask == *failed,
             _ => false,
         });
@@ -159,10 +163,10 @@ pub(super) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
         part("answer", answer),
     ];
     if newest_wins {
-        all.push(part("at-once", at_once));
+        all.push(part("at-once", lost_update));
     }
     if newest_wins && quorum.goes_by_clocks() {
-        all.push(part("clocks", by_wrong_clocks));
+        all.push(part("clocks", lost_to_clock_skew));
     }
     all.push(part("repair", repair));
     all.push(part("converged", converged));
@@ -174,25 +178,25 @@ fn record(now: &Now) -> Option<String> {
 }
 
 fn crash(now: &Now) -> Option<String> {
-    let who = crashed(now)?;
-    let loses = match (now.protocol.is_replica(who), now.protocol.is_enabled(Line::SaveFirst)) {
-        (false, _) => Loses::Hints,
-        (true, false) => Loses::Copy,
-        (true, true) => Loses::Nothing,
+    let node = crashed(now)?;
+    let loses = match (now.protocol.is_replica(node), now.protocol.is_enabled(Line::SaveFirst)) {
+        (false, _) => CrashLoss::Hints,
+        (true, false) => CrashLoss::Copy,
+        (true, true) => CrashLoss::Nothing,
     };
-    Some(text::crash(who, loses))
+    Some(text::crash(node, loses))
 }
 
 fn restart(now: &Now) -> Option<String> {
-    let who = restarted(now).filter(|who| now.protocol.is_replica(*who))?;
-    let copy = &now.world.node(who).copy;
-    Some(text::restart(who, copy, now.protocol.is_enabled(Line::SaveFirst)))
+    let node = restarted(now).filter(|node| now.protocol.is_replica(*node))?;
+    let copy = &now.world.node(node).copy;
+    Some(text::restart(node, copy, now.protocol.is_enabled(Line::SaveFirst)))
 }
 
 fn writes(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
+    now.notes().find_map(|(node, note)| match note {
         Note::Writing { version, value, to, needs, .. } => {
-            Some(text::write(who, value, *version, *to, *needs))
+            Some(text::write(node, value, *version, *to, *needs))
         }
         _ => None,
     })
@@ -200,7 +204,7 @@ fn writes(now: &Now) -> Option<String> {
 
 fn write_fails(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
-        Note::Refused { ask: Ask::Write, had, needs, sent, .. } => {
+        Note::Refused { ask: OpKind::Write, had, needs, sent, .. } => {
             Some(text::write_fails(*had, *needs, *sent))
         }
         _ => None,
@@ -208,8 +212,8 @@ fn write_fails(now: &Now) -> Option<String> {
 }
 
 fn repair(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Stale { owner, had, newest } => Some(text::repair(who, *owner, had, newest)),
+    now.notes().find_map(|(node, note)| match note {
+        Note::Stale { owner, had, newest } => Some(text::repair(node, *owner, had, newest)),
         _ => None,
     })
 }
@@ -219,50 +223,52 @@ fn answer(now: &Now) -> Option<String> {
     let history = now.world.history();
     let (_, entry, copy, newest) = history.last_read()?;
     let missed = history.missed(copy, entry.began, now.protocol.conflict);
-    let miss = missed.first().map(|version| miss(now, *version, copy, newest));
+    let miss = missed.first().map(|version| miss_reason(now, *version, copy, newest));
     let by_wrong_clocks = now.protocol.goes_by_clocks() && history.skewed().is_some();
     Some(text::answer(now.protocol, copy, miss, by_wrong_clocks))
 }
 
 /// Returns why the last read missed `version`. The read returned `copy`, and the newest copy among
 /// its replies was `newest`.
-fn miss(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> Miss {
+fn miss_reason(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> MissReason {
     let covers = |copy: &Copy| copy.covers(version, now.protocol.conflict);
-    let lacking = now.world.history().answers().iter().filter(|(_, had)| !covers(had)).count();
+    let lacking = now.world.history().last_replies().iter().filter(|(_, had)| !covers(had)).count();
     let is_hinted = now.flights.iter().any(|flight| {
         !now.protocol.is_replica(flight.name.from)
-            && matches!(flight.journey, Journey::Arrived(_))
+            && matches!(flight.journey, DeliveryStatus::Arrived(_))
             && matches!(flight.message, Message::Ack { version: of, .. } if of == version)
     });
     if covers(copy) {
-        Miss::Outranked
+        MissReason::Outranked
     } else if covers(newest) {
-        Miss::Ignored
+        MissReason::Ignored
     } else if is_hinted {
-        Miss::Hinted(lacking)
+        MissReason::Hinted(lacking)
     } else {
-        Miss::NotHeard(lacking)
+        MissReason::NotInReplies(lacking)
     }
 }
 
 fn reads(now: &Now) -> Option<String> {
     let reads = |(_, note): &(NodeId, &Note)| matches!(note, Note::Reading { .. });
-    let (who, _) = now.notes().find(reads)?;
+    let (node, _) = now.notes().find(reads)?;
     if now.step.applied.crashed.is_some() {
-        return Some(text::read_crashes(who));
+        return Some(text::read_crashes(node));
     }
-    let own = now.protocol.is_replica(who).then(|| &now.world.node(who).copy);
-    Some(text::read(now.protocol, who, own))
+    let own = now.protocol.is_replica(node).then(|| &now.world.node(node).copy);
+    Some(text::read(now.protocol, node, own))
 }
 
 fn confirmed(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
+    now.notes().find_map(|(node, note)| match note {
         Note::Saved { version, needs, .. } => {
-            let lack = now.protocol.replicas().filter(|id| !has(now, *id, *version)).count();
-            let is_late =
-                |id: &NodeId| !has(now, *id, *version) && awaits_write(now, (who, *id), *version);
+            let lacking =
+                now.protocol.replicas().filter(|id| !has_version(now, *id, *version)).count();
+            let is_late = |id: &NodeId| {
+                !has_version(now, *id, *version) && awaits_write(now, (node, *id), *version)
+            };
             let late = now.protocol.replicas().find(is_late);
-            Some(text::confirmed(who, *version, *needs, lack, late))
+            Some(text::confirmed(node, *version, *needs, lacking, late))
         }
         _ => None,
     })
@@ -274,7 +280,7 @@ fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bo
     now.world.is_up(to)
         && now.world.reaches(from, to)
         && sent.any(|it| match (&it.message, &it.journey) {
-            (Message::Write { copy, .. }, Journey::Due(_)) => copy.newest() == version,
+            (Message::Write { copy, .. }, DeliveryStatus::Due(_)) => copy.newest() == version,
             _ => false,
         })
 }
@@ -289,7 +295,7 @@ fn copy_at(now: &Now, id: NodeId) -> Copy {
 }
 
 /// Whether a clinic has this version, or one that has replaced it.
-fn has(now: &Now, id: NodeId, version: Version) -> bool {
+fn has_version(now: &Now, id: NodeId, version: Version) -> bool {
     copy_at(now, id).covers(version, now.protocol.conflict)
 }
 
@@ -309,22 +315,22 @@ fn versioned_value(write: &Entry) -> Option<text::VersionedValue<'_>> {
 
 /// Narrates a lost update: a confirmed write that no read can return anymore, because every read
 /// quorum includes a clinic that holds a concurrent write instead.
-fn at_once(now: &Now) -> Option<String> {
+fn lost_update(now: &Now) -> Option<String> {
     // Copies change and writes are confirmed only when a message arrives.
     now.arrived()?;
     let (history, quorum) = (now.world.history(), now.protocol);
     let versions = || quorum.replicas().map(|id| now.world.node(id).copy.newest());
     let winner = history.write_of(versions().max()?)?;
-    let have = versions().filter(|version| Some(*version) == winner.version).count();
-    if have + usize::from(quorum.r) <= usize::from(quorum.n) {
+    let holders = versions().filter(|version| Some(*version) == winner.version).count();
+    if holders + usize::from(quorum.r) <= usize::from(quorum.n) {
         return None;
     }
     // Overwriting a write knowingly does not count as a lost update. If the winner had known of the
     // write, the winner's counter would be higher, so exclude that case.
     let number = |write: &Entry| write.version.map(|version| version.counter);
     let beaten = |write: &&Entry| {
-        let together = !write.precedes(winner) && !winner.precedes(write);
-        together && write.version < winner.version && number(winner) <= number(write)
+        let is_concurrent = !write.precedes(winner) && !winner.precedes(write);
+        is_concurrent && write.version < winner.version && number(winner) <= number(write)
     };
     // Search backward from the most recently confirmed write. Stop at a write that was confirmed
     // before the winner began. Neither that write nor any earlier one is concurrent with the
@@ -332,7 +338,12 @@ fn at_once(now: &Now) -> Option<String> {
     let recent = history.confirmed().rev().take_while(|write| !write.precedes(winner));
     let lost = recent.filter(beaten).last()?;
     let read = read_before(now, lost, winner).or_else(|| read_before(now, winner, lost));
-    Some(text::at_once(versioned_value(lost)?, versioned_value(winner)?, (have, quorum.n), read))
+    Some(text::lost_update(
+        versioned_value(lost)?,
+        versioned_value(winner)?,
+        (holders, quorum.n),
+        read,
+    ))
 }
 
 /// Checks whether the coordinator of `later` had read `write` before `later` began. If so, returns
@@ -340,7 +351,7 @@ fn at_once(now: &Now) -> Option<String> {
 fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId, &'e str)> {
     let clinic = NodeId(later.version?.clinic - 1);
     let has_read = now.world.history().reads().into_iter().any(|(op, read, copy, _)| {
-        let is_earlier = read.ended.as_ref().is_some_and(|(place, ..)| *place < later.began);
+        let is_earlier = read.ended.as_ref().is_some_and(|(position, ..)| *position < later.began);
         op.at == clinic && is_earlier && Some(copy.newest()) == write.version
     });
     has_read.then_some((clinic, write.value.as_str()))
@@ -348,27 +359,27 @@ fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId
 
 /// Narrates a write that is lost through clock skew: it began after another write was confirmed,
 /// but got a lower timestamp.
-fn by_wrong_clocks(now: &Now) -> Option<String> {
+fn lost_to_clock_skew(now: &Now) -> Option<String> {
     now.arrived()?;
     let history = now.world.history();
     history.skewed()?;
     let last = history.confirmed().last()?;
     let won = |write: &&Entry| write.version > last.version && write.precedes(last);
     let earlier = history.confirmed().find(won)?;
-    Some(text::clocks(versioned_value(last)?, versioned_value(earlier)?))
+    Some(text::lost_to_clock_skew(versioned_value(last)?, versioned_value(earlier)?))
 }
 
 fn converged(now: &Now) -> Option<String> {
     now.arrived()?;
     let copy = |id: NodeId| copy_at(now, id);
     let same = now.protocol.replicas().all(|id| copy(id) == copy(A));
-    let new = copy(A).newest() != OPENING;
+    let new = copy(A).newest() != INITIAL_VERSION;
     (same && new).then(|| text::converged(now.protocol.n, &copy(A)))
 }
 
 /// For each question, runs in which the correct answer differs from that of the default run. Each
 /// link opens at the moment of the question.
-pub(super) const ELSEWHERE: &[Elsewhere] = &[
+pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
     when("write", 1, "w=5&do=0.delay.A-E.1.40ms~20ms.restart.E&at=3"),
     when("write", 2, "w=5&at=2"),
     when("restart", 1, "anti_entropy=10ms&skip=5&at=23"),
@@ -395,11 +406,11 @@ fn write_ended(now: &Now) -> Option<usize> {
     const IT_FAILS: usize = 2;
     now.notes().find_map(|(_, note)| match note {
         Note::Saved { version, .. } => {
-            let waited = |id| now.world.is_up(id) && has(now, id, *version);
+            let waited = |id| now.world.is_up(id) && has_version(now, id, *version);
             let all = now.protocol.replicas().all(waited);
             Some(if all { IT_WAITS_FOR_EVERY_CLINIC } else { OTHERS_ARE_ENOUGH })
         }
-        Note::Refused { ask: Ask::Write, .. } => Some(IT_FAILS),
+        Note::Refused { ask: OpKind::Write, .. } => Some(IT_FAILS),
         _ => None,
     })
 }
@@ -430,7 +441,7 @@ fn read_ended(now: &Now) -> Option<usize> {
         // counts as showing the latest version.
         Note::Answered { .. } if fresh(now) == Some(false) => Some(AN_OLD_VERSION),
         Note::Answered { .. } => Some(THE_LATEST),
-        Note::Refused { ask: Ask::Read, .. } => Some(AN_ERROR),
+        Note::Refused { ask: OpKind::Read, .. } => Some(AN_ERROR),
         _ => None,
     })
 }
@@ -438,18 +449,19 @@ fn read_ended(now: &Now) -> Option<usize> {
 /// Returns a custom caption for two kinds of step: a doctor's request, and a clinic's message to
 /// itself. A message to itself stands for an access to the clinic's own disk. By the time that
 /// message arrives, the clinic may already hold a newer version than the one in the message.
-pub(super) fn tell(now: &Now) -> Option<String> {
-    if let Some((who, command)) = now.command() {
-        return (now.step.applied.outcome == Outcome::Done).then(|| text::asked(who, command));
+pub(super) fn caption(now: &Now) -> Option<String> {
+    if let Some((node, command)) = now.command() {
+        return (now.step.applied.outcome == Outcome::Done)
+            .then(|| text::command_caption(node, command));
     }
     let (_, to, message) = now.arrived().filter(|(from, to, _)| from == to)?;
-    let mine = &now.world.node(to).copy;
+    let local = &now.world.node(to).copy;
     let is_newer = match message {
         Message::Write { copy, .. } | Message::Repair { copy } => {
-            mine.covers(copy.newest(), now.protocol.conflict)
+            local.covers(copy.newest(), now.protocol.conflict)
         }
-        Message::Ack { version, .. } => mine.covers(*version, now.protocol.conflict),
+        Message::Ack { version, .. } => local.covers(*version, now.protocol.conflict),
         _ => false,
     };
-    Some(text::own_message(now.protocol, to, message, mine, is_newer))
+    Some(text::own_message(now.protocol, to, message, local, is_newer))
 }

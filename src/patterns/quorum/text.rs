@@ -4,16 +4,16 @@
 //! the run is a function that takes the relevant facts as arguments. The callers decide when a text
 //! is shown.
 
-use super::message::{Ask, Command, Message, Note, Timer};
+use super::message::{Command, Message, Note, OpKind, Timer};
 use super::record::{Copy, Item, Version, clinic};
 use super::{Contact, Handoff, Line, Quorum};
-use crate::lesson::phrase::said_of;
-use crate::lesson::text::{capital, in_sentence};
+use crate::lesson::phrase::phrase_by_id;
+use crate::lesson::text::{capitalize, in_sentence};
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::names::letter;
-use crate::patterns::kit::story::Asked;
+use crate::patterns::kit::story::Question;
 use crate::patterns::kit::tables::{bad, good};
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::sim::{NodeId, Time};
 use std::fmt;
 
@@ -309,17 +309,17 @@ pub(super) const PARTS: &[Phrase] = &[
 
 pub(super) fn record(quorum: &Quorum) -> String {
     let Quorum { n, r, w, .. } = *quorum;
-    let (acks, answers) = (quorum.acks_needed(), quorum.answers_needed());
+    let (acks, answers) = (quorum.acks_needed(), quorum.replies_needed());
     let keep = match n {
         1 => "1 clinic keeps the only copy of a patient's record".to_string(),
         _ => format!("{n} clinics keep a copy of one patient's record"),
     };
     let acks = match acks {
         0 => "waits for no acknowledgement".to_string(),
-        _ => format!("waits for W = {}", many(acks, "acknowledgement")),
+        _ => format!("waits for W = {}", pluralize(acks, "acknowledgement")),
     };
     let answers = match answers == r {
-        true => format!("for R = {}", many(r, "answer")),
+        true => format!("for R = {}", pluralize(r, "answer")),
         false => "for the first answer only".to_string(),
     };
     let risk = match quorum.quorums_meet() {
@@ -334,7 +334,7 @@ pub(super) fn record(quorum: &Quorum) -> String {
 
 /// The state that a crashed node loses.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Loses {
+pub(super) enum CrashLoss {
     /// Nothing: its copy is on disk.
     Nothing,
     /// Its copy, which was only in memory.
@@ -343,33 +343,33 @@ pub(super) enum Loses {
     Hints,
 }
 
-pub(super) fn crash(who: NodeId, loses: Loses) -> String {
-    let who = clinic(who);
+pub(super) fn crash(node: NodeId, loses: CrashLoss) -> String {
+    let node = clinic(node);
     match loses {
-        Loses::Nothing => format!(
-            "{who} crashes. The copy on its disk is safe, but the clinic misses every message that \
+        CrashLoss::Nothing => format!(
+            "{node} crashes. The copy on its disk is safe, but the clinic misses every message that \
              arrives while it is down."
         ),
-        Loses::Copy => format!(
-            "{who} crashes. Its copy was only in memory, so a restart will begin with the record \
+        CrashLoss::Copy => format!(
+            "{node} crashes. Its copy was only in memory, so a restart will begin with the record \
              as it was at the start."
         ),
-        Loses::Hints => {
-            format!("{who} crashes. It is a stand-in, so any hints that it kept are lost.")
+        CrashLoss::Hints => {
+            format!("{node} crashes. It is a stand-in, so any hints that it kept are lost.")
         }
     }
 }
 
-pub(super) fn write(who: NodeId, value: &str, version: Version, to: u16, acks: u16) -> String {
+pub(super) fn write(node: NodeId, value: &str, version: Version, to: u16, acks: u16) -> String {
     let wait = match acks {
         0 => "waits for no acknowledgement".to_string(),
-        _ => format!("waits for W = {}", many(acks, "acknowledgement")),
+        _ => format!("waits for W = {}", pluralize(acks, "acknowledgement")),
     };
     format!(
         "A doctor at {0} records “{value}” as version {1}. The clinic sends it to {2} and {wait}.",
-        clinic(who),
-        number(version),
-        many(to, "clinic")
+        clinic(node),
+        version_label(version),
+        pluralize(to, "clinic")
     )
 }
 
@@ -377,36 +377,36 @@ pub(super) fn write(who: NodeId, value: &str, version: Version, to: u16, acks: u
 /// `lacking` clinics do not have the version yet. If the write is still in flight to any of those
 /// clinics, `late` names one of them.
 pub(super) fn confirmed(
-    who: NodeId,
+    node: NodeId,
     version: Version,
     acks: u16,
-    lack: usize,
+    lacking: usize,
     late: Option<NodeId>,
 ) -> String {
-    let version = number(version);
+    let version = version_label(version);
     let late = late
         .map_or(String::new(), |to| format!(", and a write to {} is still on its way", clinic(to)));
     let sentence = match acks {
         0 => format!("The doctor is told that {version} is saved before any clinic has it."),
         _ => format!(
             "{} has counted W = {}, so it tells the doctor that {version} is saved.",
-            clinic(who),
-            many(acks, "acknowledgement")
+            clinic(node),
+            pluralize(acks, "acknowledgement")
         ),
     };
-    match lack {
+    match lacking {
         0 => sentence,
         1 => format!("{sentence} 1 clinic does not have it yet{late}."),
-        _ => format!("{sentence} {lack} clinics do not have it yet{late}."),
+        _ => format!("{sentence} {lacking} clinics do not have it yet{late}."),
     }
 }
 
 /// Returns a clause such as "Only 1 of 3 answers came in time" or "No answer came in time". `of` is
 /// a prefix for the number needed: "W = " gives "Only 1 of W = 3 …".
-fn came_in_time(had: u16, of: &str, needs: u16, what: &str) -> String {
+fn timeout_clause(had: u16, of: &str, needs: u16, noun: &str) -> String {
     match had {
-        0 => format!("No {what} came in time"),
-        _ => format!("Only {had} of {of}{} came in time", many(needs, what)),
+        0 => format!("No {noun} came in time"),
+        _ => format!("Only {had} of {of}{} came in time", pluralize(needs, noun)),
     }
 }
 
@@ -415,31 +415,31 @@ pub(super) fn write_fails(had: u16, needs: u16, sent: bool) -> String {
         true => format!(
             "{}, so the doctor gets an error. The outcome is unknown: a clinic may have the write, \
              and a later read may find it.",
-            came_in_time(had, "W = ", needs, "acknowledgement")
+            timeout_clause(had, "W = ", needs, "acknowledgement")
         ),
         false => format!(
             "{} when the clinic asked for the highest version. The write was never sent, so it \
              changes nothing.",
-            came_in_time(had, "", needs, "answer")
+            timeout_clause(had, "", needs, "answer")
         ),
     }
 }
 
 /// Narrates a restart. `copy` is the clinic's copy afterward, and `saved` is whether it came from
 /// disk.
-pub(super) fn restart(who: NodeId, copy: &Copy, saved: bool) -> String {
-    let (who, copy) = (clinic(who), contents(copy));
+pub(super) fn restart(node: NodeId, copy: &Copy, saved: bool) -> String {
+    let (node, copy) = (clinic(node), contents(copy));
     match saved {
         true => format!(
-            "{who} is back with the version on its disk, {copy}. It cannot know yet whether it has \
+            "{node} is back with the version on its disk, {copy}. It cannot know yet whether it has \
              missed anything."
         ),
-        false => format!("{who} is back, but its disk has no copy. It starts again with {copy}."),
+        false => format!("{node} is back, but its disk has no copy. It starts again with {copy}."),
     }
 }
 
 /// Narrates the start of a read. `own` is the coordinator's own copy; a fallback node has none.
-pub(super) fn read(quorum: &Quorum, who: NodeId, own: Option<&Copy>) -> String {
+pub(super) fn read(quorum: &Quorum, node: NodeId, own: Option<&Copy>) -> String {
     let own = match (own.map(contents), quorum.n) {
         (Some(own), 1) => format!(", which has the only copy, {own}. The clinic"),
         (Some(own), _) => {
@@ -449,30 +449,30 @@ pub(super) fn read(quorum: &Quorum, who: NodeId, own: Option<&Copy>) -> String {
     };
     let asks = match quorum.contact {
         Contact::All => "asks every clinic that has a copy".to_string(),
-        Contact::Quorum => format!("asks {}, chosen at random,", many(quorum.r, "clinic")),
+        Contact::Quorum => format!("asks {}, chosen at random,", pluralize(quorum.r, "clinic")),
     };
-    let answers = match quorum.answers_needed() == quorum.r {
-        true => format!("waits for R = {}", many(quorum.r, "answer")),
+    let answers = match quorum.replies_needed() == quorum.r {
+        true => format!("waits for R = {}", pluralize(quorum.r, "answer")),
         false => "takes the first answer".to_string(),
     };
-    format!("A doctor opens the record at {}{own} {asks} and {answers}.", clinic(who))
+    format!("A doctor opens the record at {}{own} {asks} and {answers}.", clinic(node))
 }
 
-pub(super) fn read_crashes(who: NodeId) -> String {
-    format!("A doctor opens the record at {}, but the clinic crashes at once.", clinic(who))
+pub(super) fn read_crashes(node: NodeId) -> String {
+    format!("A doctor opens the record at {}, but the clinic crashes at once.", clinic(node))
 }
 
 /// The way in which a read has missed a confirmed write.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Miss {
+pub(super) enum MissReason {
     /// The read returned a write that was made earlier than the missed one, but has a higher
     /// version.
     Outranked,
     /// A reply contained the write, but the read returned another reply.
     Ignored,
     /// The read did not return the write, and this many clinics replied without it.
-    NotHeard(usize),
-    /// Like `NotHeard`, but a fallback node has acknowledged the write.
+    NotInReplies(usize),
+    /// Like `NotInReplies`, but a fallback node has acknowledged the write.
     Hinted(usize),
 }
 
@@ -480,10 +480,10 @@ pub(super) enum Miss {
 pub(super) fn answer(
     quorum: &Quorum,
     copy: &Copy,
-    miss: Option<Miss>,
+    miss: Option<MissReason>,
     a_clock_was_wrong: bool,
 ) -> String {
-    let sees = format!("The doctor sees {}.", seen(copy));
+    let sees = format!("The doctor sees {}.", read_result(copy));
     match miss {
         None => format!("{sees} {}", up_to_date(quorum, a_clock_was_wrong)),
         Some(miss) => format!(
@@ -504,26 +504,30 @@ fn no_overlap(quorum: &Quorum) -> String {
 
 /// Explains a stale read. It blames a disabled rule only if `miss` points to one, because a rule
 /// can be off without being the cause.
-fn missed(quorum: &Quorum, miss: Miss, a_clock_was_wrong: bool) -> String {
+fn missed(quorum: &Quorum, miss: MissReason, a_clock_was_wrong: bool) -> String {
     let without =
-        |clinics: usize| format!("{} answered without it.", many(clinics as u64, "clinic"));
+        |clinics: usize| format!("{} answered without it.", pluralize(clinics as u64, "clinic"));
     match miss {
-        Miss::Outranked if a_clock_was_wrong => {
+        MissReason::Outranked if a_clock_was_wrong => {
             "An earlier write has the higher version, because versions go by clocks and a clock \
              was wrong."
                 .to_string()
         }
-        Miss::Outranked => "An earlier write has the higher version number.".to_string(),
-        Miss::Ignored => "An answer had it, but the read returned the first answer.".to_string(),
-        Miss::NotHeard(clinics) | Miss::Hinted(clinics) if !quorum.quorums_meet() => {
+        MissReason::Outranked => "An earlier write has the higher version number.".to_string(),
+        MissReason::Ignored => {
+            "An answer had it, but the read returned the first answer.".to_string()
+        }
+        MissReason::NotInReplies(clinics) | MissReason::Hinted(clinics)
+            if !quorum.quorums_meet() =>
+        {
             format!("{} {}", without(clinics), no_overlap(quorum))
         }
-        Miss::Hinted(clinics) => format!(
+        MissReason::Hinted(clinics) => format!(
             "{} A stand-in has acknowledged the write, and a sloppy quorum counts such hints, \
              which no read sees.",
             without(clinics)
         ),
-        Miss::NotHeard(clinics) => format!(
+        MissReason::NotInReplies(clinics) => format!(
             "{} R + W = {} is more than N = {}, but that guarantees nothing while a rule is off.",
             without(clinics),
             quorum.r + quorum.w,
@@ -539,7 +543,7 @@ fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
             "That is up to date, but not guaranteed. {} To see it fail, open the experiment \
              “{}”.",
             no_overlap(quorum),
-            said_of("stale", EXPERIMENTS).title
+            phrase_by_id("stale", EXPERIMENTS).title
         );
     }
     let reasons = [
@@ -547,7 +551,8 @@ fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
         (quorum.handoff == Handoff::Sloppy, "a sloppy quorum counts hints, which no read sees"),
         (a_clock_was_wrong, "a clock was wrong, and versions go by clocks"),
     ];
-    let reasons: Vec<&str> = reasons.iter().filter(|(is_so, _)| *is_so).map(|it| it.1).collect();
+    let reasons: Vec<&str> =
+        reasons.iter().filter(|(applies, _)| *applies).map(|it| it.1).collect();
     if !reasons.is_empty() {
         return format!(
             "That is up to date, but nothing guarantees it here: {}.",
@@ -558,9 +563,9 @@ fn up_to_date(quorum: &Quorum, a_clock_was_wrong: bool) -> String {
     format!(
         "That is up to date. The last confirmed write has reached W = {}, and R = {} answered. \
          {w} + {r} is more than N = {n}, so at least {} {} in both groups.",
-        many(w, "clinic"),
-        many(r, "clinic"),
-        many(both, "clinic"),
+        pluralize(w, "clinic"),
+        pluralize(r, "clinic"),
+        pluralize(both, "clinic"),
         if both == 1 { "is" } else { "are" }
     )
 }
@@ -573,10 +578,10 @@ pub(super) type VersionedValue<'w> = (&'w str, Version);
 ///
 /// `read` is set if one writer had read the other's value before writing. It holds that writer's
 /// clinic and the value that it read.
-pub(super) fn at_once(
+pub(super) fn lost_update(
     lost: VersionedValue<'_>,
     kept: VersionedValue<'_>,
-    (have, n): (usize, u16),
+    (holders, n): (usize, u16),
     read: Option<(NodeId, &str)>,
 ) -> String {
     let then = match read {
@@ -584,18 +589,18 @@ pub(super) fn at_once(
         None => "Set Conflict to siblings to keep concurrent versions.".to_string(),
     };
     format!(
-        "“{}” ({}) was confirmed, but {have} of {} {} “{}” ({}) in its place. The writes \
+        "“{}” ({}) was confirmed, but {holders} of {} {} “{}” ({}) in its place. The writes \
          overlapped in time, and a clinic keeps only the newer version. {then}",
         lost.0,
         origin(lost.1),
-        many(n, "clinic"),
-        if have == 1 { "has" } else { "have" },
+        pluralize(n, "clinic"),
+        if holders == 1 { "has" } else { "have" },
         kept.0,
         origin(kept.1)
     )
 }
 
-pub(super) fn clocks(last: VersionedValue<'_>, earlier: VersionedValue<'_>) -> String {
+pub(super) fn lost_to_clock_skew(last: VersionedValue<'_>, earlier: VersionedValue<'_>) -> String {
     format!(
         "“{}” ({}) was written later than “{}” ({}), but the earlier one wins. A clinic keeps the \
          version with the latest time, and a clock was wrong. A write that first asks for the \
@@ -611,9 +616,9 @@ pub(super) fn clocks(last: VersionedValue<'_>, earlier: VersionedValue<'_>) -> S
 /// and sends it `newest`.
 pub(super) fn repair(reader: NodeId, owner: NodeId, had: &Copy, newest: &Copy) -> String {
     let (had, newest) = (contents(had), contents(newest));
-    let place = if reader == owner { ", where the doctor reads," } else { "" };
+    let aside = if reader == owner { ", where the doctor reads," } else { "" };
     format!(
-        "The read has found an old copy: {}{place} answered with {had}. So {newest} is sent to \
+        "The read has found an old copy: {}{aside} answered with {had}. So {newest} is sent to \
          that copy. This is called read repair.",
         clinic(owner)
     )
@@ -629,12 +634,12 @@ pub(super) fn converged(n: u16, copy: &Copy) -> String {
 
 // Questions. The order of the options matters: `story.rs` identifies the correct one by index.
 
-pub(super) const WILL_IT_SUCCEED: Asked = (
+pub(super) const WILL_IT_SUCCEED: Question = (
     "A clinic is down. What will happen to the write?",
     &["The other clinics are enough", "It waits for every clinic", "It fails"],
 );
 
-pub(super) const WILL_THEY_CATCH_UP: Asked = (
+pub(super) const WILL_THEY_CATCH_UP: Question = (
     "Some clinics do not have the write. Will they all get it before the next read?",
     &[
         "No, a copy is still old when a doctor reads",
@@ -643,7 +648,7 @@ pub(super) const WILL_THEY_CATCH_UP: Asked = (
     ],
 );
 
-pub(super) const WHAT_WILL_IT_SHOW: Asked = (
+pub(super) const WHAT_WILL_IT_SHOW: Question = (
     "Some copies are out of date. What will the doctor see?",
     &["The latest confirmed write", "An old version", "An error"],
 );
@@ -666,37 +671,37 @@ pub(super) fn no_command(verb: &str) -> String {
 ///
 /// `received` is the number of replies. It can be less than `size` if the rule to wait for the full
 /// quorum is off. The flag then shows both numbers, such as "0 of 3".
-pub(super) fn enough(quorum: char, came: u16, size: u16) -> String {
-    if came == size { format!("{quorum} = {size}") } else { too_few(came, size) }
+pub(super) fn quorum_flag(quorum: char, received: u16, size: u16) -> String {
+    if received == size { format!("{quorum} = {size}") } else { shortfall_flag(received, size) }
 }
 
-pub(super) fn too_few(came: u16, needs: u16) -> String {
-    format!("{came} of {needs}")
+pub(super) fn shortfall_flag(received: u16, needs: u16) -> String {
+    format!("{received} of {needs}")
 }
 
 // Events.
 
 /// Returns the label for a step of the story's script: delaying the write message to `to`.
-pub(super) fn slow(to: NodeId, took: impl fmt::Display) -> String {
+pub(super) fn slow_write(to: NodeId, took: impl fmt::Display) -> String {
     format!("the write to {} is slow: it takes {took}", clinic(to))
 }
 
-pub(super) fn asked(who: NodeId, command: &Command) -> String {
+pub(super) fn command_caption(node: NodeId, command: &Command) -> String {
     match command {
-        Command::Write(value) => format!("A doctor at {} records “{value}”.", clinic(who)),
-        Command::Read => format!("A doctor opens the record at {}.", clinic(who)),
+        Command::Write(value) => format!("A doctor at {} records “{value}”.", clinic(node)),
+        Command::Read => format!("A doctor opens the record at {}.", clinic(node)),
     }
 }
 
 /// Returns "v2". The scene and the event lines leave out the clinic that wrote a version.
-fn number(version: Version) -> String {
+fn version_label(version: Version) -> String {
     format!("v{}", version.counter)
 }
 
 /// Returns "v2", or "2 siblings".
-fn numbers(copy: &Copy) -> String {
+fn copy_label(copy: &Copy) -> String {
     match copy.items() {
-        [one] => number(one.version),
+        [one] => version_label(one.version),
         siblings => format!("{} siblings", siblings.len()),
     }
 }
@@ -705,22 +710,22 @@ fn numbers(copy: &Copy) -> String {
 /// would be ambiguous, because two values can share it. The initial copy is just "v1".
 fn contents(copy: &Copy) -> String {
     if *copy == Copy::default() {
-        return numbers(copy);
+        return copy_label(copy);
     }
-    let one = |item: &Item| format!("“{}” ({})", item.value, number(item.version));
+    let one = |item: &Item| format!("“{}” ({})", item.value, version_label(item.version));
     listed(&copy.items().iter().map(one).collect::<Vec<_>>())
 }
 
 /// Like `contents`, but spells out the initial copy as "no allergies (v1)".
-fn seen(copy: &Copy) -> String {
+fn read_result(copy: &Copy) -> String {
     if *copy == Copy::default() { "no allergies (v1)".to_string() } else { contents(copy) }
 }
 
 /// Returns "v2 from Clinic A", for texts that compare versions with the same number.
 fn origin(version: Version) -> String {
     match version.clinic {
-        0 => number(version),
-        writer => format!("{} from {}", number(version), clinic(NodeId(writer - 1))),
+        0 => version_label(version),
+        writer => format!("{} from {}", version_label(version), clinic(NodeId(writer - 1))),
     }
 }
 
@@ -734,7 +739,7 @@ fn origins(copy: &Copy) -> String {
 pub(super) fn badge(copy: &Copy, is_ambiguous: impl Fn(Version) -> bool) -> String {
     match copy.items() {
         [one] if is_ambiguous(one.version) => origin(one.version),
-        _ => numbers(copy),
+        _ => copy_label(copy),
     }
 }
 
@@ -744,7 +749,9 @@ pub(super) fn message_title(message: &Message) -> String {
         if *copy == Copy::default() {
             return "No allergies".to_string();
         }
-        capital(&listed(&copy.items().iter().map(|item| item.value.as_str()).collect::<Vec<_>>()))
+        capitalize(&listed(
+            &copy.items().iter().map(|item| item.value.as_str()).collect::<Vec<_>>(),
+        ))
     };
     match message {
         Message::Write { copy, .. } => format!("Write: {}", allergies(copy)),
@@ -753,12 +760,14 @@ pub(super) fn message_title(message: &Message) -> String {
         }
         Message::Ack { .. } => "ACK".to_string(),
         Message::Read { .. } => "Read".to_string(),
-        Message::Has { copy, .. } => format!("ReadReply: {}, {}", allergies(copy), numbers(copy)),
+        Message::Has { copy, .. } => {
+            format!("ReadReply: {}, {}", allergies(copy), copy_label(copy))
+        }
         Message::Repair { copy } => format!("Repair: {}", allergies(copy)),
         Message::Replay { copy } => format!("HintDelivery: {}", allergies(copy)),
         Message::Replayed { .. } => "HintAck".to_string(),
         Message::Sync { copy, .. } => {
-            format!("AntiEntropy: {}, {}", allergies(copy), numbers(copy))
+            format!("AntiEntropy: {}, {}", allergies(copy), copy_label(copy))
         }
     }
 }
@@ -767,38 +776,38 @@ pub(super) fn message_title(message: &Message) -> String {
 /// afterward. `is_newer` is true if `local` is newer than the version that the message refers to.
 pub(super) fn own_message(
     quorum: &Quorum,
-    who: NodeId,
+    node: NodeId,
     message: &Message,
-    mine: &Copy,
+    local: &Copy,
     is_newer: bool,
 ) -> String {
-    let who = clinic(who);
-    let has = |version: Version| mine.items().iter().any(|item| item.version == version);
+    let node = clinic(node);
+    let has = |version: Version| local.items().iter().any(|item| item.version == version);
     let newer = if is_newer { ", which is newer" } else { "" };
     let (on, store) =
         if quorum.is_enabled(Line::SaveFirst) { ("on", "disk") } else { ("in", "memory") };
-    let (title, kept) = (in_sentence(&message_title(message)), contents(mine));
+    let (title, kept) = (in_sentence(&message_title(message)), contents(local));
     match message {
         Message::Write { copy, .. } | Message::Repair { copy } if !has(copy.newest()) => {
-            format!("{who} gets its own {title}, but its {store} has {kept}{newer}.")
+            format!("{node} gets its own {title}, but its {store} has {kept}{newer}.")
         }
         Message::Write { copy, .. } => {
-            format!("{who} writes {} to its own {store}.", contents(copy))
+            format!("{node} writes {} to its own {store}.", contents(copy))
         }
-        Message::Repair { copy } => format!("{who} updates its own copy to {}.", contents(copy)),
+        Message::Repair { copy } => format!("{node} updates its own copy to {}.", contents(copy)),
         Message::Ack { version, .. } if !has(*version) => {
-            let version = number(*version);
-            format!("{who} acknowledges {version}. By now its {store} has {kept}{newer}.")
+            let version = version_label(*version);
+            format!("{node} acknowledges {version}. By now its {store} has {kept}{newer}.")
         }
         Message::Ack { version, .. } => {
-            format!("{} is {on} the {store} of {who}.", number(*version))
+            format!("{} is {on} the {store} of {node}.", version_label(*version))
         }
-        Message::Read { .. } => format!("{who} reads its own copy."),
-        Message::Has { copy, .. } if copy != mine => {
-            format!("{who} finds {} in its own copy, which has changed since.", contents(copy))
+        Message::Read { .. } => format!("{node} reads its own copy."),
+        Message::Has { copy, .. } if copy != local => {
+            format!("{node} finds {} in its own copy, which has changed since.", contents(copy))
         }
-        Message::Has { .. } => format!("{who} finds {kept} in its own copy."),
-        _ => format!("{who} handles its own message: {title}."),
+        Message::Has { .. } => format!("{node} finds {kept} in its own copy."),
+        _ => format!("{node} handles its own message: {title}."),
     }
 }
 
@@ -846,52 +855,52 @@ impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Reading { needs, .. } => {
-                let answers = many(*needs, "answer");
+                let answers = pluralize(*needs, "answer");
                 write!(f, "It asks for the current version and waits for {answers}.")
             }
             Note::Asking { value, needs, .. } => write!(
                 f,
                 "Before it sends “{value}”, it asks for the highest version and waits for {}.",
-                many(*needs, "answer")
+                pluralize(*needs, "answer")
             ),
             Note::Writing { version, value, to, needs, .. } => write!(
                 f,
                 "It sends “{value}” ({}) to {} and waits for {}.",
-                number(*version),
-                many(*to, "clinic"),
+                version_label(*version),
+                pluralize(*to, "clinic"),
                 match needs {
                     0 => "no acknowledgement".to_string(),
-                    _ => many(*needs, "acknowledgement"),
+                    _ => pluralize(*needs, "acknowledgement"),
                 }
             ),
             Note::WritingBack { copy, needs, .. } => write!(
                 f,
                 "Before it answers, it writes {} back and waits for {}.",
                 contents(copy),
-                many(*needs, "acknowledgement")
+                pluralize(*needs, "acknowledgement")
             ),
             Note::Saved { version, needs: 0, .. } => {
-                let version = number(*version);
+                let version = version_label(*version);
                 write!(f, "{version} is confirmed before any clinic has acknowledged it.")
             }
             Note::Saved { version, last, needs, .. } => write!(
                 f,
                 "The acknowledgement of {} is number {needs}, so {} is confirmed.",
                 clinic(*last),
-                number(*version)
+                version_label(*version)
             ),
             Note::Answered { copy, last, needs, .. } => {
-                let (sees, last) = (seen(copy), clinic(*last));
+                let (sees, last) = (read_result(copy), clinic(*last));
                 write!(f, "The reply of {last} is number {needs}, so the doctor sees {sees}.")
             }
             Note::Refused { ask, had, needs, sent, .. } => {
-                let what = if *sent { "acknowledgement" } else { "answer" };
+                let noun = if *sent { "acknowledgement" } else { "answer" };
                 let fails = match (ask, sent) {
-                    (Ask::Read, _) => "the read fails",
-                    (Ask::Write, true) => "the write fails. A later read may still find it",
-                    (Ask::Write, false) => "the write fails before it is sent",
+                    (OpKind::Read, _) => "the read fails",
+                    (OpKind::Write, true) => "the write fails. A later read may still find it",
+                    (OpKind::Write, false) => "the write fails before it is sent",
                 };
-                write!(f, "{}, so {fails}.", came_in_time(*had, "", *needs, what))
+                write!(f, "{}, so {fails}.", timeout_clause(*had, "", *needs, noun))
             }
             Note::Stale { owner, had, newest } => {
                 let (had, newest) = (contents(had), contents(newest));
@@ -900,11 +909,11 @@ impl fmt::Display for Note {
             Note::Hinted { owner, version } => write!(
                 f,
                 "It keeps {} as a hint for {}, whose acknowledgement has not come in time.",
-                number(*version),
+                version_label(*version),
                 clinic(*owner)
             ),
             Note::HandedOver { owner, version } => {
-                let version = number(*version);
+                let version = version_label(*version);
                 write!(f, "{} has acknowledged {version}, so the hint is deleted.", clinic(*owner))
             }
         }
@@ -987,8 +996,8 @@ pub(super) mod unless {
     pub const NOT_COMPARED: &str =
         "without anti-entropy, a copy that has missed a write may never be repaired";
 
-    pub fn clocks_are_right(who: NodeId) -> String {
-        format!("{} wrote by a wrong time, and the latest time wins", clinic(who))
+    pub fn clocks_are_right(node: NodeId) -> String {
+        format!("{} wrote by a wrong time, and the latest time wins", clinic(node))
     }
 }
 
@@ -1044,14 +1053,14 @@ pub(super) mod broken {
         from: Time,
         to: Option<Time>,
     ) -> String {
-        let what = match (saw, wrote) {
+        let description = match (saw, wrote) {
             (Some(copy), _) => format!("a read that saw {}", origins(copy)),
             (_, Some(version)) => format!("the write of {}", origin(version)),
             (None, None) => "an operation".to_string(),
         };
         match to {
-            Some(to) => format!("{what} (from {from} to {to})"),
-            None => format!("{what} (from {from} on, never confirmed)"),
+            Some(to) => format!("{description} (from {from} to {to})"),
+            None => format!("{description} (from {from} on, never confirmed)"),
         }
     }
 }
@@ -1147,14 +1156,14 @@ pub(super) const CHECKS: &[Phrase] = &[
 
 /// Returns the title of the check with this id.
 pub(super) const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }
 
 // Cards.
 
 /// Row labels and values of a clinic's card.
 pub(super) mod card {
-    use super::{Ask, Copy, letter};
+    use super::{Copy, OpKind, letter};
     use crate::lesson::Picture;
     use crate::sim::NodeId;
 
@@ -1204,12 +1213,12 @@ pub(super) mod card {
     }
 
     /// Returns a progress label such as "write: 2 of W = 3".
-    pub fn waits(ask: Ask, had: u16, quorum: char, needs: u16) -> String {
-        let what = match ask {
-            Ask::Read => "read",
-            Ask::Write => "write",
+    pub fn waits(ask: OpKind, had: u16, quorum: char, needs: u16) -> String {
+        let verb = match ask {
+            OpKind::Read => "read",
+            OpKind::Write => "write",
         };
-        format!("{what}: {had} of {quorum} = {needs}")
+        format!("{verb}: {had} of {quorum} = {needs}")
     }
 }
 

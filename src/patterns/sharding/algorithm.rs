@@ -5,7 +5,7 @@ use super::guarantees::{
     ADD, DUPLICATING, FRESH, JOIN, JOINING, KEPT, LEAVE_VIEW, ONE_OWNER, SETTLED, VIEW, small,
 };
 use super::settings::{Placement, Settings};
-use crate::lesson::algorithm::{Pseudocode, words};
+use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Bounds, Rule, lines};
 use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
@@ -108,7 +108,7 @@ after 500 ms without Done or Ack:
 ";
 
 pub(super) fn algorithm(settings: &Settings) -> Algorithm {
-    let mut code = Pseudocode::<Line>::read(LISTING, &RULES, settings.off);
+    let mut code = Pseudocode::<Line>::parse(LISTING, &RULES, settings.off);
     if settings.placement == Placement::Mod {
         code.reword(Line::Owner, "return nodes[hash(key) mod nodes.size]");
     }
@@ -116,7 +116,7 @@ pub(super) fn algorithm(settings: &Settings) -> Algorithm {
     code.finish(asides.into_iter().fold(Lines::NONE, |all, line| all.with(line.into())))
 }
 
-const WHY: Rules = Rules(&[
+const RULE_REASONS: Rules = Rules(&[
     ("one-at-a-time", "A node cannot pass on a cart that has not reached it yet"),
     ("check-owner", "The app server's map may be stale, so the node has the last word"),
     ("wait-for-cart", "The old owner may still be answering, and the items are not here yet"),
@@ -126,12 +126,12 @@ const WHY: Rules = Rules(&[
     ("resend", "One lost message would otherwise stall the move forever"),
 ]);
 
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
 
 pub(super) static RULES: [Rule; 7] = [
     Rule {
         check: shortest(small!("one-at-a-time"), LEAVE_VIEW, JOINING, FRESH, 11),
-        ..WHY.rule(
+        ..RULE_REASONS.rule(
             "one-at-a-time",
             FRESH,
             "skip=all&do=200ms.join.K.D~230ms.leave.K.D~800ms.view.R.63",
@@ -139,19 +139,27 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         check: shortest(small!("check-owner"), VIEW, JOINING, FRESH, 7),
-        ..WHY.rule("check-owner", FRESH, "skip=all&do=0.drop.K-R.1~200ms.join.K.D~500ms.view.R.63")
+        ..RULE_REASONS.rule(
+            "check-owner",
+            FRESH,
+            "skip=all&do=0.drop.K-R.1~200ms.join.K.D~500ms.view.R.63",
+        )
     },
     Rule {
         check: shortest(small!("wait-for-cart"), JOIN, JOINING, ONE_OWNER, 4),
-        ..WHY.rule("wait-for-cart", ONE_OWNER, "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D")
+        ..RULE_REASONS.rule(
+            "wait-for-cart",
+            ONE_OWNER,
+            "skip=all&do=0.delay.K-C.1.90ms~200ms.join.K.D",
+        )
     },
     Rule {
         check: shortest(small!("hand-off"), VIEW, JOINING, FRESH, 8),
-        ..WHY.rule("hand-off", FRESH, "skip=all&do=200ms.join.K.D~500ms.view.R.63")
+        ..RULE_REASONS.rule("hand-off", FRESH, "skip=all&do=200ms.join.K.D~500ms.view.R.63")
     },
     Rule {
         check: shortest(small!("import-once"), ADD, DUPLICATING, KEPT, 12),
-        ..WHY.rule(
+        ..RULE_REASONS.rule(
             "import-once",
             KEPT,
             "skip=all&do=0.drop.D-C.1~200ms.join.K.D~450ms.add.R.63.tea",
@@ -159,7 +167,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         check: shortest(small!("keep-until-ack"), JOIN, JOINING, KEPT, 4),
-        ..WHY.rule(
+        ..RULE_REASONS.rule(
             "keep-until-ack",
             KEPT,
             "skip=all&do=0.drop.C-D.1~200ms.join.K.D~900ms.view.R.63",
@@ -167,6 +175,6 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         check: shortest(small!("resend"), JOIN, Bounds { drops: 1, ..JOINING }, SETTLED, 6),
-        ..WHY.rule("resend", SETTLED, "skip=all&do=0.drop.K-C.1~200ms.join.K.D")
+        ..RULE_REASONS.rule("resend", SETTLED, "skip=all&do=0.drop.K-C.1~200ms.join.K.D")
     },
 ];

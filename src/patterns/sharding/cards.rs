@@ -2,11 +2,11 @@
 //! short badge and status bars in the diagram.
 
 use super::Sharding;
-use super::message::{Carts, Items, carts, contents, keys};
-use super::placement::{Key, Map, Nodes, letter, name};
+use super::message::{Carts, Items, contents, describe_carts, keys};
+use super::placement::{Key, Map, NodeSet, letter, name};
 use super::protocol::Node;
 use super::shard::Shard;
-use crate::lesson::{Card, Lasting, Row, Tone, many};
+use crate::lesson::{Card, Lasting, Row, Tone, pluralize};
 use crate::patterns::kit::cards::with_status;
 use crate::sim::{NodeId, Status, World};
 
@@ -19,7 +19,7 @@ pub(super) fn badge(world: &World<Sharding>, node: NodeId) -> (String, Tone) {
         Node::Coordinator(it) => (format!("map {}", it.map.version), Tone::Plain),
         Node::Shard(shard) => {
             let tone = if shard.is_done() { Tone::Plain } else { Tone::Warn };
-            (many(shard.carts.len() as u64, "cart"), tone)
+            (pluralize(shard.carts.len() as u64, "cart"), tone)
         }
     }
 }
@@ -39,12 +39,12 @@ pub(super) fn card(world: &World<Sharding>, node: NodeId) -> Card {
 }
 
 fn shard_rows(shard: &Shard) -> Vec<Row> {
-    let parcel = |(&(to, _), all): (&(NodeId, u32), &Carts)| {
-        format!("{} for {}", carts(&keys(all)), name(to))
+    let describe_handoff = |(&(to, _), all): (&(NodeId, u32), &Carts)| {
+        format!("{} for {}", describe_carts(&keys(all)), name(to))
     };
     let mut rows = vec![
         Row::durable("carts", shard.carts.len()),
-        Row::durable("outgoing", list(shard.outgoing.iter().map(parcel))),
+        Row::durable("outgoing", list(shard.outgoing.iter().map(describe_handoff))),
         Row::durable("expected", letters(shard.expected)),
         Row::volatile("waiting messages", shard.waiting.len()),
         Row::volatile("queued requests", shard.queue.len()),
@@ -58,25 +58,25 @@ fn shard_rows(shard: &Shard) -> Vec<Row> {
 }
 
 pub(super) fn lasting(world: &World<Sharding>, node: NodeId) -> Vec<Lasting> {
-    let (words, tone) = match world.node(node) {
+    let (label, tone) = match world.node(node) {
         _ if world.slot(node).status == Status::Down => return Vec::new(),
         Node::Coordinator(it) if !it.pending.is_empty() => ("changing the map", Tone::Active),
         Node::Shard(shard) if !shard.expected.is_empty() => ("waits for a handoff", Tone::Warn),
         Node::Shard(shard) if !shard.outgoing.is_empty() => ("hands off", Tone::Active),
         _ => return Vec::new(),
     };
-    vec![Lasting::new(words, tone)]
+    vec![Lasting::new(label, tone)]
 }
 
 fn describe(map: Map) -> String {
     format!("version {}: {}", map.version, letters(map.nodes))
 }
 
-fn letters(nodes: Nodes) -> String {
+fn letters(nodes: NodeSet) -> String {
     list(nodes.iter().map(|node| letter(node).to_string()))
 }
 
-fn list(words: impl Iterator<Item = String>) -> String {
-    let all: Vec<String> = words.collect();
+fn list(items: impl Iterator<Item = String>) -> String {
+    let all: Vec<String> = items.collect();
     if all.is_empty() { "none".to_string() } else { all.join(", ") }
 }

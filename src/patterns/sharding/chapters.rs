@@ -44,8 +44,8 @@ const PROBLEM: Chapter = Chapter {
              is turned into a number, its hash. The hash mod 3, its remainder after dividing by 3, \
              picks the node.",
         )
-        .about(&["inset"])
-        .detailed(
+        .with_focus(&["inset"])
+        .with_detail(
             "The number on each cart is its hash. Hashes look random, so the carts spread evenly. \
              Remainder 0 means Node A, 1 means Node B, and 2 means Node C.",
         ),
@@ -56,9 +56,9 @@ const PROBLEM: Chapter = Chapter {
             "[[Ana]]’s cart has hash 63, and 63 mod 3 is 0. So the [[app server]] asks the first \
              node, [[Node A]], which owns the cart. Her book is there.",
         )
-        .about(&["shopper", "node-A"])
-        .cued(&[SHOW_ANSWER])
-        .asking(Quiz {
+        .with_focus(&["shopper", "node-A"])
+        .with_cues(&[SHOW_ANSWER])
+        .with_quiz(Quiz {
             question: "A fourth node joins, and mod 3 becomes mod 4. How many of the 12 carts get \
                        a new owner?",
             options: &["3 carts", "6 carts", "9 carts"],
@@ -73,7 +73,7 @@ const PROBLEM: Chapter = Chapter {
             "The [[coordinator]], which keeps the list of nodes, has added [[Node D]]. 63 mod 4 is \
              3, so the [[app server]] asks there. But [[Ana]]’s cart is still on [[Node A]].",
         )
-        .about(&["shopper"]),
+        .with_focus(&["shopper"]),
         Part::new(
             "almost-everything",
             16,
@@ -81,8 +81,8 @@ const PROBLEM: Chapter = Chapter {
             "Adding one node gave 9 of the 12 carts a new owner, so all 9 must move. With 100 \
              nodes, adding one more would move about 99% of all carts.",
         )
-        .about(&["inset"])
-        .cued(&[MISPLACED]),
+        .with_focus(&["inset"])
+        .with_cues(&[MISPLACED]),
     ],
 };
 
@@ -101,8 +101,8 @@ const PATTERN: Chapter = Chapter {
              belongs to the next node clockwise, so cart 63 goes to [[Node C]]. This is consistent \
              hashing.",
         )
-        .about(&["inset"])
-        .cued(&[TRACE_KEY]),
+        .with_focus(&["inset"])
+        .with_cues(&[TRACE_KEY]),
         Part::new(
             "virtual-nodes",
             3,
@@ -110,9 +110,9 @@ const PATTERN: Chapter = Chapter {
             "With one point each on the ring, [[Node A]] would own 9 of the 12 carts. So each node \
              gets three points, called virtual nodes, and the carts spread more evenly.",
         )
-        .about(&["inset"])
-        .cued(&[COMPARE_POINTS])
-        .offering(&[("See one point for each node", "vnodes=1&skip=all&do=200ms.join.K.D")]),
+        .with_focus(&["inset"])
+        .with_cues(&[COMPARE_POINTS])
+        .with_runs(&[("See one point for each node", "vnodes=1&skip=all&do=200ms.join.K.D")]),
         Part::new(
             "three-arcs",
             4,
@@ -121,8 +121,8 @@ const PATTERN: Chapter = Chapter {
              move. The [[coordinator]] sends every server the new map, the list of nodes on the \
              ring.",
         )
-        .about(&["inset"])
-        .detailed(
+        .with_focus(&["inset"])
+        .with_detail(
             "When a node joins N others on a ring, it takes about 1/(N + 1) of the carts, and no \
              other cart moves. Each map has a version number, so a server can tell which of two \
              maps is newer. Some databases use no ring. They hash keys into a fixed number of \
@@ -136,8 +136,8 @@ const PATTERN: Chapter = Chapter {
              handoff, it keeps a copy until D acknowledges. Meanwhile, the new map never reaches \
              the [[app server]].",
         )
-        .about(&["node-D"])
-        .detailed(
+        .with_focus(&["node-D"])
+        .with_detail(
             "The old owner resends the handoff until it gets an acknowledgment (ACK), so a crash \
              or a lost message loses no cart. The new owner ignores a repeated handoff, which \
              would erase the items added since the cart arrived.",
@@ -149,8 +149,8 @@ const PATTERN: Chapter = Chapter {
             "Carts 13 and 38 have arrived, but cart 63 is still on its way when [[Ana]] adds tea. \
              The [[app server]] has the old map, so it asks [[Node C]].",
         )
-        .about(&["shopper", "app"])
-        .asking(Quiz {
+        .with_focus(&["shopper", "app"])
+        .with_quiz(Quiz {
             question: "Node C still has its copy of cart 63. What should it do with “Add tea”?",
             options: &["Add the tea to its copy", "Redirect the request", "Drop the request"],
             answer: 1,
@@ -164,8 +164,8 @@ const PATTERN: Chapter = Chapter {
             "[[Node C]] checks its own map and finds that it no longer owns cart 63. It replies \
              [[Moved]] and includes the new map, so the [[app server]] can ask the right node.",
         )
-        .about(&["node-C"])
-        .offering(&[("See a node that does not check", "off=check-owner")]),
+        .with_focus(&["node-C"])
+        .with_runs(&[("See a node that does not check", "off=check-owner")]),
         Part::new(
             "new-owner-waits",
             20,
@@ -173,8 +173,8 @@ const PATTERN: Chapter = Chapter {
             "The [[app server]] now asks [[Node D]], which holds the request until the cart \
              arrives. [[Ana]] waits a moment, but two nodes never serve her cart at the same time.",
         )
-        .about(&["node-D"])
-        .offering(&[("See a node that does not wait", "off=wait-for-cart")]),
+        .with_focus(&["node-D"])
+        .with_runs(&[("See a node that does not wait", "off=wait-for-cart")]),
         Part::new(
             "nothing-is-lost",
             28,
@@ -183,9 +183,9 @@ const PATTERN: Chapter = Chapter {
              copy. Every node has reported Done. Only now may the [[coordinator]] add or remove \
              another node.",
         )
-        .about(&["shopper", "node-D"])
-        .cued(&[SHOW_ANSWER])
-        .detailed(
+        .with_focus(&["shopper", "node-D"])
+        .with_cues(&[SHOW_ANSWER])
+        .with_detail(
             "A node reports Done when all its handoffs have finished. Suppose Node D were removed \
              before that: it would have to hand back carts that it has not received, and they \
              would be lost. Waiting has a price, because one crashed node can block all changes.",
@@ -207,8 +207,8 @@ const LIMIT: Chapter = Chapter {
             "Mia shares her cart, number 55, with her fans. The store now gets 24 requests a \
              second. Each of its four nodes can serve 10 a second, so there seems to be room.",
         )
-        .about(&["shopper"])
-        .cued(&[EVEN]),
+        .with_focus(&["shopper"])
+        .with_cues(&[EVEN]),
         Part::new(
             "hot-key",
             88,
@@ -217,8 +217,8 @@ const LIMIT: Chapter = Chapter {
              owner, [[Node B]], falls behind, so requests for all three of B’s carts wait in its \
              queue.",
         )
-        .about(&["node-B"])
-        .asking(Quiz {
+        .with_focus(&["node-B"])
+        .with_quiz(Quiz {
             question: "Can a change to the ring get every node under its limit?",
             options: &["No", "Yes, with more nodes", "Yes, with more virtual nodes"],
             answer: 0,
@@ -232,7 +232,7 @@ const LIMIT: Chapter = Chapter {
             "[[Node E]] takes one of [[Node B]]’s carts, but B still gets 14 requests a second. \
              Moving carts helps a node that has too many carts, but not a node with a hot key.",
         )
-        .about(&["inset"]),
+        .with_focus(&["inset"]),
         Part::new(
             "copy-or-split",
             180,
@@ -241,14 +241,14 @@ const LIMIT: Chapter = Chapter {
              out of date. That helps only reads. Data with many writes is stored in pieces, on \
              several nodes.",
         )
-        .about(&["app"])
-        .cued(&[CACHE])
-        .detailed(
+        .with_focus(&["app"])
+        .with_cues(&[CACHE])
+        .with_detail(
             "The parts of a split key go to different nodes, and a read combines them. Copies of a \
              hot key on several nodes (replicas) can share its reads, as a cache does. Sharding \
              alone does not protect against crashes: each cart is on one node, so real systems \
              also replicate every shard.",
         )
-        .offering(&[("See the same traffic without a hot key", "nodes=4&traffic=24")]),
+        .with_runs(&[("See the same traffic without a hot key", "nodes=4&traffic=24")]),
     ],
 };

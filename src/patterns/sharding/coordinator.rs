@@ -4,7 +4,7 @@
 
 use super::algorithm::Line;
 use super::message::{Change, Command, Message, Note, Timer};
-use super::placement::{APP, Map, Nodes};
+use super::placement::{APP, Map, NodeSet};
 use super::{Io, Sharding};
 use crate::sim::Input;
 use std::collections::VecDeque;
@@ -13,14 +13,14 @@ use std::collections::VecDeque;
 pub struct Coordinator {
     pub(super) map: Map,
     /// The nodes that have not reported Done for this version.
-    pub(super) pending: Nodes,
+    pub(super) pending: NodeSet,
     /// The changes that wait for their turn, in memory.
     pub(super) changes: VecDeque<Change>,
 }
 
 impl Coordinator {
     pub(super) fn new(map: Map) -> Coordinator {
-        Coordinator { map, pending: Nodes::default(), changes: VecDeque::new() }
+        Coordinator { map, pending: NodeSet::default(), changes: VecDeque::new() }
     }
 
     pub(super) fn restarted(&self) -> Coordinator {

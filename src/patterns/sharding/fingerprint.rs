@@ -4,21 +4,21 @@
 //! Shared links contain a digest. It would no longer match if the field lists below changed. So do
 //! not list a new struct field here, and put a new enum variant at the end of its list.
 
-use super::app::App;
+use super::app_server::App;
 use super::coordinator::Coordinator;
 use super::message::{Change, Message, Request};
-use super::placement::{Map, Nodes};
+use super::placement::{Map, NodeSet};
 use super::protocol::Node;
 use super::shard::Shard;
 use crate::sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { App(app), Coordinator(coordinator), Shard(shard) }
-    struct App { map, numbered, arrived, open }
+    struct App { map, last_request_id, traffic_generated, open }
     struct Coordinator { map, pending, changes }
     struct Shard { map, carts, outgoing, expected, waiting, queue }
     struct Map { version, nodes, previous }
-    struct Nodes { 0 }
+    struct NodeSet { 0 }
     struct Request { id, key, item }
     enum Change { Join(node), Leave(node) }
     enum Message {

@@ -39,7 +39,7 @@ fn one_owner(store: &Sharding, world: &World<Sharding>) -> Finding {
     let newest = shards(world).map(|(_, shard)| shard.map.version).max().unwrap_or(0);
     let serves = |id: NodeId, shard: &Shard, key: Key| {
         store.hashing.owner(shard.map.nodes, key) == id
-            && !(store.is_on(Line::WaitForCart) && shard.awaited(store, id, key).is_some())
+            && !(store.is_on(Line::WaitForCart) && shard.awaited_from(store, id, key).is_some())
     };
     let is_behind =
         |(id, it): &(NodeId, &Shard)| it.map.version < newest && it.map.nodes.contains(*id);
@@ -57,9 +57,9 @@ fn one_owner(store: &Sharding, world: &World<Sharding>) -> Finding {
 
 fn fresh(store: &Sharding, world: &World<Sharding>) -> Finding {
     let Some(view) = &world.history().last_view else { return Ok(()) };
-    let first = store.hashing.is_stocked(view.key).then_some(BOOK);
-    let mut due = first.into_iter().chain(view.due.iter().map(String::as_str));
-    due.find(|item| !view.shown.contains(*item)).map_or(Ok(()), |item| {
+    let first = store.hashing.is_initial_cart(view.key).then_some(BOOK);
+    let mut expected = first.into_iter().chain(view.expected.iter().map(String::as_str));
+    expected.find(|item| !view.shown.contains(*item)).map_or(Ok(()), |item| {
         Err(format!("{} returned cart {} without “{item}”", name(view.by), view.key))
     })
 }

@@ -14,7 +14,7 @@ pub struct History {
     open: SortedMap<u32, (Time, Vec<String>)>,
     /// The view request that was just answered, if any. It is cleared in the next step in which a
     /// node reports a note.
-    pub(super) last_view: Option<View>,
+    pub(super) last_view: Option<AnsweredView>,
     /// The first cart that moved needlessly, with its old and its new node. A move is needless if
     /// both nodes are members of both the old map and the new map.
     pub(super) needless_move: Option<(Key, NodeId, NodeId)>,
@@ -28,29 +28,34 @@ pub struct History {
 
 /// An answered request to view a cart.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct View {
+pub(super) struct AnsweredView {
     pub(super) key: Key,
     pub(super) by: NodeId,
     pub(super) shown: Items,
     /// The added items that were confirmed before the request began.
-    pub(super) due: Vec<String>,
+    pub(super) expected: Vec<String>,
 }
 
 impl History {
     pub(super) fn remember(&mut self, now: Time, who: NodeId, note: &Note) {
         match note {
             Note::Asked { request, .. } => {
-                let due = self.confirmed.iter().filter(|(key, _)| *key == request.key);
-                self.open.insert(request.id, (now, due.map(|(_, item)| item.clone()).collect()));
+                let expected = self.confirmed.iter().filter(|(key, _)| *key == request.key);
+                self.open
+                    .insert(request.id, (now, expected.map(|(_, item)| item.clone()).collect()));
             }
             Note::Answered { request, by, items } => {
-                let Some((began, due)) = self.open.remove(&request.id) else { return };
+                let Some((began, expected)) = self.open.remove(&request.id) else { return };
                 self.slowest = self.slowest.max(Some(now.since(began)));
                 if let Some(item) = &request.item {
                     self.confirmed.insert((request.key, item.clone()));
                 } else {
-                    self.last_view =
-                        Some(View { key: request.key, by: *by, shown: items.clone(), due });
+                    self.last_view = Some(AnsweredView {
+                        key: request.key,
+                        by: *by,
+                        shown: items.clone(),
+                        expected,
+                    });
                 }
             }
             Note::GaveUp(request) => {

@@ -25,7 +25,11 @@ pub(super) fn metrics(store: &Sharding, run: &Run<'_, Sharding>) -> Vec<Metric> 
         Metric::new("moved_percent", "carts moved at the first join (%)", at_join),
         Metric::new("fullest", "carts on the fullest node", Some(fullest)),
         Metric::new("variance", "variance of the nodes' shares at first", Some(variance(store))),
-        Metric::new("hot_node_percent", "traffic to the hot cart's node (%)", hot(store, run)),
+        Metric::new(
+            "hot_node_percent",
+            "traffic to the hot cart's node (%)",
+            hot_node_percent(store, run),
+        ),
         Metric::new("slowest_ms", "slowest answer (ms)", history.slowest.map(|it| it.as_ms())),
         Metric::new("unanswered", "requests without an answer", Some(history.unanswered.into())),
     ]
@@ -41,18 +45,18 @@ fn variance(store: &Sharding) -> f64 {
 
 /// Returns the percentage of the traffic that went to the owner of the hot cart. It counts only the
 /// requests that were routed with the initial map.
-fn hot(store: &Sharding, run: &Run<'_, Sharding>) -> Option<f64> {
+fn hot_node_percent(store: &Sharding, run: &Run<'_, Sharding>) -> Option<f64> {
     let owner = store.hashing.owner(store.first_map().nodes, store.hashing.hot);
-    let (mut all, mut there) = (0_u32, 0_u32);
+    let (mut all, mut to_owner) = (0_u32, 0_u32);
     for flight in run.flights.iter().filter(|flight| flight.copy_of.is_none()) {
         if let Message::Ask { request, version: 1 } = &flight.message
             && request.origin == Origin::Traffic
         {
             all += 1;
-            there += u32::from(flight.name.to == owner);
+            to_owner += u32::from(flight.name.to == owner);
         }
     }
-    (all > 0).then(|| 100.0 * f64::from(there) / f64::from(all))
+    (all > 0).then(|| 100.0 * f64::from(to_owner) / f64::from(all))
 }
 
 pub(super) fn theory(store: &Sharding) -> Vec<Theory> {
@@ -62,7 +66,7 @@ pub(super) fn theory(store: &Sharding) -> Vec<Theory> {
     }
     let [n, v, k] = [settings.nodes, settings.vnodes, settings.carts].map(f64::from);
     // `arc_variance` is the variance of a node's share of the hashes, relative to the fair share.
-    let (moved, formula, arcs) = match settings.placement {
+    let (moved, formula, arc_variance) = match settings.placement {
         Placement::Ring => (1.0 / (n + 1.0), "1 / (N + 1)", (n - 1.0) / (n * v + 1.0)),
         Placement::Mod => (n / (n + 1.0), "N / (N + 1)", 0.0),
     };
@@ -70,18 +74,18 @@ pub(super) fn theory(store: &Sharding) -> Vec<Theory> {
         Theory { metric: "moved_percent", mean: 100.0 * moved, source: formula },
         Theory {
             metric: "variance",
-            mean: arcs + (n - 1.0 - arcs) / k,
+            mean: arc_variance + (n - 1.0 - arc_variance) / k,
             source: "a + (N − 1 − a) / K, where a is (N − 1) / (NV + 1) on a ring and otherwise 0",
         },
     ];
     let views = store.traffic_total();
     if views > 0 {
         let is_hot = |index: &u32| store.traffic_key(*index) == store.hashing.hot;
-        let own = (0..views).filter(is_hot).count() as f64 / f64::from(views);
+        let hot_share = (0..views).filter(is_hot).count() as f64 / f64::from(views);
         all.push(Theory {
             metric: "hot_node_percent",
             // Any other cart is on the hot cart's node with probability (1 + `arc_variance`) / N.
-            mean: 100.0 * (own + (1.0 - own) * (1.0 + arcs) / n),
+            mean: 100.0 * (hot_share + (1.0 - hot_share) * (1.0 + arc_variance) / n),
             source: "the hot cart's own share, plus about 1 / N of the rest",
         });
     }

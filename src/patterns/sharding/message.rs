@@ -2,7 +2,7 @@
 //! them. A note is something that a node reports during a step.
 
 use super::placement::{Key, Map, name};
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::sim::{NodeId, SortedMap, SortedSet};
 use std::fmt::{self, Display, Formatter};
 use std::rc::Rc;
@@ -169,10 +169,10 @@ impl Note {
 }
 
 /// Names one cart, and counts several: "cart 63", "84 carts".
-pub(super) fn carts(keys: &[Key]) -> String {
+pub(super) fn describe_carts(keys: &[Key]) -> String {
     match keys {
         [key] => format!("cart {key}"),
-        _ => many(keys.len() as u64, "cart"),
+        _ => pluralize(keys.len() as u64, "cart"),
     }
 }
 
@@ -204,7 +204,9 @@ impl Display for Message {
             Message::Moved { request, .. } => write!(f, "Moved (cart {})", request.key),
             Message::NewMap(map) => write!(f, "NewMap (version {})", map.version),
             Message::Done { version } => write!(f, "Done (version {version})"),
-            Message::Handoff { carts: all, .. } => write!(f, "Handoff ({})", carts(&keys(all))),
+            Message::Handoff { carts: all, .. } => {
+                write!(f, "Handoff ({})", describe_carts(&keys(all)))
+            }
             Message::Ack { version } => write!(f, "ACK (version {version})"),
         }
     }
@@ -263,7 +265,7 @@ impl Display for Note {
             Note::Postponed(change) => format!("It will {change} when the current move is done."),
             Note::Rejected(change, why) => format!("It does not {change}, because {why}."),
             Note::Published(map) => {
-                let nodes = many(map.nodes.len(), "node");
+                let nodes = pluralize(map.nodes.len(), "node");
                 format!("It publishes version {} of the map, with {nodes}.", map.version)
             }
             Note::Finished(map) => format!("Every node is done with version {}.", map.version),
@@ -274,10 +276,10 @@ impl Display for Note {
                 format!("The request for cart {key} waits for the handoff from {}.", name(*from))
             }
             Note::HandedOff { to, keys, .. } => {
-                format!("It hands {} to {}.", carts(keys), name(*to))
+                format!("It hands {} to {}.", describe_carts(keys), name(*to))
             }
-            Note::Imported(keys) => format!("It stores {}.", carts(keys)),
-            Note::Deleted(keys) => format!("It deletes its copy of {}.", carts(keys)),
+            Note::Imported(keys) => format!("It stores {}.", describe_carts(keys)),
+            Note::Deleted(keys) => format!("It deletes its copy of {}.", describe_carts(keys)),
         })
     }
 }

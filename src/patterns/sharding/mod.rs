@@ -18,7 +18,7 @@
 //! durable as soon as a step ends, so no fsync is counted.
 
 mod algorithm;
-mod app;
+mod app_server;
 mod cards;
 mod chapters;
 mod coordinator;
@@ -44,8 +44,8 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Lesson,
-    Look, Metric, Milestone, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep, Theory,
-    Tone, Values,
+    MessageRole, Metric, Milestone, Params, Phrase, Phrases, Preset, Run, Shot, Study, Sweep,
+    Theory, Tone, Values,
 };
 use crate::sim::{Context, Delay, Network, NodeId, OpId, Span, World};
 use message::{Change, Command, Message, Note, Origin};
@@ -68,9 +68,9 @@ const DELAYS: [Span; 2] = [Span::ms(10), Span::ms(100)];
 
 /// Returns the argument specs of the `add` command: a cart number in `first..=last`, and an item.
 /// The `view` command takes only the cart number.
-const fn cart_and_item(first: i64, last: i64, usual: i64) -> [ArgSpec; 2] {
+const fn cart_and_item(first: i64, last: i64, default: i64) -> [ArgSpec; 2] {
     [
-        ArgSpec { label: "Cart", kind: ArgKind::Number(first, last, usual) },
+        ArgSpec { label: "Cart", kind: ArgKind::Number(first, last, default) },
         ArgSpec { label: "Item", kind: ArgKind::Word(&["tea", "socks", "lamp"]) },
     ]
 }
@@ -158,11 +158,13 @@ impl Lesson for Sharding {
         cards::lasting(world, node)
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
-            Message::Ask { request, .. } if request.item.is_none() => Look::Question,
-            Message::Ask { .. } | Message::NewMap(_) | Message::Handoff { .. } => Look::Request,
-            _ => Look::Answer,
+            Message::Ask { request, .. } if request.item.is_none() => MessageRole::Question,
+            Message::Ask { .. } | Message::NewMap(_) | Message::Handoff { .. } => {
+                MessageRole::Request
+            }
+            _ => MessageRole::Answer,
         }
     }
 

@@ -40,24 +40,24 @@ pub(super) fn name(node: NodeId) -> String {
 
 /// A set of storage nodes, with one bit for each id.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Nodes(pub(super) u16);
+pub(super) struct NodeSet(pub(super) u16);
 
-impl Nodes {
+impl NodeSet {
     /// Returns the first `count` storage nodes.
-    pub(super) fn first(count: u16) -> Nodes {
-        Nodes(((1 << count) - 1) << FIRST_SHARD)
+    pub(super) fn first(count: u16) -> NodeSet {
+        NodeSet(((1 << count) - 1) << FIRST_SHARD)
     }
 
     pub(super) fn contains(self, node: NodeId) -> bool {
         (self.0 >> node.0) & 1 == 1
     }
 
-    pub(super) fn with(self, node: NodeId) -> Nodes {
-        Nodes(self.0 | (1 << node.0))
+    pub(super) fn with(self, node: NodeId) -> NodeSet {
+        NodeSet(self.0 | (1 << node.0))
     }
 
-    pub(super) fn without(self, node: NodeId) -> Nodes {
-        Nodes(self.0 & !(1 << node.0))
+    pub(super) fn without(self, node: NodeId) -> NodeSet {
+        NodeSet(self.0 & !(1 << node.0))
     }
 
     pub(super) fn len(self) -> u32 {
@@ -78,14 +78,14 @@ impl Nodes {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Map {
     pub(super) version: u32,
-    pub(super) nodes: Nodes,
-    pub(super) previous: Nodes,
+    pub(super) nodes: NodeSet,
+    pub(super) previous: NodeSet,
 }
 
 impl Map {
     /// Returns the nodes that take part in the change to this version.
-    pub(super) fn involved(self) -> Nodes {
-        Nodes(self.nodes.0 | self.previous.0)
+    pub(super) fn involved(self) -> NodeSet {
+        NodeSet(self.nodes.0 | self.previous.0)
     }
 
     /// Returns the node that this version adds.
@@ -113,7 +113,7 @@ pub(super) struct Hashing {
     /// clockwise order.
     points: Vec<(u64, NodeId)>,
     /// The cart that the story follows.
-    pub(super) ana: Key,
+    pub(super) ana_cart: Key,
     /// The cart that gets the hot share of the traffic.
     pub(super) hot: Key,
 }
@@ -137,12 +137,12 @@ impl Hashing {
         };
         // Each point is packed with its node into one number, which sorts faster than a pair.
         let mut packed = Vec::new();
-        for node in Nodes::first(nodes + 1).iter() {
+        for node in NodeSet::first(nodes + 1).iter() {
             packed.extend((0..vnodes).map(|index| (point(node, index) << 8) | u64::from(node.0)));
         }
         sort_numbers(&mut packed);
         let points = packed.iter().map(|it| (it >> 8, NodeId((it & 0xff) as u16))).collect();
-        Hashing { placement, seed, carts, keys, points, ana, hot }
+        Hashing { placement, seed, carts, keys, points, ana_cart: ana, hot }
     }
 
     pub(super) fn hash(&self, key: Key) -> u64 {
@@ -150,29 +150,29 @@ impl Hashing {
     }
 
     /// Returns the position of `hash` on the ring, from 0 to 1.
-    pub(super) fn turn(&self, hash: u64) -> f64 {
+    pub(super) fn ring_position(&self, hash: u64) -> f64 {
         hash as f64 / if self.seed.is_some() { 4_294_967_296.0 } else { 100.0 }
     }
 
     /// Whether the cart `key` exists at first.
-    pub(super) fn is_stocked(&self, key: Key) -> bool {
+    pub(super) fn is_initial_cart(&self, key: Key) -> bool {
         self.carts.binary_search(&key).is_ok()
     }
 
     /// Returns the points of `nodes` in clockwise order.
-    pub(super) fn points(&self, nodes: Nodes) -> Vec<(u64, NodeId)> {
+    pub(super) fn points(&self, nodes: NodeSet) -> Vec<(u64, NodeId)> {
         self.points.iter().copied().filter(|(_, node)| nodes.contains(*node)).collect()
     }
 
     /// Returns the first point of `nodes` at or after `hash`, wrapping around.
-    pub(super) fn successor(&self, nodes: Nodes, hash: u64) -> (u64, NodeId) {
+    pub(super) fn successor(&self, nodes: NodeSet, hash: u64) -> (u64, NodeId) {
         let (before, after) = self.points.split_at(self.points.partition_point(|it| it.0 < hash));
         let mut clockwise = after.iter().chain(before);
         *clockwise.find(|(_, node)| nodes.contains(*node)).expect("the last node cannot leave")
     }
 
     /// Returns the owner of the cart `key` in a map with `nodes`.
-    pub(super) fn owner(&self, nodes: Nodes, key: Key) -> NodeId {
+    pub(super) fn owner(&self, nodes: NodeSet, key: Key) -> NodeId {
         let hash = self.hash(key);
         match self.placement {
             Placement::Ring => self.successor(nodes, hash).1,
@@ -190,12 +190,12 @@ impl Hashing {
     }
 
     /// Returns how many of the initial carts get a new owner with `map`.
-    pub(super) fn moving(&self, map: Map) -> usize {
+    pub(super) fn moved_count(&self, map: Map) -> usize {
         self.carts.iter().filter(|key| self.transfer(map, **key).is_some()).count()
     }
 
     /// Returns the initial carts that `node` owns in a map with `nodes`.
-    pub(super) fn owned(&self, nodes: Nodes, node: NodeId) -> impl Iterator<Item = Key> {
+    pub(super) fn owned(&self, nodes: NodeSet, node: NodeId) -> impl Iterator<Item = Key> {
         self.carts.iter().copied().filter(move |key| self.owner(nodes, *key) == node)
     }
 }

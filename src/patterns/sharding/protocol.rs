@@ -2,15 +2,17 @@
 //! storage node), and dispatches each input to the handler for its role.
 
 use super::algorithm::Line;
-use super::app::App;
+use super::app_server::App;
 use super::coordinator::Coordinator;
 use super::history::History;
 use super::message::{Command, Message, Note, Timer};
-use super::placement::{APP, COORDINATOR, Map, Nodes, letter, name};
+use super::placement::{APP, COORDINATOR, Map, NodeSet, letter, name};
 use super::shard::Shard;
 use super::{Io, Sharding, guarantees};
 use crate::sim::fingerprint::fingerprint;
-use crate::sim::{Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Time, World};
+use crate::sim::{
+    Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time, World,
+};
 
 pub(super) const APP_KIND: &str = "app server";
 pub(super) const COORDINATOR_KIND: &str = "coordinator";
@@ -45,12 +47,12 @@ pub(super) fn shards(world: &World<Sharding>) -> impl Iterator<Item = (NodeId, &
 impl Sharding {
     /// Returns every storage node, including the spare one, which is not in the initial map and can
     /// join later.
-    pub(super) fn all_nodes(&self) -> Nodes {
-        Nodes::first(self.settings.nodes + 1)
+    pub(super) fn all_nodes(&self) -> NodeSet {
+        NodeSet::first(self.settings.nodes + 1)
     }
 
     pub(super) fn first_map(&self) -> Map {
-        let nodes = Nodes::first(self.settings.nodes);
+        let nodes = NodeSet::first(self.settings.nodes);
         Map { version: 1, nodes, previous: nodes }
     }
 
@@ -145,7 +147,7 @@ impl Protocol for Sharding {
         }
     }
 
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
-        routine == Routine::Timer(&Timer::Resend)
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+        routine == PendingActivity::Timer(&Timer::Resend)
     }
 }

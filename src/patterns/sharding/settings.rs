@@ -44,15 +44,15 @@ settings! {
         vnodes: u16, range(|_| (1, 256)), default(|_| Value::Number(3)), when(has_ring);
         carts: u16, range(|_| (1, KEY_MAX.into())), default(|_| Value::Number(12));
         hashes: Hashes, group(Group::More),
-            default(|it| Value::Choice(possible(it, Hashes::Story).word())),
+            default(|it| Value::Choice(effective_hashes(it, Hashes::Story).word())),
             offering(|it, word| word == Hashes::Random.word() || fits_story(it));
         traffic: u32, group(Group::More), range(|_| (0, 100)), default(|_| Value::Number(0));
     }
     and {
         /// The percentage of the traffic that asks for the hot cart.
-        hot: u32 = hot(), |it: &Values| if has_traffic(it) { it.count("hot") } else { 0 };
+        hot: u32 = hot_param(), |it: &Values| if has_traffic(it) { it.count("hot") } else { 0 };
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::RULE_OPTIONS), |it| off::<Line>(&algorithm::RULES, it);
     }
 }
 
@@ -66,11 +66,11 @@ impl Settings {
     pub(super) fn new(values: &Values) -> Settings {
         let typed = Settings::set(values);
         let vnodes = if has_ring(values) { typed.vnodes } else { 0 };
-        Settings { vnodes, hashes: possible(values, typed.hashes), ..typed }
+        Settings { vnodes, hashes: effective_hashes(values, typed.hashes), ..typed }
     }
 }
 
-fn hot() -> Param {
+fn hot_param() -> Param {
     Param::number("hot", "Hot cart's share", 0, "%")
         .about("How much of the traffic asks for one cart; the rest visits all carts in turn")
         .group(Group::More)
@@ -94,6 +94,6 @@ fn fits_story(values: &Values) -> bool {
 }
 
 /// Returns `wanted`, or `Random` if the story has too few fixed hashes for these settings.
-fn possible(values: &Values, wanted: Hashes) -> Hashes {
+fn effective_hashes(values: &Values, wanted: Hashes) -> Hashes {
     if fits_story(values) { wanted } else { Hashes::Random }
 }

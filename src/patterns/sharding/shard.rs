@@ -3,7 +3,7 @@
 
 use super::algorithm::Line;
 use super::message::{BOOK, Carts, Items, Message, Note, Request, Timer, keys};
-use super::placement::{APP, COORDINATOR, Key, Map, Nodes};
+use super::placement::{APP, COORDINATOR, Key, Map, NodeSet};
 use super::{Io, Sharding};
 use crate::sim::{Input, NodeId, SortedMap, SortedSet, Span};
 use std::collections::VecDeque;
@@ -21,7 +21,7 @@ pub struct Shard {
     /// The carts of unacknowledged handoffs, by receiving node and map version.
     pub(super) outgoing: SortedMap<(NodeId, u32), Carts>,
     /// The nodes whose handoff for this version has not arrived.
-    pub(super) expected: Nodes,
+    pub(super) expected: NodeSet,
     /// Messages that wait for a newer map or for a cart to arrive, each with its sender. Lost in a
     /// crash.
     pub(super) waiting: SortedSet<(NodeId, Message)>,
@@ -37,7 +37,7 @@ impl Shard {
             map,
             carts: store.hashing.owned(map.nodes, me).map(|key| (key, book.clone())).collect(),
             outgoing: SortedMap::new(),
-            expected: Nodes::default(),
+            expected: NodeSet::default(),
             waiting: SortedSet::new(),
             queue: VecDeque::new(),
         }
@@ -52,7 +52,7 @@ impl Shard {
     }
 
     /// Returns the old owner of `key`, if this node is the new owner and still lacks its handoff.
-    pub(super) fn awaited(&self, store: &Sharding, me: NodeId, key: Key) -> Option<NodeId> {
+    pub(super) fn awaited_from(&self, store: &Sharding, me: NodeId, key: Key) -> Option<NodeId> {
         if self.expected.is_empty() {
             return None;
         }
@@ -98,7 +98,9 @@ impl Shard {
     fn receive(&mut self, store: &Sharding, from: NodeId, message: Message, io: &mut Io<'_>) {
         match message {
             Message::Ask { request, version } => self.serve(store, request, version, io),
-            Message::NewMap(map) if map.version > self.map.version => self.adopt(store, map, io),
+            Message::NewMap(map) if map.version > self.map.version => {
+                self.install_map(store, map, io)
+            }
             // The coordinator repeats its map because it has not received Done.
             Message::NewMap(map) if map.version == self.map.version => self.report_if_done(io),
             Message::Handoff { version, .. } if version > self.map.version => {
@@ -106,7 +108,7 @@ impl Shard {
                 self.waiting.insert((from, message));
             }
             Message::Handoff { version, carts } => self.import(store, from, version, carts, io),
-            Message::Ack { version } => self.release(from, version, io),
+            Message::Ack { version } => self.on_ack(from, version, io),
             _ => {}
         }
     }
@@ -124,7 +126,7 @@ impl Shard {
             io.note(Note::Redirected { key, owner });
             return io.send(APP, Message::Moved { request, map: self.map });
         }
-        if let Some(from) = self.awaited(store, io.me(), key)
+        if let Some(from) = self.awaited_from(store, io.me(), key)
             && io.line(Line::WaitForCart)
         {
             io.note(Note::Held { key, from });
@@ -140,9 +142,9 @@ impl Shard {
         io.send(APP, Message::Cart { request, items });
     }
 
-    fn adopt(&mut self, store: &Sharding, map: Map, io: &mut Io<'_>) {
+    fn install_map(&mut self, store: &Sharding, map: Map, io: &mut Io<'_>) {
         io.line(Line::OnMap);
-        (self.map, self.expected) = (map, Nodes::default());
+        (self.map, self.expected) = (map, NodeSet::default());
         if io.line(Line::HandOff) {
             self.plan_handoffs(store, io.me());
         }
@@ -168,8 +170,8 @@ impl Shard {
                 Some((from, to)) if from == me => {
                     // Create the handoff even if the cart does not exist, because the new owner
                     // waits for it anyway.
-                    let parcel = self.outgoing.entry((to, self.map.version)).or_default();
-                    parcel.extend(self.carts.remove(&key).map(|items| (key, items)));
+                    let handoff = self.outgoing.entry((to, self.map.version)).or_default();
+                    handoff.extend(self.carts.remove(&key).map(|items| (key, items)));
                 }
                 _ => {}
             }
@@ -215,7 +217,7 @@ impl Shard {
         }
     }
 
-    fn release(&mut self, target: NodeId, version: u32, io: &mut Io<'_>) {
+    fn on_ack(&mut self, target: NodeId, version: u32, io: &mut Io<'_>) {
         io.line(Line::KeepUntilAck);
         let Some(carts) = self.outgoing.remove(&(target, version)) else { return };
         if !carts.is_empty() {

@@ -5,12 +5,12 @@
 //! these parts narrate only other runs.
 
 use super::Sharding;
-use super::message::{Change, Command, Message, Note, Origin, carts};
+use super::message::{Change, Command, Message, Note, Origin, describe_carts};
 use super::placement::{APP, COORDINATOR, name};
 use super::protocol::shards;
 use super::shard::CAPACITY;
-use crate::lesson::{Beat, Cue, Moment, Phrase, many, phrase};
-use crate::patterns::kit::story::{command_at, noted, part};
+use crate::lesson::{Beat, Cue, Moment, Phrase, phrase, pluralize};
+use crate::patterns::kit::story::{command_at, find_note, part};
 use crate::sim::{MessageFault, Span};
 
 /// Returns the default script. The shopper Ana views her cart, and then adds tea while the cart is
@@ -20,7 +20,7 @@ pub(super) fn script(store: &Sharding) -> Vec<Cue<Sharding>> {
     let Some(spare) = store.grown_map().joined().filter(|_| store.settings.traffic == 0) else {
         return Vec::new();
     };
-    let key = store.hashing.ana;
+    let key = store.hashing.ana_cart;
     let carries_cart = move |message: &Message| match message {
         Message::Handoff { carts, .. } => carts.contains_key(&key),
         _ => false,
@@ -72,7 +72,7 @@ pub(super) fn parts() -> Vec<Beat<Sharding>> {
 type Now<'m> = Moment<'m, Sharding>;
 
 fn routed(now: &Now<'_>) -> Option<String> {
-    noted(now, |_, note| {
+    find_note(now, |_, note| {
         let Note::Asked { request, to } = note else { return None };
         let who = if request.origin == Origin::Traffic { "The first shopper" } else { "A shopper" };
         Some(format!(
@@ -85,26 +85,26 @@ fn routed(now: &Now<'_>) -> Option<String> {
 }
 
 fn new_map(now: &Now<'_>) -> Option<String> {
-    noted(now, |_, note| {
+    find_note(now, |_, note| {
         let Note::Published(map) = note else { return None };
         let change = map.joined().map(|node| format!("adds {}", name(node)));
         let change = change.or(map.left().map(|node| format!("removes {}", name(node))))?;
-        let all = many(now.protocol.settings.carts, "cart");
-        let moving = now.protocol.hashing.moving(*map);
+        let all = pluralize(now.protocol.settings.carts, "cart");
+        let moving = now.protocol.hashing.moved_count(*map);
         Some(format!("The coordinator {change}, which changes the owner of {moving} of {all}."))
     })
 }
 
 fn handoff(now: &Now<'_>) -> Option<String> {
-    noted(now, |who, note| {
+    find_note(now, |who, note| {
         let Note::HandedOff { to, keys, .. } = note else { return None };
-        let (from, carts, to) = (name(who), carts(keys), name(*to));
+        let (from, carts, to) = (name(who), describe_carts(keys), name(*to));
         Some(format!("{from} learns the new map, so it sends {carts} to the new owner, {to}."))
     })
 }
 
 fn redirect(now: &Now<'_>) -> Option<String> {
-    noted(now, |who, note| {
+    find_note(now, |who, note| {
         let Note::Redirected { key, owner } = note else { return None };
         Some(format!(
             "{} is asked for cart {key}, but its newer map names {}. It replies Moved with that \
@@ -116,7 +116,7 @@ fn redirect(now: &Now<'_>) -> Option<String> {
 }
 
 fn held(now: &Now<'_>) -> Option<String> {
-    noted(now, |who, note| {
+    find_note(now, |who, note| {
         let Note::Held { key, from } = note else { return None };
         Some(format!(
             "{} is the new owner of cart {key}, but the handoff from {} has not arrived. It holds \
@@ -128,9 +128,10 @@ fn held(now: &Now<'_>) -> Option<String> {
 }
 
 fn move_done(now: &Now<'_>) -> Option<String> {
-    noted(now, |_, note| {
+    find_note(now, |_, note| {
         let Note::Finished(map) = note else { return None };
-        let moved = many(now.world.history().moved.get(&map.version).copied().unwrap_or(0), "cart");
+        let moved =
+            pluralize(now.world.history().moved.get(&map.version).copied().unwrap_or(0), "cart");
         Some(format!("Every node has reported Done, so the change is over. It moved {moved}."))
     })
 }
@@ -146,7 +147,7 @@ fn queue(now: &Now<'_>) -> Option<String> {
 }
 
 fn no_answer(now: &Now<'_>) -> Option<String> {
-    noted(now, |_, note| {
+    find_note(now, |_, note| {
         let Note::GaveUp(request) = note else { return None };
         Some(format!(
             "The app server has waited 2\u{a0}s for cart {}, so it gives up. It cannot ask another \

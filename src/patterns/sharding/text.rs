@@ -105,24 +105,28 @@ const EXPERIMENTS: &[Phrase] = &[
     ),
 ];
 
-const WORDS: Experiments = Experiments(EXPERIMENTS);
+const EXPERIMENT_TABLE: Experiments = Experiments(EXPERIMENTS);
 
 pub(super) const PRESETS: &[Preset] = &[
-    WORDS.claim(1, "careful-mod", "placement=mod&skip=all&do=200ms.join.K.D"),
-    WORDS.claim(1, "remove-node", "nodes=4&skip=all&do=200ms.leave.K.B"),
-    WORDS.claim(1, "thousand-carts", "vnodes=128&carts=1000&skip=all&do=200ms.join.K.D"),
-    WORDS.claim(2, "one-point", "vnodes=1&skip=all&do=200ms.join.K.D"),
-    WORDS.claim(
+    EXPERIMENT_TABLE.claim(1, "careful-mod", "placement=mod&skip=all&do=200ms.join.K.D"),
+    EXPERIMENT_TABLE.claim(1, "remove-node", "nodes=4&skip=all&do=200ms.leave.K.B"),
+    EXPERIMENT_TABLE.claim(1, "thousand-carts", "vnodes=128&carts=1000&skip=all&do=200ms.join.K.D"),
+    EXPERIMENT_TABLE.claim(2, "one-point", "vnodes=1&skip=all&do=200ms.join.K.D"),
+    EXPERIMENT_TABLE.claim(
         3,
         "crash-in-move",
         "skip=all&do=200ms.join.K.D~250ms.crash.D~400ms.view.R.63~600ms.restart.D~2.5s.view.R.63",
     ),
-    WORDS.claim(4, "no-replication", "skip=all&do=100ms.crash.C~200ms.view.R.5~300ms.view.R.63"),
-    WORDS.claim(5, "hot-key", "nodes=7&vnodes=16&carts=100&traffic=24&hot=50%"),
-    WORDS.claim(5, "even-traffic", "nodes=4&traffic=24"),
-    WORDS.broken("stale-map", "off=check-owner"),
-    WORDS.broken("answer-early", "off=wait-for-cart"),
-    WORDS.broken(
+    EXPERIMENT_TABLE.claim(
+        4,
+        "no-replication",
+        "skip=all&do=100ms.crash.C~200ms.view.R.5~300ms.view.R.63",
+    ),
+    EXPERIMENT_TABLE.claim(5, "hot-key", "nodes=7&vnodes=16&carts=100&traffic=24&hot=50%"),
+    EXPERIMENT_TABLE.claim(5, "even-traffic", "nodes=4&traffic=24"),
+    EXPERIMENT_TABLE.broken("stale-map", "off=check-owner"),
+    EXPERIMENT_TABLE.broken("answer-early", "off=wait-for-cart"),
+    EXPERIMENT_TABLE.broken(
         "delete-early",
         "off=keep-until-ack&skip=all&do=0.drop.C-D.1~200ms.join.K.D~900ms.view.R.63",
     ),

@@ -3,8 +3,8 @@
 //! `pseudocode.rs`.
 
 use super::checks::{
-    DISTURBS, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, leased, small, timers,
-    twice,
+    DISRUPTIVE_SERVER, EMPTY_VOTER, FIGURE_8, LEASE_AND_RESTART, TWO_LEADERS, crash, duplicate,
+    leased, small, timers,
 };
 use super::guarantees::{
     ALONE, CAN_COMMIT, COMPLETE, COPIED, DURABLE, ELECTED, HEARD, IN_ORDER, LINEARIZABLE,
@@ -13,7 +13,7 @@ use super::guarantees::{
 use super::lease::{LATE_ANSWER, RESTARTED, SLOW_LEADER_ALLOWED};
 use super::paper::{FIGURE_4_3, FIGURE_8_D, TWO_CHANGES};
 use super::{Mistake, Raft, Replication, text};
-use crate::lesson::algorithm::{Named, words};
+use crate::lesson::algorithm::{Named, rule_options};
 use crate::lesson::{Rule, Switch, lines};
 use crate::patterns::kit::tables::{Rules, shortest};
 use crate::sim::Lines;
@@ -105,7 +105,7 @@ pub(super) fn disabled_rule_names(raft: &Raft) -> impl Iterator<Item = &'static 
 }
 
 /// The values that `off` accepts in links.
-pub(super) const WORDS: &[(&str, &str)] = &words(&ALL_RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&ALL_RULES);
 
 /// Builds a link query with the interventions `$acts`, for three nodes. Node C leads from 126 ms
 /// on, because its clock starts out fast.
@@ -121,7 +121,7 @@ macro_rules! led_by_c {
 
 const ALERT: &[&str] = &["alert.S1"];
 
-const WHY: Rules = Rules(text::RULES);
+const RULE: Rules = Rules(text::RULES);
 
 /// Number of rules at the start of `ALL_RULES` that apply with or without lease reads. The
 /// remaining rules apply only with lease reads.
@@ -146,23 +146,23 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             IN_ORDER,
             3,
         ),
-        ..WHY.rule("committed-only", IN_ORDER, "skip=all&do=350ms.alert.S1")
+        ..RULE.rule("committed-only", IN_ORDER, "skip=all&do=350ms.alert.S1")
     },
     Rule {
         off: Some(("mistake", "no-sessions")),
-        check: shortest(small!("nodes=3&force=off&off=apply-once"), ALERT, twice(1), ONCE, 11),
-        ..WHY.rule("apply-once", ONCE, "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1")
+        check: shortest(small!("nodes=3&force=off&off=apply-once"), ALERT, duplicate(1), ONCE, 11),
+        ..RULE.rule("apply-once", ONCE, "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1")
     },
-    WHY.rule("random-timeout", ELECTED, "skip=all"),
+    RULE.rule("random-timeout", ELECTED, "skip=all"),
     Rule {
         off: Some(("prevote", "off")),
-        check: Some(DISTURBS),
-        ..WHY.rule("ask-first", NOT_DEPOSED, "skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal")
+        check: Some(DISRUPTIVE_SERVER),
+        ..RULE.rule("ask-first", NOT_DEPOSED, "skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal")
     },
     Rule {
         off: Some(("mistake", "no-check")),
         check: shortest(small!("nodes=3&force=off&off=compare-logs"), &[], timers(2), COMPLETE, 8),
-        ..WHY.rule(
+        ..RULE.rule(
             "compare-logs",
             COMPLETE,
             led_by_c!(
@@ -174,13 +174,13 @@ pub(super) static ALL_RULES: [Rule; 19] = [
     Rule {
         off: Some(("mistake", "forget-vote")),
         check: shortest(small!("nodes=3&force=off&off=vote-on-disk"), &[], crash(2), ONE_VOTE, 5),
-        ..WHY.rule(
+        ..RULE.rule(
             "vote-on-disk",
             ONE_VOTE,
             "nodes=3&prevote=off&election_most=150ms&skip=all&do=160ms.crash.B~161ms.restart.B",
         )
     },
-    WHY.rule(
+    RULE.rule(
         "entry-before",
         IN_ORDER,
         "latency=constant&skip=all&do=350ms.crash.E~360ms.reading.S1.temperature.71~\
@@ -191,11 +191,11 @@ pub(super) static ALL_RULES: [Rule; 19] = [
         check: shortest(
             small!("nodes=3&force=off&batch=1&off=cut-on-conflict"),
             ALERT,
-            twice(1),
+            duplicate(1),
             DURABLE,
             11,
         ),
-        ..WHY.rule(
+        ..RULE.rule(
             "cut-on-conflict",
             DURABLE,
             led_by_c!("0.delay.C-B.4.100ms~200ms.alert.S1~220ms.crash.A"),
@@ -210,9 +210,9 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             DURABLE,
             7,
         ),
-        ..WHY.rule("disk-first", DURABLE, led_by_c!("200ms.alert.S1~220ms.crash.A~235ms.crash.B"))
+        ..RULE.rule("disk-first", DURABLE, led_by_c!("200ms.alert.S1~220ms.crash.A~235ms.crash.B"))
     },
-    WHY.rule(
+    RULE.rule(
         "empty-entry",
         CAN_COMMIT,
         "latency=constant&skip=all&do=350ms.alert.S1~390ms.crash.C",
@@ -226,7 +226,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             25,
         ),
-        ..WHY.rule("own-term", COMPLETE, FIGURE_8_D)
+        ..RULE.rule("own-term", COMPLETE, FIGURE_8_D)
     },
     Rule {
         off: Some(("mistake", "local-read")),
@@ -237,7 +237,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             LINEARIZABLE,
             14,
         ),
-        ..WHY.rule(
+        ..RULE.rule(
             "ask-before-read",
             LINEARIZABLE,
             "check_quorum=off&latency=constant&skip=all&do=320ms.read.OP~\
@@ -246,11 +246,11 @@ pub(super) static ALL_RULES: [Rule; 19] = [
     },
     Rule {
         off: Some(("check_quorum", "off")),
-        ..WHY.rule("quorum-check", HEARD, "skip=all&do=350ms.split.C.A,B,D,E")
+        ..RULE.rule("quorum-check", HEARD, "skip=all&do=350ms.split.C.A,B,D,E")
     },
     Rule {
         check: Some(EMPTY_VOTER),
-        ..WHY.rule("copy-first", COPIED, "nodes=4&standby=1&skip=all&do=400ms.add.C.D")
+        ..RULE.rule("copy-first", COPIED, "nodes=4&standby=1&skip=all&do=400ms.add.C.D")
     },
     Rule {
         check: shortest(
@@ -260,7 +260,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             18,
         ),
-        ..WHY.rule("commit-first", COMPLETE, TWO_CHANGES)
+        ..RULE.rule("commit-first", COMPLETE, TWO_CHANGES)
     },
     Rule {
         check: shortest(
@@ -270,7 +270,7 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             COMPLETE,
             10,
         ),
-        ..WHY.rule("one-change", COMPLETE, FIGURE_4_3)
+        ..RULE.rule("one-change", COMPLETE, FIGURE_4_3)
     },
     Rule {
         check: shortest(
@@ -280,8 +280,8 @@ pub(super) static ALL_RULES: [Rule; 19] = [
             ALONE,
             16,
         ),
-        ..WHY.rule("wait-after-restart", ALONE, RESTARTED)
+        ..RULE.rule("wait-after-restart", ALONE, RESTARTED)
     },
-    WHY.rule("lease-start", ALONE, LATE_ANSWER),
-    WHY.rule("lease-margin", ALONE, SLOW_LEADER_ALLOWED),
+    RULE.rule("lease-start", ALONE, LATE_ANSWER),
+    RULE.rule("lease-margin", ALONE, SLOW_LEADER_ALLOWED),
 ];

@@ -1,10 +1,10 @@
 //! The history of client requests and replies, which the linearizability check examines.
 
-use super::machine::{Ask, View};
+use super::machine::{Action, View};
 use super::message::Note;
 use super::text::broken;
-use crate::lesson::text::{no_order, too_long};
-use crate::patterns::kit::history::{JUDGED, judged, unexplained};
+use crate::lesson::text::{not_linearizable, too_long};
+use crate::patterns::kit::history::{MAX_CHECKED_OPS, judged, non_linearizable_ops};
 use crate::sim::linearizable::{Model, Operation};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, OpId, Span, Time};
@@ -15,7 +15,7 @@ pub struct Call {
     /// The client and its sequence number.
     pub op: OpId,
     /// The requested operation.
-    pub ask: Ask,
+    pub ask: Action,
     /// Position of the invocation in the order of all invocations and responses.
     pub began: u32,
     /// Time of the invocation.
@@ -32,9 +32,9 @@ pub struct Calls {
     /// Replies that contradict the first reply to the same request. They come from other nodes, and
     /// occur only without replication. The linearizability check must explain them too, so each is
     /// recorded as an extra read that starts when the original request did.
-    others: Vec<Call>,
+    conflicting: Vec<Call>,
     /// Index in `calls` of each client's pending request.
-    open: SortedMap<NodeId, u32>,
+    pending: SortedMap<NodeId, u32>,
     /// Whether the last recorded event was a response. Only a response makes a new check necessary.
     last_was_response: bool,
     clock: u32,
@@ -45,14 +45,14 @@ struct SingleMachine;
 
 impl Model for SingleMachine {
     type State = View;
-    type Call = Ask;
+    type Call = Action;
     type Answer = View;
 
     fn start(&self) -> View {
         View::default()
     }
 
-    fn step(&self, state: &View, ask: &Ask) -> (View, View) {
+    fn step(&self, state: &View, ask: &Action) -> (View, View) {
         let after = state.after(*ask);
         (after, after)
     }
@@ -60,16 +60,16 @@ impl Model for SingleMachine {
     /// Whether the effect of `ask` could be visible in `reply`. A sensor reading is visible only if
     /// the reply contains its value. Once a later reading overwrites that value, no trace of it
     /// remains.
-    fn explains(&self, ask: &Ask, reply: &View) -> bool {
+    fn explains(&self, ask: &Action, reply: &View) -> bool {
         match ask {
-            Ask::Reading(sensed, value) => reply.reading(*sensed) == *value,
-            Ask::Alert | Ask::Reset => reply.alerts > 0,
-            Ask::Read => false,
+            Action::Reading(sensed, value) => reply.reading(*sensed) == *value,
+            Action::Alert | Action::Reset => reply.alerts > 0,
+            Action::Read => false,
         }
     }
 
-    fn only_looks(&self, ask: &Ask) -> bool {
-        *ask == Ask::Read
+    fn only_looks(&self, ask: &Action) -> bool {
+        *ask == Action::Read
     }
 }
 
@@ -79,12 +79,12 @@ impl Calls {
             Note::Asked { op, ask } => {
                 self.clock += 1;
                 self.last_was_response = false;
-                self.open.insert(op.at, self.calls.len() as u32);
+                self.pending.insert(op.at, self.calls.len() as u32);
                 let (op, ask, began) = (*op, *ask, self.clock);
                 self.calls.push(Call { op, ask, began, began_at: now, ended: None });
             }
             Note::Answered { op, view, .. } => {
-                let Some(at) = self.open.remove(&op.at) else { return };
+                let Some(at) = self.pending.remove(&op.at) else { return };
                 self.clock += 1;
                 self.last_was_response = true;
                 self.calls[at as usize].ended = Some((self.clock, now, *view));
@@ -94,7 +94,7 @@ impl Calls {
                 self.clock += 1;
                 self.last_was_response = true;
                 let ended = Some((self.clock, now, *view));
-                self.others.push(Call { ask: Ask::Read, ended, ..call.clone() });
+                self.conflicting.push(Call { ask: Action::Read, ended, ..call.clone() });
             }
             _ => {}
         }
@@ -102,7 +102,7 @@ impl Calls {
 
     /// Abandons the pending request of a crashed client, which will never see the reply.
     pub(super) fn forget(&mut self, client: NodeId) {
-        self.open.remove(&client);
+        self.pending.remove(&client);
     }
 
     /// Returns all requests in invocation order.
@@ -121,35 +121,37 @@ impl Calls {
     /// bounds passes here, and [`Calls::judged`] reports it.
     pub fn linearizable(&self) -> Result<(), String> {
         // Skip the search after an invocation, which cannot make a linearizable history
-        // non-linearizable. Also skip it once the history has more than `JUDGED` requests. Its
-        // first `JUDGED` requests were checked in earlier steps.
-        if !self.last_was_response || self.calls.len() + self.others.len() > JUDGED {
+        // non-linearizable. Also skip it once the history has more than `MAX_CHECKED_OPS` requests. Its
+        // first `MAX_CHECKED_OPS` requests were checked in earlier steps.
+        if !self.last_was_response || self.calls.len() + self.conflicting.len() > MAX_CHECKED_OPS {
             return Ok(());
         }
         let (calls, ops) = self.operations();
-        let words = |at: &usize| broken::request(calls[*at]);
-        let words: Vec<String> = unexplained(&SingleMachine, &ops).iter().map(words).collect();
-        if words.is_empty() { Ok(()) } else { Err(no_order(&words)) }
+        let descriptions = |at: &usize| broken::request(calls[*at]);
+        let descriptions: Vec<String> =
+            non_linearizable_ops(&SingleMachine, &ops).iter().map(descriptions).collect();
+        if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable(&descriptions)) }
     }
 
     /// Returns `Ok` if the whole history is within the checker's bounds. The error names the bound
     /// that was exceeded.
     pub fn judged(&self) -> Result<(), String> {
-        if self.calls.len() + self.others.len() > JUDGED {
-            return Err(too_long(JUDGED));
+        if self.calls.len() + self.conflicting.len() > MAX_CHECKED_OPS {
+            return Err(too_long(MAX_CHECKED_OPS));
         }
         judged(&SingleMachine, &self.operations().1)
     }
 
     /// Returns the requests to check, and the same requests in the checker's format. Unanswered
     /// reads are omitted because they constrain nothing.
-    fn operations(&self) -> (Vec<&Call>, Vec<Operation<Ask, View>>) {
-        let is_relevant = |call: &&Call| call.ask != Ask::Read || call.ended.is_some();
-        let calls: Vec<&Call> = self.calls.iter().chain(&self.others).filter(is_relevant).collect();
+    fn operations(&self) -> (Vec<&Call>, Vec<Operation<Action, View>>) {
+        let is_relevant = |call: &&Call| call.ask != Action::Read || call.ended.is_some();
+        let calls: Vec<&Call> =
+            self.calls.iter().chain(&self.conflicting).filter(is_relevant).collect();
         let op = |call: &&Call| Operation {
             call: call.ask,
             invoked: call.began,
-            returned: call.ended.map(|(place, _, view)| (place, view)),
+            returned: call.ended.map(|(position, _, view)| (position, view)),
         };
         let ops = calls.iter().map(op).collect();
         (calls, ops)
@@ -158,7 +160,7 @@ impl Calls {
 
 #[cfg(test)]
 mod tests {
-    use super::super::machine::Sensed;
+    use super::super::machine::Quantity;
     use super::*;
     use crate::sim::linearizable::oracle;
     use crate::sim::random::below;
@@ -166,11 +168,11 @@ mod tests {
     #[test]
     fn the_linearizability_check_agrees_with_brute_force() {
         let call = |rng: &mut _| match below(rng, 6) {
-            0 | 1 => Ask::Read,
-            2 => Ask::Alert,
-            3 => Ask::Reset,
-            4 => Ask::Reading(Sensed::Vibration, 2 + 6 * below(rng, 2) as i32),
-            _ => Ask::Reading(Sensed::Temperature, 20 + 70 * below(rng, 2) as i32),
+            0 | 1 => Action::Read,
+            2 => Action::Alert,
+            3 => Action::Reset,
+            4 => Action::Reading(Quantity::Vibration, 2 + 6 * below(rng, 2) as i32),
+            _ => Action::Reading(Quantity::Temperature, 20 + 70 * below(rng, 2) as i32),
         };
         let (yes, no) = oracle::compare(&SingleMachine, call, 4_000);
         assert!(yes > 1_000 && no > 200, "{yes} have an order, {no} have none");

@@ -1,11 +1,13 @@
 //! Prepares the state of servers, clients, the event stream and subscribers for display. Each node
 //! gets a badge (a short label) and a detailed card.
 
-use super::log::{Log, Position, What};
-use super::machine::{Machine, SENSED, Sensed, Session, Status};
+use super::log::{Log, Payload, Position};
+use super::machine::{Machine, QUANTITIES, Quantity, Session, Status};
 use super::message::{Item, Timer};
 use super::rules::Answer;
-use super::state::{Client, Disk, Health, Node, Role, Server, Stream, Subscriber, Votes, Wants};
+use super::state::{
+    Client, Disk, Health, Node, Role, Server, Stream, Subscriber, Subscription, Votes,
+};
 use super::text::{card as words, letter, node};
 use super::voters::Voters;
 use super::{Raft, Replication};
@@ -19,7 +21,7 @@ pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, To
         Node::Server(server) => {
             // A non-voter shows its membership status instead of its term, unless it is still the
             // leader.
-            match words::seat_badge(raft.membership_status(world, id))
+            match words::membership_badge(raft.membership_status(world, id))
                 .filter(|_| server.lead().is_none())
             {
                 Some(outside) => (outside.to_string(), Tone::Warn),
@@ -34,7 +36,7 @@ pub(super) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, To
 }
 
 /// Returns a node's card without the rows that only the inspector shows.
-pub(super) fn glance(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
+pub(super) fn summary_card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
     match world.node(id) {
         Node::Server(server) => Card {
             line: line(raft, world, (id, server)),
@@ -73,7 +75,7 @@ fn picture(server: &Server) -> Option<Picture> {
 
 /// Returns a node's full card for the inspector.
 pub(super) fn card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
-    let mut card = glance(raft, world, id);
+    let mut card = summary_card(raft, world, id);
     let mut rows = Vec::new();
     match world.node(id) {
         Node::Server(server) if !world.is_up(id) => rows = disk_rows(raft, &server.disk),
@@ -107,11 +109,11 @@ pub(super) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasti
     }
     let role = match &server.role {
         Role::Leader(_) => Some(Lasting::new(words::leads_term(server.term), Tone::Active)),
-        Role::Candidate(_) => Some(Lasting::new(words::stands_in(server.term), Tone::Warn)),
+        Role::Candidate(_) => Some(Lasting::new(words::candidate_in(server.term), Tone::Warn)),
         Role::Halted => Some(Lasting::new(words::WAITS_FOR_REPAIR, Tone::Bad)),
         Role::PreCandidate(_) | Role::Follower(_) => None,
     };
-    let outside = words::seat(raft.membership_status(world, id)).filter(|_| role.is_none());
+    let outside = words::membership(raft.membership_status(world, id)).filter(|_| role.is_none());
     let role = role.or(outside.map(|words| Lasting::new(words, Tone::Plain)));
     let stopped = server.machine.view.status == Status::ShutDown;
     // Draw a bar for a shutdown only in runs without replication, where nodes can differ. With
@@ -167,19 +169,19 @@ fn line(raft: &Raft, world: &World<Raft>, (id, server): (NodeId, &Server)) -> St
         return words::machine(machine);
     }
     match &server.role {
-        Role::Follower(leader) => match words::seat(raft.membership_status(world, id)) {
-            Some(outside) if leader.is_none() => words::outside(machine, outside),
+        Role::Follower(leader) => match words::membership(raft.membership_status(world, id)) {
+            Some(outside) if leader.is_none() => words::non_voter(machine, outside),
             _ => words::follows(machine, *leader),
         },
-        Role::PreCandidate(votes) => words::asks_first(&counted(raft.voters(server), votes)),
-        Role::Candidate(votes) => words::stands(&counted(raft.voters(server), votes)),
+        Role::PreCandidate(votes) => words::pre_candidate(&vote_count(raft.voters(server), votes)),
+        Role::Candidate(votes) => words::candidate(&vote_count(raft.voters(server), votes)),
         Role::Leader(_) => words::leads(machine),
         Role::Halted => words::UNREADABLE.to_string(),
     }
 }
 
 /// Formats the number of granted votes together with the size of a majority.
-fn counted(voters: Voters, votes: &Votes) -> String {
+fn vote_count(voters: Voters, votes: &Votes) -> String {
     let yes = voters.iter().filter(|id| votes.get(id) == Some(&Answer::Yes)).count();
     words::counted(yes, voters.majority())
 }
@@ -187,24 +189,27 @@ fn counted(voters: Voters, votes: &Votes) -> String {
 // Rows.
 
 fn server_rows(raft: &Raft, server: &Server, clock: &Clock) -> Vec<Row> {
-    let kept = |row: Row, durable: bool| match durable {
+    let with_durability = |row: Row, durable: bool| match durable {
         true => row,
         false => Row { keep: Durability::Volatile, ..row },
     };
     let mut rows = Vec::new();
     if raft.replication == Replication::Raft {
-        let is = match &server.role {
-            Role::Follower(leader) => words::Is::Follower(*leader),
-            Role::PreCandidate(_) => words::Is::Asking(server.term + 1),
-            Role::Candidate(_) => words::Is::Standing(server.term),
-            Role::Leader(_) => words::Is::Leading(server.term),
-            Role::Halted => words::Is::Halted,
+        let role = match &server.role {
+            Role::Follower(leader) => words::RoleLabel::Follower(*leader),
+            Role::PreCandidate(_) => words::RoleLabel::PreCandidate(server.term + 1),
+            Role::Candidate(_) => words::RoleLabel::Candidate(server.term),
+            Role::Leader(_) => words::RoleLabel::Leader(server.term),
+            Role::Halted => words::RoleLabel::Halted,
         };
         let disk = &server.disk;
         let voted = disk.term == server.term && disk.vote == server.vote;
-        rows.push(Row::volatile(words::ROLE, words::role(is)).tone(tone(server)));
-        rows.push(kept(Row::durable(words::TERM, server.term), disk.term == server.term));
-        rows.push(kept(Row::durable(words::VOTE, vote(server.vote)), voted));
+        rows.push(Row::volatile(words::ROLE, words::role(role)).tone(tone(server)));
+        rows.push(with_durability(
+            Row::durable(words::TERM, server.term),
+            disk.term == server.term,
+        ));
+        rows.push(with_durability(Row::durable(words::VOTE, vote(server.vote)), voted));
         rows.extend(votes_row(raft, server));
         rows.extend(voters_row(raft, server));
         let until = lease(server).map(|until| words::until(wall_time(clock, until)));
@@ -213,7 +218,7 @@ fn server_rows(raft: &Raft, server: &Server, clock: &Clock) -> Vec<Row> {
     rows.push(log_row(raft, server));
     let base = server.log.base();
     let durable = server.disk.snapshot.last == base && server.disk.health == Health::Sound;
-    rows.extend(snapshot_row(base).map(|row| kept(row, durable)));
+    rows.extend(snapshot_row(base).map(|row| with_durability(row, durable)));
     rows.extend(lost_row(&server.disk));
     rows.extend(machine_rows(raft, &server.machine));
     rows
@@ -254,8 +259,8 @@ fn voters_row(raft: &Raft, server: &Server) -> Option<Row> {
         Cell { tone, ..Cell::new(letter(id), value) }
     };
     let row = Row::volatile(words::VOTERS, words::counted(voters.count(), raft.nodes.into()));
-    let is_whole = voters.count() == usize::from(raft.nodes);
-    (!is_whole).then(|| row.cells(raft.servers().map(cell).collect()))
+    let are_all_voters = voters.count() == usize::from(raft.nodes);
+    (!are_all_voters).then(|| row.cells(raft.servers().map(cell).collect()))
 }
 
 /// Returns a row with each voter's response, if this server is a candidate or pre-candidate.
@@ -270,7 +275,7 @@ fn votes_row(raft: &Raft, server: &Server) -> Option<Row> {
         Cell { tone, ..Cell::new(letter(id), value) }
     };
     let voters = raft.voters(server);
-    let row = Row::volatile(words::VOTES, counted(voters, votes));
+    let row = Row::volatile(words::VOTES, vote_count(voters, votes));
     Some(row.cells(voters.iter().map(cell).collect()))
 }
 
@@ -282,7 +287,7 @@ fn machine_rows(raft: &Raft, machine: &Machine) -> Vec<Row> {
         Status::Slowed => Tone::Warn,
         Status::ShutDown => Tone::Bad,
     };
-    let reading = |sensed: Sensed| {
+    let reading = |sensed: Quantity| {
         let is_high = view.reading(sensed) > sensed.limit();
         let tone = if is_high { Tone::Warn } else { Tone::Plain };
         let about = words::slowed_above(sensed);
@@ -296,7 +301,8 @@ fn machine_rows(raft: &Raft, machine: &Machine) -> Vec<Row> {
     let sessions: Vec<Cell> = machine.sessions.iter().map(session).collect();
     let mut rows = vec![
         Row::volatile(words::MACHINE, view.status).tone(tone),
-        Row::volatile(words::READINGS, words::readings(view)).cells(SENSED.map(reading).to_vec()),
+        Row::volatile(words::READINGS, words::readings(view))
+            .cells(QUANTITIES.map(reading).to_vec()),
         Row::volatile(words::ALERTS, view.alerts),
     ];
     if !sessions.is_empty() {
@@ -321,8 +327,8 @@ fn stream_rows(stream: &Stream) -> Vec<Row> {
 
 fn subscriber_rows(subscriber: &Subscriber) -> [Row; 3] {
     let wants = match subscriber.wants {
-        Wants::Events => words::SUBSCRIBED,
-        Wants::Nothing => words::NOT_SUBSCRIBED,
+        Subscription::Events => words::SUBSCRIBED,
+        Subscription::Nothing => words::NOT_SUBSCRIBED,
     };
     [
         Row::durable(words::STREAM, wants),
@@ -333,7 +339,7 @@ fn subscriber_rows(subscriber: &Subscriber) -> [Row; 3] {
 
 // The log strip: entries grouped by term, with markers for indexes such as commitIndex.
 
-/// Which log entries get a text label. The short card (`glance`) needs fewer labels than the
+/// Which log entries get a text label. The short card (`summary_card`) needs fewer labels than the
 /// inspector's full card.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 enum Labels {
@@ -349,25 +355,25 @@ fn cells(server: &Server, labels: Labels) -> Vec<Cell> {
     let (log, disk) = (&server.log, &server.disk);
     let sound = disk.health == Health::Sound;
     let base = log.base().index;
-    let kept = |index| match index == base {
+    let is_durable = |index| match index == base {
         true => sound && disk.snapshot.last.index == base,
         false => sound && index <= server.saved,
     };
-    log_cells(log, kept, labels)
+    log_cells(log, is_durable, labels)
 }
 
 /// Returns the cells of `log`. `is_durable` says whether the entry at an index is durable.
-fn log_cells(log: &Log, kept: impl Fn(u32) -> bool, labels: Labels) -> Vec<Cell> {
+fn log_cells(log: &Log, is_durable: impl Fn(u32) -> bool, labels: Labels) -> Vec<Cell> {
     let base = log.base().index;
-    let keep = |index| if kept(index) { Durability::Durable } else { Durability::Volatile };
+    let keep = |index| if is_durable(index) { Durability::Durable } else { Durability::Volatile };
     let mut cells = Vec::with_capacity(log.entries().len() + 1);
     if base > 0 {
-        cells.push(words::up_to(base, keep(base)));
+        cells.push(words::snapshot_cell(base, keep(base)));
     }
     for (index, entry) in (base + 1..).zip(log.entries()) {
         let keep = keep(index);
         let (value, tone) = match (&entry.what, labels) {
-            (What::Voters(_), _) => (words::entry(entry), Tone::Active),
+            (Payload::Voters(_), _) => (words::entry(entry), Tone::Active),
             (_, Labels::ConfigOnly) => (String::new(), Tone::Plain),
             (_, Labels::All) => (words::entry(entry), Tone::Plain),
         };

@@ -51,9 +51,9 @@ const PROBLEM: Chapter = Chapter {
             "Two nodes control a factory machine, so that one can take over if the other fails. \
              [[Node A]] listens to [[Sensor 1]], and [[Node B]] listens to [[Sensor 2]].",
         )
-        .cued(&[cue::TWO_NODES])
+        .with_cues(&[cue::TWO_NODES])
         .lasting()
-        .about(&["node-A", "node-B"]),
+        .with_focus(&["node-A", "node-B"]),
         Part::new(
             "first-reading",
             2,
@@ -61,7 +61,7 @@ const PROBLEM: Chapter = Chapter {
             "[[Sensor 1]] reports 71\u{a0}°C to [[Node A]]. That is a normal temperature, so both \
              nodes still say that the machine is [[running]].",
         )
-        .about(&["sensor-1", "node-A"]),
+        .with_focus(&["sensor-1", "node-A"]),
         Part::new(
             "overheats",
             5,
@@ -69,8 +69,8 @@ const PROBLEM: Chapter = Chapter {
             "The machine [[overheats]], and [[Sensor 1]] sends an alert. A node that receives an \
              alert shuts the machine down.",
         )
-        .about(MACHINE)
-        .asking(Quiz {
+        .with_focus(MACHINE)
+        .with_quiz(Quiz {
             question: "The alert is about to arrive. What will Node B say about the machine then?",
             options: &["It is shut down", "Its state is unknown", "It is running"],
             answer: 2,
@@ -83,7 +83,7 @@ const PROBLEM: Chapter = Chapter {
             "[[Node A]] receives the alert and shuts the machine down. [[Node B]] never hears \
              about it, so it still says [[running]].",
         )
-        .about(LOGS),
+        .with_focus(LOGS),
         Part::new(
             "operator-asks",
             13,
@@ -91,7 +91,7 @@ const PROBLEM: Chapter = Chapter {
             "The [[operator]] asks both nodes. [[Node A]] says [[shut down]], and [[Node B]] says \
              [[running]]. Both nodes work correctly, but they have heard different things.",
         )
-        .about(&["operator"]),
+        .with_focus(&["operator"]),
     ],
 };
 
@@ -110,10 +110,10 @@ const PATTERN: Chapter = Chapter {
              their logs match, they reach the same state. The Raft algorithm elects a leader to \
              choose the order.",
         )
-        .about(LOGS)
-        .cued(&[TIMER, cue::SAME_LOG])
+        .with_focus(LOGS)
+        .with_cues(&[TIMER, cue::SAME_LOG])
         .lasting()
-        .detailed(
+        .with_detail(
             "Agreeing on one order despite failures is called consensus. Raft is a consensus \
              algorithm.",
         ),
@@ -125,10 +125,10 @@ const PATTERN: Chapter = Chapter {
              first, so it becomes a candidate and asks for votes. Each election opens a new \
              period, here [[term 1]].",
         )
-        .about(&["node-C"])
-        .cued(&[TIMER, cue::VOTING])
+        .with_focus(&["node-C"])
+        .with_cues(&[TIMER, cue::VOTING])
         .lasting()
-        .detailed(
+        .with_detail(
             "The timers are random so that two nodes seldom become candidates at once. A \
              candidate votes for itself and sends RequestVote messages. Before that, it asks the \
              others whether it could win (PreVote). So a node that reconnects cannot unseat a \
@@ -141,10 +141,10 @@ const PATTERN: Chapter = Chapter {
             "[[Node C]] wins with [[3 of 5]] votes, a majority. Each node votes once per term, so \
              there is only one winner. It logs an empty entry, the [[no-op]], to mark its term.",
         )
-        .about(&["node-C"])
-        .cued(&[cue::NO_OP])
+        .with_focus(&["node-C"])
+        .with_cues(&[cue::NO_OP])
         .lasting()
-        .detailed(
+        .with_detail(
             "No-op is short for no operation. An earlier leader may have crashed before it had \
              copied its last entries. The new leader sends those leftover entries along with its \
              no-op.",
@@ -157,10 +157,10 @@ const PATTERN: Chapter = Chapter {
              other nodes, its followers. Once a majority stores it, the entry is committed: it \
              can never change again.",
         )
-        .about(LOGS)
-        .cued(&[cue::ROUTINE])
+        .with_focus(LOGS)
+        .with_cues(&[cue::ROUTINE])
         .lasting()
-        .detailed(
+        .with_detail(
             "The small dots are heartbeats and their replies. A heartbeat tells a follower that \
              the leader is alive. A request that only reads the machine's state is not logged. \
              Before answering it, the leader asks a majority whether it still leads, because it \
@@ -174,10 +174,10 @@ const PATTERN: Chapter = Chapter {
              crashes. A sixth node would not help, because a majority would then be four. So \
              clusters usually have odd sizes.",
         )
-        .cued(&[cue::ODD_SIZE])
+        .with_cues(&[cue::ODD_SIZE])
         .lasting()
-        .about(&["node-E"])
-        .detailed(
+        .with_focus(&["node-E"])
+        .with_detail(
             "With three of five nodes down, nothing more is committed. More nodes make a cluster \
              safer, not faster.",
         ),
@@ -189,10 +189,10 @@ const PATTERN: Chapter = Chapter {
              follower in a message called [[AppendEntries]]. No node acts on the alert until it is \
              committed.",
         )
-        .about(&["machine", "node-C"])
-        .cued(&[cue::APPENDING])
+        .with_focus(&["machine", "node-C"])
+        .with_cues(&[cue::APPENDING])
         .lasting()
-        .asking(Quiz {
+        .with_quiz(Quiz {
             question: "Node E is down. How many nodes must store the alert before the leader acts \
                        on it?",
             options: &["Only the leader", "Three nodes", "All four that run", "All five nodes"],
@@ -208,10 +208,10 @@ const PATTERN: Chapter = Chapter {
              is a majority, so the alert is committed. Only now does the leader apply it and shut \
              the machine down.",
         )
-        .about(&["machine", "logs"])
-        .cued(&[cue::CONFIRMED])
+        .with_focus(&["machine", "logs"])
+        .with_cues(&[cue::CONFIRMED])
         .lasting()
-        .detailed(
+        .with_detail(
             "Sensor 2 sent a reading at almost the same time. It reached the leader after the \
              alert, so it is entry 4 in every log. A commit costs one round trip to a majority \
              and one write to disk (fsync).",
@@ -224,9 +224,9 @@ const PATTERN: Chapter = Chapter {
              restarts and gets the two entries it missed. All five nodes have the same log, so \
              all say [[shut down]].",
         )
-        .about(LOGS)
-        .cued(&[cue::RESTARTED])
-        .detailed(
+        .with_focus(LOGS)
+        .with_cues(&[cue::RESTARTED])
+        .with_detail(
             "The leader finds the last entry that Node E has, and sends it everything after that. \
              Logs cannot grow forever, so nodes replace old entries with a saved copy of their \
              state, a snapshot. A node that has missed those entries gets the snapshot instead.",
@@ -239,8 +239,8 @@ const PATTERN: Chapter = Chapter {
              crashes, so the heartbeats stop and a reading is lost. After 233\u{a0}ms, the timer \
              of [[Node A]] runs out.",
         )
-        .about(&["node-C", "node-A"])
-        .detailed(
+        .with_focus(&["node-C", "node-A"])
+        .with_detail(
             "To replace a broken node, first add the new one and let it copy the log. The leader \
              then makes the new node a voter. Only then is the broken node removed. Doing both at \
              once is unsafe. Say Z replaces Y in a group of W, X and Y. W and Y are a majority of \
@@ -253,9 +253,9 @@ const PATTERN: Chapter = Chapter {
             "[[Node A]] wins [[term 2]] with [[3 of 5]] votes. A node never votes for a candidate \
              whose log is behind its own. So the winner always has every committed entry.",
         )
-        .about(&["node-A"])
-        .cued(&[cue::UP_TO_DATE])
-        .detailed(
+        .with_focus(&["node-A"])
+        .with_cues(&[cue::UP_TO_DATE])
+        .with_detail(
             "To compare two logs, a voter looks at their last entries. The higher term is ahead, \
              and with equal terms the longer log is ahead. Sensor 1 got no reply to its lost \
              reading, so it sends it again to the new leader.",
@@ -279,9 +279,9 @@ const LIMIT: Chapter = Chapter {
             "Five followers start again with empty logs. This time no node will crash, but the \
              network between them will fail.",
         )
-        .cued(&[cue::FRESH_START])
+        .with_cues(&[cue::FRESH_START])
         .lasting()
-        .about(LOGS),
+        .with_focus(LOGS),
         Part::new(
             "all-is-well",
             80,
@@ -289,7 +289,7 @@ const LIMIT: Chapter = Chapter {
             "[[Node C]] is elected leader of [[term 1]]. It commits its no-op, and then a reading \
              of 71\u{a0}°C from [[Sensor 1]].",
         )
-        .about(&["node-C"]),
+        .with_focus(&["node-C"]),
         Part::new(
             "partition",
             86,
@@ -298,7 +298,7 @@ const LIMIT: Chapter = Chapter {
              it can reach only [[Node B]] and [[Sensor 1]]. Its heartbeats to the other three \
              nodes are lost.",
         )
-        .about(&["crack"]),
+        .with_focus(&["crack"]),
         Part::new(
             "minority-stuck",
             97,
@@ -306,7 +306,7 @@ const LIMIT: Chapter = Chapter {
             "The machine [[overheats]]. [[Node C]] appends the alert, but only [[Node B]] receives \
              it. [[2 of 5]] is not a majority, so no node acts.",
         )
-        .about(&["machine", "logs"]),
+        .with_focus(&["machine", "logs"]),
         Part::new(
             "two-leaders",
             151,
@@ -314,8 +314,8 @@ const LIMIT: Chapter = Chapter {
             "The majority elects [[Node D]] for [[term 2]]. [[Node C]] still leads [[term 1]], but \
              its alert is stuck at [[2 of 5]]. There are two leaders, and only one can commit.",
         )
-        .about(&["node-C", "node-D"])
-        .detailed(
+        .with_focus(&["node-C", "node-D"])
+        .with_detail(
             "Two leaders that both act would be a split brain. Raft prevents it because at most \
              one side of a partition has a majority.",
         ),
@@ -327,9 +327,9 @@ const LIMIT: Chapter = Chapter {
              majority, so [[Node C]] stops leading. The sensor tries other nodes, but cannot reach \
              them.",
         )
-        .about(&["node-C"])
-        .cued(&[cue::STEPS_DOWN])
-        .asking(Quiz {
+        .with_focus(&["node-C"])
+        .with_cues(&[cue::STEPS_DOWN])
+        .with_quiz(Quiz {
             question: "The network heals. What happens to entry 3, the alert, on Nodes B and C?",
             options: &["It is overwritten", "It is committed", "It moves to the end of the log"],
             answer: 0,
@@ -343,8 +343,8 @@ const LIMIT: Chapter = Chapter {
             "[[Node D]] can now send its log to [[Node B]] and [[Node C]]. They overwrite their \
              entry 3, the old alert. Raft allows this because that entry was [[never committed]].",
         )
-        .about(LOGS)
-        .cued(&[cue::OVERWRITTEN]),
+        .with_focus(LOGS)
+        .with_cues(&[cue::OVERWRITTEN]),
         Part::new(
             "retry",
             366,
@@ -353,8 +353,8 @@ const LIMIT: Chapter = Chapter {
              leader and is committed as entry 5. The machine is [[shut down]] after overheating \
              for 945\u{a0}ms.",
         )
-        .about(&["machine", "logs"])
-        .cued(&[cue::TRIES]),
+        .with_focus(&["machine", "logs"])
+        .with_cues(&[cue::TRIES]),
         Part::new(
             "consistency-first",
             366,
@@ -363,14 +363,14 @@ const LIMIT: Chapter = Chapter {
              it. Each request has an ID, and every retry uses the same ID. A repeated request is \
              applied only once.",
         )
-        .about(&["sensor-1"])
-        .cued(&[cue::RECAP])
-        .detailed(
+        .with_focus(&["sensor-1"])
+        .with_cues(&[cue::RECAP])
+        .with_detail(
             "Without IDs, a request whose reply was lost would be applied twice. The minority \
              gives no answer rather than a wrong one. This choice is called consistency over \
              availability.",
         )
-        .offering(&[
+        .with_runs(&[
             (
                 "Let the sensor reach the majority",
                 "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\

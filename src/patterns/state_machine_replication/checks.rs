@@ -20,18 +20,18 @@ use crate::patterns::kit::tables::{breaks, holds};
 
 /// Returns bounds in which at most `max_timers` timers fire. Messages arrive in any order or not at
 /// all, and no node crashes.
-pub(super) const fn timers(most: u8) -> Bounds {
-    Bounds { timers: Timers::AtMost(most), ..Bounds::CALM }
+pub(super) const fn timers(max_timers: u8) -> Bounds {
+    Bounds { timers: Timers::AtMost(max_timers), ..Bounds::CALM }
 }
 
 /// Like `timers`, plus one crash and one restart.
-pub(super) const fn crash(most: u8) -> Bounds {
-    Bounds { crashes: 1, restarts: 1, ..timers(most) }
+pub(super) const fn crash(max_timers: u8) -> Bounds {
+    Bounds { crashes: 1, restarts: 1, ..timers(max_timers) }
 }
 
 /// Like `timers`, plus one duplicated message.
-pub(super) const fn twice(most: u8) -> Bounds {
-    Bounds { duplicates: 1, ..timers(most) }
+pub(super) const fn duplicate(max_timers: u8) -> Bounds {
+    Bounds { duplicates: 1, ..timers(max_timers) }
 }
 
 /// Starts from panel (b) of Figure 8 in the Raft paper. A was leader in term 1 and C in term 2, and
@@ -126,7 +126,7 @@ macro_rules! removed {
 
 /// A removed node deposes the leader. PreVote is off, and voters consider a candidate even while
 /// they hear from a leader.
-pub(super) const DISTURBS: Check = breaks(
+pub(super) const DISRUPTIVE_SERVER: Check = breaks(
     check("disturbs"),
     "sensors=1&workload=idle&check_quorum=off&nodes=3&force=off&off=ask-first",
     &["remove.A.C"],
@@ -179,7 +179,7 @@ pub(super) const CHECKS: &[Check] = &[
     holds(check("one-vote"), small!("nodes=3"), &[], crash(1), ONE_VOTE, 20_035),
     holds(check("durable"), small!("nodes=3"), &[], crash(1), DURABLE, 20_035),
     holds(check("same"), small!("nodes=3&force=off"), ALERT, timers(1), SAME, 59_666),
-    holds(check("once"), small!("nodes=2&force=off"), ALERT, twice(1), ONCE, 3_748),
+    holds(check("once"), small!("nodes=2&force=off"), ALERT, duplicate(1), ONCE, 3_748),
     breaks(
         check("vote-on-disk"),
         small!("nodes=3&force=off&mistake=forget-vote"),
@@ -216,7 +216,7 @@ pub(super) const CHECKS: &[Check] = &[
         check("cut-on-conflict"),
         small!("nodes=3&force=off&batch=1&mistake=truncate"),
         ALERT,
-        twice(1),
+        duplicate(1),
         DURABLE,
         11,
     ),
@@ -232,7 +232,7 @@ pub(super) const CHECKS: &[Check] = &[
         check("apply-once"),
         small!("nodes=3&force=off&mistake=no-sessions"),
         ALERT,
-        twice(1),
+        duplicate(1),
         ONCE,
         11,
     ),
@@ -284,7 +284,7 @@ pub(super) const CHECKS: &[Check] = &[
         ALONE,
         16,
     ),
-    DISTURBS,
+    DISRUPTIVE_SERVER,
     holds(
         check("sticks"),
         "sensors=1&workload=idle&prevote=off&nodes=3&force=off",

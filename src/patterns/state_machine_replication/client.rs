@@ -5,9 +5,9 @@
 //! it tries the next node. A retry keeps the request's sequence number, so the servers can detect
 //! duplicates.
 
-use super::machine::{Ask, Sensed, View};
+use super::machine::{Action, Quantity, View};
 use super::message::{Command, Message, Note, Timer};
-use super::state::{Client, Open};
+use super::state::{Client, PendingRequest};
 use super::{Raft, Replication, Workload};
 use crate::sim::{Context, Input, NodeId, OpId};
 
@@ -81,7 +81,7 @@ impl Raft {
     fn send_steady_reading(&self, c: &mut Client, io: &mut Context<'_, Self>) {
         let sensor = io.me() < self.stream();
         if sensor && self.workload == Workload::Steady && c.sequence < STEADY_READINGS {
-            c.queue.push(Ask::Reading(Sensed::Temperature, 20 + (c.sequence % 50) as i32));
+            c.queue.push(Action::Reading(Quantity::Temperature, 20 + (c.sequence % 50) as i32));
             self.start_next_request(c, io);
         }
     }
@@ -94,7 +94,7 @@ impl Raft {
         c.sequence += 1;
         let sequence = c.sequence;
         io.note(Note::Asked { op: OpId { at: io.me(), number: sequence }, ask });
-        c.open = Some(Open { sequence, ask, tries: 0 });
+        c.open = Some(PendingRequest { sequence, ask, tries: 0 });
         match self.replication {
             Replication::Raft => self.send_pending(c, io),
             // Send the request once to each node that this client is wired to, and never retry. The
@@ -108,7 +108,7 @@ impl Raft {
     }
 
     fn send_pending(&self, c: &Client, io: &mut Context<'_, Self>) {
-        if let Some(Open { sequence, ask, tries }) = c.open {
+        if let Some(PendingRequest { sequence, ask, tries }) = c.open {
             io.send(c.leader, Message::Request { sequence, ask });
             io.arm(retry_timer(tries), self.retry);
         }

@@ -15,7 +15,7 @@ pub struct Deliveries {
     /// Log index of the last published transition.
     last: u32,
     /// Number of the last event that each subscriber consumed.
-    taken: SortedMap<NodeId, u32>,
+    consumed: SortedMap<NodeId, u32>,
 }
 
 impl Deliveries {
@@ -26,7 +26,7 @@ impl Deliveries {
 
     /// Returns the number of the last event that `who` consumed.
     pub fn taken(&self, who: NodeId) -> u32 {
-        self.taken.get(&who).copied().unwrap_or(0)
+        self.consumed.get(&who).copied().unwrap_or(0)
     }
 
     /// Records a published event. Returns a description of the violation if the event is out of
@@ -47,11 +47,11 @@ impl Deliveries {
     /// Records that `who` consumed an event. Returns a description of the violation if the event is
     /// not the next one for `who`, or differs from the one that was published.
     pub(super) fn consume(&mut self, who: NodeId, number: u32, item: Item) -> Option<String> {
-        let before = self.taken.insert(who, number).unwrap_or(0);
+        let before = self.consumed.insert(who, number).unwrap_or(0);
         if number != before + 1 {
-            return Some(broken::taken_after(number, before));
+            return Some(broken::consumed_out_of_order(number, before));
         }
         let published = self.items.get(number as usize - 1);
-        (published != Some(&item)).then(|| broken::taken_otherwise(number, item))
+        (published != Some(&item)).then(|| broken::consumed_unpublished(number, item))
     }
 }

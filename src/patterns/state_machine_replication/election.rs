@@ -10,7 +10,7 @@ use super::Raft;
 use super::algorithm::Line;
 use super::log::Position;
 use super::message::{Message, Note, Timer, Why};
-use super::rules::{self, Answer, Candidacy, Hears, Refusal, Round, Tally, Voter};
+use super::rules::{self, Answer, Candidacy, LeaderContact, Refusal, Round, Tally, Voter};
 use super::state::{Role, Server, Votes};
 use crate::lesson::Switch;
 use crate::sim::{Context, NodeId};
@@ -77,14 +77,21 @@ impl Raft {
     ///
     /// With leases, a node also refuses votes for one election timeout after a restart, because it
     /// may have heard from a leader just before the crash.
-    pub(super) fn leader_contact(&self, s: &Server, round: Round, io: &Context<'_, Self>) -> Hears {
-        let counts = round == Round::Pre || self.is_enabled(Line::QuorumCheck);
+    pub(super) fn leader_contact(
+        &self,
+        s: &Server,
+        round: Round,
+        io: &Context<'_, Self>,
+    ) -> LeaderContact {
+        let is_sticky = round == Round::Pre || self.is_enabled(Line::QuorumCheck);
         let recent = |at| io.stopwatch().since(at) < self.election;
         match s.restarted.0 {
-            _ if !counts => Hears::Nobody,
-            _ if s.lead().is_some() || s.heard.is_some_and(recent) => Hears::Leader,
-            Some(at) if recent(at) && self.is_enabled(Line::WaitAfterRestart) => Hears::Forgotten,
-            _ => Hears::Nobody,
+            _ if !is_sticky => LeaderContact::Nobody,
+            _ if s.lead().is_some() || s.heard.is_some_and(recent) => LeaderContact::Leader,
+            Some(at) if recent(at) && self.is_enabled(Line::WaitAfterRestart) => {
+                LeaderContact::Forgotten
+            }
+            _ => LeaderContact::Nobody,
         }
     }
 
@@ -97,11 +104,11 @@ impl Raft {
     ) {
         io.line(Line::OnVote);
         let hears = self.leader_contact(s, round, io);
-        let mine = match self.is_enabled(Line::CompareLogs) {
+        let own_last = match self.is_enabled(Line::CompareLogs) {
             true => s.vouches(),
             false => Position::default(),
         };
-        let voter = Voter { term: s.term, vote: s.vote, last: mine, hears };
+        let voter = Voter { term: s.term, vote: s.vote, last: own_last, hears };
         let verdict = rules::vote(&voter, &Candidacy { from, term, last, round })
             .and_then(|()| self.protect_lease(s, hears));
         match verdict {
@@ -158,7 +165,7 @@ impl Raft {
         (term, answer, round): (u32, Answer, Round),
         io: &mut Context<'_, Self>,
     ) {
-        let asked = match (&s.role, round, answer) {
+        let expected_term = match (&s.role, round, answer) {
             (Role::PreCandidate(_), Round::Pre, Answer::Yes) => s.term + 1,
             (Role::PreCandidate(_), Round::Pre, Answer::No) => s.term,
             (Role::Candidate(_), Round::Real, _) => s.term,
@@ -166,7 +173,7 @@ impl Raft {
         };
         // Ignore responses for another term. PreVote rejections are exempt, because they carry the
         // voter's own term, which may be earlier than ours.
-        if term != asked && (round, answer) != (Round::Pre, Answer::No) {
+        if term != expected_term && (round, answer) != (Round::Pre, Answer::No) {
             return;
         }
         let voters = self.voters(s);

@@ -5,17 +5,17 @@
 //! not list a new struct field here, and put a new enum variant at the end of its list.
 
 use super::lease::Lease;
-use super::log::{Entry, Log, Position, What};
-use super::machine::{Ask, Machine, Request, Sensed, Session, Status, Transition, View};
+use super::log::{Entry, Log, Payload, Position};
+use super::machine::{Action, Machine, Quantity, Request, Session, Status, Transition, View};
 use super::message::{Item, Message, Snapshot};
 use super::rules::{Answer, Round};
 use super::state::{
-    Client, Desk, Disk, Health, Lead, Node, Open, Pace, Peer, Reading, Role, Sent, Server, Stream,
-    Subscriber, Wants, Write,
+    Client, Disk, Health, LeaderState, Node, Operators, Peer, PendingRead, PendingRequest,
+    ProbeSent, ProgressState, Role, Server, Stream, Subscriber, Subscription, Write,
 };
-use super::voters::{Change, Changes, Learner, Rare, Voters};
+use super::voters::{Change, Changes, HashIfSet, Learner, Voters};
 use crate::sim::fingerprint::{Fingerprint, fingerprints};
-use crate::sim::search::Quick;
+use crate::sim::search::FastHasher;
 
 fingerprints! {
     enum Node { Server(server), Sensor(client), Stream(stream), Database(subscriber), Desk(desk) }
@@ -26,7 +26,7 @@ fingerprints! {
     struct Client { sequence, open, queue, leader, told }
     struct Stream { items, transitions, reports, subscribers }
     struct Subscriber { wants, next, last }
-    struct Desk { client, subscriber }
+    struct Operators { client, subscriber }
     struct Log { base, entries }
     struct Snapshot { last, machine }
     struct Disk { term, vote, log, snapshot, health, lost, reports }
@@ -54,11 +54,11 @@ fingerprints! {
     }
     enum Role { Follower(leader), PreCandidate(votes), Candidate(votes), Leader(lead), Halted }
     struct Machine { view, sessions, transitions, voters }
-    struct Open { sequence, ask, tries }
-    enum Ask { Reading(sensed, value), Alert, Reset, Read }
+    struct PendingRequest { sequence, ask, tries }
+    enum Action { Reading(sensed, value), Alert, Reset, Read }
     struct View { status, readings, alerts }
     enum Item { Transition(transition), Unreadable(node) }
-    enum Wants { Events, Nothing }
+    enum Subscription { Events, Nothing }
     struct Position { term, index }
     struct Entry { term, what }
     enum Health { Sound, Damaged }
@@ -66,43 +66,43 @@ fingerprints! {
     enum Answer { Yes, No }
     struct Transition { index, status }
     enum Change { Add(node), Remove(node) }
-    struct Lead { peers, round, reads, taken, published, changes, lease }
+    struct LeaderState { peers, round, reads, taken, published, changes, lease }
     struct Session { sequence, answer }
     struct Voters { 0 }
-    enum Sensed { Temperature, Vibration, Energy }
+    enum Quantity { Temperature, Vibration, Energy }
     enum Status { Running, Slowed, ShutDown }
-    enum What { Noop, Apply(request), Voters(voters) }
+    enum Payload { Noop, Apply(request), Voters(voters) }
     struct Peer { next, matched, pace, round, heard }
-    struct Reading { client, sequence, index, round }
+    struct PendingRead { client, sequence, index, round }
     struct Request { client, sequence, ask }
     struct Changes { queue, learner }
     struct Lease { rounds, until }
-    enum Pace { Probe(sent), Stream, Snapshot(index) }
+    enum ProgressState { Probe(sent), Stream, Snapshot(index) }
     struct Learner { node, round, until, began, matched, since }
-    enum Sent { Yes, No }
+    enum ProbeSent { Yes, No }
 }
 
-// Fields of type `Rare` were added after links with digests had been shared. They are hashed only
+// Fields of type `HashIfSet` were added after links with digests had been shared. They are hashed only
 // when they are not empty, so that those digests stay valid.
 
-impl<T: Fingerprint> Fingerprint for Rare<Option<T>> {
-    fn feed(&self, hasher: &mut Quick) {
+impl<T: Fingerprint> Fingerprint for HashIfSet<Option<T>> {
+    fn feed(&self, hasher: &mut FastHasher) {
         if self.0.is_some() {
             self.0.feed(hasher);
         }
     }
 }
 
-impl Fingerprint for Rare<Changes> {
-    fn feed(&self, hasher: &mut Quick) {
+impl Fingerprint for HashIfSet<Changes> {
+    fn feed(&self, hasher: &mut FastHasher) {
         if !self.0.queue.is_empty() || self.0.learner.is_some() {
             self.0.feed(hasher);
         }
     }
 }
 
-impl Fingerprint for Rare<Lease> {
-    fn feed(&self, hasher: &mut Quick) {
+impl Fingerprint for HashIfSet<Lease> {
+    fn feed(&self, hasher: &mut FastHasher) {
         if !self.0.rounds.is_empty() || self.0.until.is_some() {
             self.0.feed(hasher);
         }

@@ -4,7 +4,7 @@ use super::Raft;
 use super::algorithm::Line;
 use super::log::{Entry, Position};
 use super::message::{Message, Note, Snapshot};
-use super::rules::{self, Fit};
+use super::rules::{self, AppendCheck};
 use super::state::{Role, Server};
 use crate::sim::{Context, NodeId};
 use std::rc::Rc;
@@ -26,8 +26,10 @@ impl Raft {
         self.follow_leader(s, from, io);
         let fit = rules::append_entries(&s.log, s.commit, prev, entries, leader_commit);
         let (replace_from, matched, commit) = match fit {
-            Fit::Matches { replace_from, matched, commit } => (replace_from, matched, commit),
-            Fit::Mismatch(hint) if io.line(Line::EntryBefore) => {
+            AppendCheck::Matches { replace_from, matched, commit } => {
+                (replace_from, matched, commit)
+            }
+            AppendCheck::Mismatch(hint) if io.line(Line::EntryBefore) => {
                 io.note(Note::Mismatch { at: prev, hint });
                 let at = prev.index;
                 return self.send_when_durable(
@@ -38,7 +40,7 @@ impl Raft {
                 );
             }
             // With the consistency check disabled, entries are accepted whatever precedes them.
-            Fit::Mismatch(_) => {
+            AppendCheck::Mismatch(_) => {
                 let matched = prev.index + entries.len() as u32;
                 let first = (!entries.is_empty()).then_some(prev.index + 1);
                 (first, matched, s.commit.max(leader_commit.min(matched)))

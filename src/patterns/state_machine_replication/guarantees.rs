@@ -2,8 +2,8 @@
 //! of the Raft paper. The others cover elections, clients and the event stream, which publishes
 //! changes of the factory machine's status to subscribers.
 
-use super::history::Wrong;
-use super::log::{Log, What};
+use super::history::Violation;
+use super::log::{Log, Payload};
 use super::machine::Status;
 use super::state::{Role, Server};
 use super::text::{broken, unless};
@@ -159,7 +159,7 @@ pub(super) fn excuse(raft: &Raft, world: &World<Raft>, guarantee: &str) -> Optio
             (!is_safe).then(|| unless::drift(slowest, fastest, raft.drift))
         }
         DURABLE | COPIED => history.damaged.first().map(|who| unless::broken_disk(*who)),
-        HEARD if history.has_mid_step_crash() => Some(unless::FUSE.to_string()),
+        HEARD if history.has_mid_step_crash() => Some(unless::MID_STEP_CRASH.to_string()),
         HEARD => {
             let wrong = |who: &NodeId| world.slot(*who).clock.rate_ppm() != TRUE_RATE_PPM;
             history.leading.keys().copied().find(wrong).map(unless::wrong_clock)
@@ -168,43 +168,43 @@ pub(super) fn excuse(raft: &Raft, world: &World<Raft>, guarantee: &str) -> Optio
     }
 }
 
-fn no_violation(world: &World<Raft>, what: Wrong) -> Outcome {
-    match world.history().wrong.get(&what) {
-        Some(words) => Err(words.clone()),
+fn no_violation(world: &World<Raft>, kind: Violation) -> Outcome {
+    match world.history().wrong.get(&kind) {
+        Some(message) => Err(message.clone()),
         None => Ok(()),
     }
 }
 
 fn one_leader(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Wrong::Leaders)
+    no_violation(world, Violation::Leaders)
 }
 
 fn one_vote(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Wrong::Votes)
+    no_violation(world, Violation::Votes)
 }
 
 fn append_only(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Wrong::LeaderCut)
+    no_violation(world, Violation::LeaderCut)
 }
 
 fn same(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Wrong::Applied)
+    no_violation(world, Violation::Applied)
 }
 
 fn once(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Wrong::Twice)
+    no_violation(world, Violation::Twice)
 }
 
 fn published(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Wrong::Published)
+    no_violation(world, Violation::Published)
 }
 
 fn taken(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Wrong::Taken)
+    no_violation(world, Violation::Taken)
 }
 
 fn alone(_: &Raft, world: &World<Raft>) -> Outcome {
-    no_violation(world, Wrong::Alone)
+    no_violation(world, Violation::Alone)
 }
 
 fn linearizable(_: &Raft, world: &World<Raft>) -> Outcome {
@@ -239,10 +239,10 @@ fn complete(raft: &Raft, world: &World<Raft>) -> Outcome {
     let history = world.history();
     for (id, server) in leaders(raft, world) {
         let earlier = history.frontier.iter().rev().find(|(term, _)| **term < server.term);
-        let Some((by, place)) = earlier else { continue };
-        let has = server.log.term(place.index) == Some(place.term);
-        if !has && server.log.base().index < place.index {
-            return Err(broken::complete(id, server.term, place.index, *by));
+        let Some((by, position)) = earlier else { continue };
+        let has = server.log.term(position.index) == Some(position.term);
+        if !has && server.log.base().index < position.index {
+            return Err(broken::complete(id, server.term, position.index, *by));
         }
     }
     Ok(())
@@ -282,7 +282,7 @@ fn not_deposed(raft: &Raft, world: &World<Raft>) -> Outcome {
     let followers = servers(raft, world).filter(follows).filter(|(id, ..)| voters.has(*id)).count();
     let needed = voters.majority();
     let is_followed = followers + usize::from(voters.has(leader)) >= needed;
-    let support = world.history().support(deposed.term);
+    let support = world.history().prevote_count(deposed.term);
     let enough = if world.history().has_changed_voters() { needed.min(2) } else { needed };
     match !is_followed || support >= enough {
         true => Ok(()),
@@ -310,11 +310,11 @@ fn reachable_voters(voters: Voters, world: &World<Raft>, id: NodeId) -> usize {
 }
 
 fn heard(raft: &Raft, world: &World<Raft>) -> Outcome {
-    let alone = |(id, server): &(NodeId, &Server)| {
+    let is_isolated = |(id, server): &(NodeId, &Server)| {
         let voters = raft.voters(server);
         world.is_up(*id) && reachable_voters(voters, world, *id) < voters.majority()
     };
-    match leaders(raft, world).find(alone) {
+    match leaders(raft, world).find(is_isolated) {
         None => Ok(()),
         Some((id, server)) => {
             let voters = raft.voters(server);
@@ -337,11 +337,11 @@ fn elected(raft: &Raft, world: &World<Raft>) -> Outcome {
 /// Checks Log Matching, but only for the most recently modified log and from the modified index on.
 /// Earlier entries were checked when they were written.
 fn matching(raft: &Raft, world: &World<Raft>) -> Outcome {
-    let Some((mine, from)) = world.history().touched else { return Ok(()) };
-    let Some(server) = world.node(mine).server() else { return Ok(()) };
-    for (id, other, _) in servers(raft, world).filter(|(id, ..)| *id != mine) {
+    let Some((modified, from)) = world.history().touched else { return Ok(()) };
+    let Some(server) = world.node(modified).server() else { return Ok(()) };
+    for (id, other, _) in servers(raft, world).filter(|(id, ..)| *id != modified) {
         if let Some(index) = first_divergence(&server.log, &other.log, from) {
-            return Err(broken::matching([mine, id], index));
+            return Err(broken::matching([modified, id], index));
         }
     }
     Ok(())
@@ -372,10 +372,10 @@ fn in_order(raft: &Raft, world: &World<Raft>) -> Outcome {
 }
 
 fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
-    let Some((_, place)) = world.history().frontier.last_key_value() else { return Ok(()) };
+    let Some((_, position)) = world.history().frontier.last_key_value() else { return Ok(()) };
     let has = |server: &Server| {
         let log = &server.disk.log;
-        log.base().index >= place.index || log.term(place.index) == Some(place.term)
+        log.base().index >= position.index || log.term(position.index) == Some(position.term)
     };
     let history = world.history();
     let voters = history.voters.unwrap_or(raft.initial_voters());
@@ -390,7 +390,7 @@ fn durable(raft: &Raft, world: &World<Raft>) -> Outcome {
     };
     match have >= needed {
         true => Ok(()),
-        false => Err(broken::durable(place.index, (have, nodes), voters.majority())),
+        false => Err(broken::durable(position.index, (have, nodes), voters.majority())),
     }
 }
 
@@ -414,8 +414,8 @@ pub(super) fn voters_before(raft: &Raft, server: &Server, index: u32) -> Voters 
     let log = &server.log;
     let mut earlier = (log.first()..index).rev().filter_map(|index| log.get(index));
     let set = earlier.find_map(|entry| match entry.what {
-        What::Voters(voters) => Some(voters),
-        What::Noop | What::Apply(_) => None,
+        Payload::Voters(voters) => Some(voters),
+        Payload::Noop | Payload::Apply(_) => None,
     });
     set.or(server.snapshot.machine.voters.0).unwrap_or(raft.initial_voters())
 }
@@ -436,10 +436,10 @@ fn committed(_: &Raft, world: &World<Raft>) -> Outcome {
 
 fn stopped(raft: &Raft, world: &World<Raft>) -> Outcome {
     let voters = raft.latest_voters(world);
-    let on = |(id, server, _): (NodeId, &Server, _)| {
+    let is_shut_down = |(id, server, _): (NodeId, &Server, _)| {
         !voters.has(id) || server.machine.view.status == Status::ShutDown
     };
-    match servers(raft, world).all(on) {
+    match servers(raft, world).all(is_shut_down) {
         true => Ok(()),
         false => Err(broken::NOT_STOPPED.to_string()),
     }

@@ -4,17 +4,20 @@
 
 use super::calls::Calls;
 use super::deliveries::Deliveries;
-use super::figures::Figures;
-use super::log::{Entry, Position, What};
-use super::machine::{Request, Turn};
+use super::log::{Entry, Payload, Position};
+use super::machine::{Occurrence, Request};
 use super::message::{Note, Why};
 use super::rules::Refusal;
 use super::text::broken;
+use super::timings::Timings;
 use super::voters::Voters;
-use crate::patterns::kit::history::Shown;
+use crate::patterns::kit::history::DisplayOnly;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Fault, NodeId, OpId, Time};
+
+#[doc(hidden)]
+pub use super::compat::renamed::history::*;
 
 /// The recorded facts against which guarantees are checked.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -26,7 +29,7 @@ pub struct History {
     /// The last vote of each node: the term and the candidate.
     votes: SortedMap<NodeId, (u32, NodeId)>,
     /// The highest term and commitIndex of each node.
-    pub reached: SortedMap<NodeId, Reached>,
+    pub reached: SortedMap<NodeId, HighWaterMarks>,
     /// Every entry that any node has known to be committed, starting at index 1.
     committed: Vec<Entry>,
     /// For each term, the position of the last entry that was committed during that term. When an
@@ -36,7 +39,7 @@ pub struct History {
     /// The latest committed configuration, or `None` before the first membership change.
     pub voters: Option<Voters>,
     /// The union of all configurations that any node has switched to.
-    voted: Voters,
+    all_voters: Voters,
     /// The request first applied at each index, starting at index 1.
     applied: Vec<Option<Request>>,
     /// For each client, the log index at which each of its requests took effect, or 0 if it has
@@ -45,7 +48,7 @@ pub struct History {
     /// The most recent log modification: the node and the first modified index.
     pub touched: Option<(NodeId, u32)>,
     /// A description of the first violation of each kind.
-    pub wrong: SortedMap<Wrong, String>,
+    pub wrong: SortedMap<Violation, String>,
     /// Nodes whose log disk was damaged.
     pub damaged: SortedSet<NodeId>,
     /// Client requests and their replies.
@@ -53,40 +56,40 @@ pub struct History {
     /// Published events and each subscriber's progress.
     pub deliveries: Deliveries,
     /// Election and commit timings.
-    pub figures: Figures,
+    pub figures: Timings,
     /// The nodes that granted a PreVote, by term and candidate.
-    supporters: Shown<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
+    supporters: DisplayOnly<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
     /// The (term, candidate, supporter) of each PreVote granted after a voter has been removed.
     /// Unlike `supporters`, it takes part in equality and hashing: see `deposed_after_removal`.
     supporters_after_removal: SortedSet<(u32, NodeId, NodeId)>,
     /// The leader that a higher term has just deposed, and the term that it led.
-    deposed: Shown<Option<(NodeId, u32)>>,
+    deposed: DisplayOnly<Option<(NodeId, u32)>>,
     /// A copy of `deposed` that takes part in equality and hashing, unlike fields wrapped in
-    /// `Shown`. It is set only after a voter has been removed. The model checks about removed nodes
+    /// `DisplayOnly`. It is set only after a voter has been removed. The model checks about removed nodes
     /// test whether the leader is deposed, so they must not merge states that differ in this field.
     deposed_after_removal: Option<(NodeId, u32)>,
     /// The leader that has just changed the configuration. Equality can safely ignore this field.
     /// The field is used to detect a new voter with an empty log, and such a state can only be
     /// reached through the step that added that voter.
-    changed_voters: Shown<Option<NodeId>>,
+    changed_voters: DisplayOnly<Option<NodeId>>,
     /// Whether an intervention has scheduled a crash in the middle of a step. That crash may happen
     /// much later than the intervention.
-    fuse: Shown<bool>,
+    mid_step_crash: DisplayOnly<bool>,
     /// For each node whose clock an intervention has set, the slowest and the fastest rate that the
     /// clock has had, in parts per million.
     rates: SortedMap<NodeId, (u32, u32)>,
     /// Reads served from a lease, each with the node that served it.
-    alone: Shown<SortedSet<(OpId, NodeId)>>,
+    lease_reads: DisplayOnly<SortedSet<(OpId, NodeId)>>,
     /// The last refused vote for each (candidate, voter) pair, with its term. A refusal is recorded
     /// only if the voter had already voted or had a more up-to-date log.
-    refusals: Shown<SortedMap<(NodeId, NodeId), (u32, Refusal)>>,
+    refusals: DisplayOnly<SortedMap<(NodeId, NodeId), (u32, Refusal)>>,
     /// Nodes that have installed a leader's snapshot since they last started.
-    installed: Shown<SortedSet<NodeId>>,
+    installed: DisplayOnly<SortedSet<NodeId>>,
 }
 
 /// The high-water marks of a node.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Reached {
+pub struct HighWaterMarks {
     /// The highest term that it has persisted.
     pub term: u32,
     /// Its highest commitIndex since it last started.
@@ -95,7 +98,7 @@ pub struct Reached {
 
 /// A kind of violation that is detected while the nodes' notes are recorded.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Wrong {
+pub enum Violation {
     /// Two leaders in one term.
     Leaders,
     /// A node voted for two candidates in one term.
@@ -117,9 +120,9 @@ pub enum Wrong {
 impl History {
     /// Clears the facts that matter only for the step that recorded them.
     pub(super) fn begin_step(&mut self) {
-        self.deposed = Shown(None);
+        self.deposed = DisplayOnly(None);
         self.deposed_after_removal = None;
-        self.changed_voters = Shown(None);
+        self.changed_voters = DisplayOnly(None);
     }
 
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
@@ -129,7 +132,7 @@ impl History {
             Note::Leads { term } => self.record_leader(now, who, *term),
             Note::StepsDown { term, why } => {
                 let led = self.leading.contains_key(&who) && *why == Why::HigherTerm;
-                self.deposed = Shown(led.then_some((who, *term)));
+                self.deposed = DisplayOnly(led.then_some((who, *term)));
                 self.deposed_after_removal = self.deposed.0.filter(|_| self.has_removed_voter());
                 self.record_step_down(now, who);
             }
@@ -169,8 +172,9 @@ impl History {
                 self.record_apply(who, *index, *request, *turn)
             }
             Note::Counts { voters } => {
-                self.voted = self.voted.with(*voters);
-                self.changed_voters = Shown(Some(who).filter(|who| self.leading.contains_key(who)));
+                self.all_voters = self.all_voters.with(*voters);
+                self.changed_voters =
+                    DisplayOnly(Some(who).filter(|who| self.leading.contains_key(who)));
             }
             Note::Damaged => {
                 self.damaged.insert(who);
@@ -178,13 +182,13 @@ impl History {
             Note::ReadsAlone { op, .. } => self.record_lease_read(who, *op),
             Note::Published { number, item } => {
                 let committed = self.committed.len() as u32;
-                if let Some(words) = self.deliveries.publish(*number, *item, committed) {
-                    self.wrong.entry(Wrong::Published).or_insert(words);
+                if let Some(message) = self.deliveries.publish(*number, *item, committed) {
+                    self.wrong.entry(Violation::Published).or_insert(message);
                 }
             }
             Note::Took { number, item } => {
-                if let Some(words) = self.deliveries.consume(who, *number, *item) {
-                    self.wrong.entry(Wrong::Taken).or_insert(words);
+                if let Some(message) = self.deliveries.consume(who, *number, *item) {
+                    self.wrong.entry(Violation::Taken).or_insert(message);
                 }
             }
             _ => {}
@@ -201,7 +205,7 @@ impl History {
                     reached.commit = 0;
                 }
             }
-            Fault::CrashAfter(..) => self.fuse = Shown(true),
+            Fault::CrashAfter(..) => self.mid_step_crash = DisplayOnly(true),
             Fault::Clock(who, _, rate) => {
                 let (slowest, fastest) =
                     self.rates.entry(*who).or_insert((TRUE_RATE_PPM, TRUE_RATE_PPM));
@@ -218,7 +222,7 @@ impl History {
     }
 
     /// Returns the most PreVotes that any candidate for `term` received, including its own.
-    pub(super) fn support(&self, term: u32) -> usize {
+    pub(super) fn prevote_count(&self, term: u32) -> usize {
         let of_term = self.supporters.0.iter().filter(|((of, _), _)| *of == term);
         1 + of_term.map(|(_, who)| who.len()).max().unwrap_or(0)
     }
@@ -226,7 +230,7 @@ impl History {
     /// Whether a mid-step crash was ever scheduled. If so, a node may have crashed long after the
     /// last intervention, just before the run ended.
     pub(super) fn has_mid_step_crash(&self) -> bool {
-        self.fuse.0
+        self.mid_step_crash.0
     }
 
     /// Returns the leader that changed the configuration in the most recent step that emitted
@@ -237,7 +241,7 @@ impl History {
 
     /// Whether any membership change was ever appended, committed or not.
     pub(super) fn has_changed_voters(&self) -> bool {
-        self.voted != Voters::default()
+        self.all_voters != Voters::default()
     }
 
     /// Whether the committed configuration lacks a node that has voted.
@@ -247,7 +251,7 @@ impl History {
 
     /// Whether `id` was a voter in any configuration that a node switched to.
     pub(super) fn was_voter(&self, id: NodeId) -> bool {
-        self.voted.has(id)
+        self.all_voters.has(id)
     }
 
     /// Returns the slowest and fastest rate that these nodes' clocks ever had, in parts per
@@ -261,7 +265,7 @@ impl History {
 
     /// Whether `by` served the read `op` from its lease.
     pub(super) fn was_lease_read(&self, op: OpId, by: NodeId) -> bool {
-        self.alone.0.contains(&(op, by))
+        self.lease_reads.0.contains(&(op, by))
     }
 
     /// Returns why `voter` refused `candidate` for `term`, if the reason was an earlier vote or a
@@ -281,14 +285,14 @@ impl History {
         &self.committed
     }
 
-    fn record_violation(&mut self, what: Wrong, words: impl FnOnce() -> String) {
-        self.wrong.entry(what).or_insert_with(words);
+    fn record_violation(&mut self, kind: Violation, describe: impl FnOnce() -> String) {
+        self.wrong.entry(kind).or_insert_with(describe);
     }
 
     fn record_leader(&mut self, now: Time, who: NodeId, term: u32) {
         let first = *self.leaders.entry(term).or_insert(who);
         if first != who {
-            self.record_violation(Wrong::Leaders, || broken::two_leaders(first, who, term));
+            self.record_violation(Violation::Leaders, || broken::two_leaders(first, who, term));
         }
         self.leading.insert(who, term);
         self.figures.record_leader(now, term);
@@ -302,11 +306,11 @@ impl History {
 
     /// Records a lease read, and a violation if a later term already has a leader.
     fn record_lease_read(&mut self, who: NodeId, op: OpId) {
-        self.alone.0.insert((op, who));
+        self.lease_reads.0.insert((op, who));
         let led = self.leading.get(&who).copied().unwrap_or(0);
         let latest = self.leaders.last_key_value().map(|(term, by)| (*term, *by));
         if let Some((term, by)) = latest.filter(|(term, _)| *term > led) {
-            self.record_violation(Wrong::Alone, || broken::reads_alone((who, led), (by, term)));
+            self.record_violation(Violation::Alone, || broken::reads_alone((who, led), (by, term)));
         }
     }
 
@@ -314,7 +318,7 @@ impl History {
         if let Some((_, first)) = self.votes.insert(who, (term, candidate)).filter(|v| v.0 == term)
             && first != candidate
         {
-            self.record_violation(Wrong::Votes, || {
+            self.record_violation(Violation::Votes, || {
                 broken::two_votes(who, [first, candidate], term)
             });
         }
@@ -331,7 +335,7 @@ impl History {
     fn record_truncation(&mut self, who: NodeId, from: u32) {
         self.touched = Some((who, from));
         if let Some(term) = self.leading.get(&who).copied() {
-            self.record_violation(Wrong::LeaderCut, || broken::leader_cuts(who, term, from));
+            self.record_violation(Violation::LeaderCut, || broken::leader_cuts(who, term, from));
         }
     }
 
@@ -349,16 +353,16 @@ impl History {
             match self.committed.get(index as usize - 1) {
                 None if index as usize == self.committed.len() + 1 => {
                     self.committed.push(*entry);
-                    if let What::Voters(voters) = entry.what {
+                    if let Payload::Voters(voters) = entry.what {
                         self.voters = Some(voters);
                     }
                     self.figures.record_commit(now, index);
-                    let place = Position::new(entry.term, index);
-                    self.frontier.insert(term, place);
+                    let position = Position::new(entry.term, index);
+                    self.frontier.insert(term, position);
                 }
                 Some(first) if first != entry => {
                     let terms = [first.term, entry.term];
-                    self.record_violation(Wrong::Applied, || {
+                    self.record_violation(Violation::Applied, || {
                         broken::two_entries(who, index, terms)
                     });
                 }
@@ -367,7 +371,7 @@ impl History {
         }
     }
 
-    fn record_apply(&mut self, who: NodeId, index: u32, request: Request, turn: Turn) {
+    fn record_apply(&mut self, who: NodeId, index: u32, request: Request, turn: Occurrence) {
         let at = index as usize - 1;
         if self.applied.len() <= at {
             self.applied.resize(at + 1, None);
@@ -375,9 +379,9 @@ impl History {
         let first = *self.applied[at].get_or_insert(request);
         if first != request {
             let asks = [first.ask, request.ask];
-            self.record_violation(Wrong::Applied, || broken::two_requests(who, index, asks));
+            self.record_violation(Violation::Applied, || broken::two_requests(who, index, asks));
         }
-        if turn == Turn::Again {
+        if turn == Occurrence::Again {
             return;
         }
         let effects = self.effects.entry(request.client).or_default();
@@ -389,8 +393,10 @@ impl History {
         if before == 0 {
             effects[at] = index;
         } else if before != index {
-            let places = [before, index];
-            self.record_violation(Wrong::Twice, || broken::applied_twice(who, request.ask, places));
+            let indexes = [before, index];
+            self.record_violation(Violation::Twice, || {
+                broken::applied_twice(who, request.ask, indexes)
+            });
         }
     }
 }

@@ -5,10 +5,10 @@
 //! longer hears from a majority.
 
 use super::algorithm::Line;
-use super::log::{Entry, Position, What};
+use super::log::{Entry, Payload, Position};
 use super::message::{Message, Note, Timer};
 use super::rules::{self, Answer};
-use super::state::{Lead, Pace, Peer, Role, Sent, Server};
+use super::state::{LeaderState, Peer, ProbeSent, ProgressState, Role, Server};
 use super::{Raft, Workload};
 use crate::sim::{Context, NodeId, Span};
 use std::rc::Rc;
@@ -27,10 +27,10 @@ impl Raft {
     /// earlier terms can be committed.
     pub(super) fn become_leader(&self, s: &mut Server, io: &mut Context<'_, Self>) {
         let next = s.log.last().index + 1;
-        let mut lead = Lead::default();
+        let mut lead = LeaderState::default();
         lead.peers.extend(self.other_voters(s, io.me()).map(|other| (other, Peer::new(next))));
         for entry in s.log.entries() {
-            if let What::Apply(request) = entry.what {
+            if let Payload::Apply(request) = entry.what {
                 lead.taken.insert(request.client, request);
             }
         }
@@ -47,7 +47,7 @@ impl Raft {
             io.arm_between(Timer::Fail, Span(0), self.heartbeat);
         }
         if io.line(Line::EmptyEntry) {
-            self.append_entry(s, What::Noop, io);
+            self.append_entry(s, Payload::Noop, io);
         } else {
             self.broadcast_heartbeat(s, io);
         }
@@ -55,15 +55,20 @@ impl Raft {
     }
 
     /// Appends an entry to the leader's log and replicates it in parallel with the disk write.
-    pub(super) fn append_entry(&self, s: &mut Server, what: What, io: &mut Context<'_, Self>) {
-        let (prev, entry) = (s.log.last(), Entry { term: s.term, what });
+    pub(super) fn append_entry(
+        &self,
+        s: &mut Server,
+        payload: Payload,
+        io: &mut Context<'_, Self>,
+    ) {
+        let (prev, entry) = (s.log.last(), Entry { term: s.term, what: payload });
         let index = s.log.push(entry);
         s.mark_dirty(Some(index));
-        io.note(match what {
-            What::Noop | What::Voters(_) => Note::Logged { prev, entries: vec![entry] },
-            What::Apply(request) => Note::TakesUp { request, index },
+        io.note(match payload {
+            Payload::Noop | Payload::Voters(_) => Note::Logged { prev, entries: vec![entry] },
+            Payload::Apply(request) => Note::TakesUp { request, index },
         });
-        if let What::Voters(voters) = what {
+        if let Payload::Voters(voters) = payload {
             io.note(Note::Counts { voters });
             self.sync_peers(s, io.me());
         }
@@ -129,24 +134,29 @@ impl Raft {
         let (term, round) = (*term, lead.round);
         let Some(peer) = lead.peers.get_mut(&to) else { return };
         if reason == SendReason::NewEntries {
-            let waits = matches!(peer.pace, Pace::Probe(Sent::Yes) | Pace::Snapshot(_));
+            let waits = matches!(
+                peer.pace,
+                ProgressState::Probe(ProbeSent::Yes) | ProgressState::Snapshot(_)
+            );
             if waits || peer.next > log.last().index {
                 return;
             }
         }
         let before = peer.next - 1;
         let prev = match (peer.pace, log.term(before)) {
-            (Pace::Probe(_) | Pace::Stream, Some(term)) => Position::new(term, before),
+            (ProgressState::Probe(_) | ProgressState::Stream, Some(term)) => {
+                Position::new(term, before)
+            }
             _ => {
-                peer.pace = Pace::Snapshot(snapshot.last.index);
+                peer.pace = ProgressState::Snapshot(snapshot.last.index);
                 let snapshot = Rc::clone(snapshot);
                 return io.send(to, Message::Install { term, snapshot, round });
             }
         };
         let entries = log.slice(peer.next, self.batch).to_vec();
         match peer.pace {
-            Pace::Stream => peer.next += entries.len() as u32,
-            _ => peer.pace = Pace::Probe(Sent::Yes),
+            ProgressState::Stream => peer.next += entries.len() as u32,
+            _ => peer.pace = ProgressState::Probe(ProbeSent::Yes),
         }
         io.send(to, Message::Append { term, prev, entries, commit: *commit, round });
     }
@@ -166,14 +176,14 @@ impl Raft {
         peer.heard = Answer::Yes;
         peer.round = peer.round.max(round);
         peer.matched = peer.matched.max(Some(matched));
-        let there = peer.matched.unwrap_or(0);
+        let match_index = peer.matched.unwrap_or(0);
         match peer.pace {
-            Pace::Snapshot(index) if there < index => {}
-            Pace::Stream => peer.next = peer.next.max(there + 1),
+            ProgressState::Snapshot(index) if match_index < index => {}
+            ProgressState::Stream => peer.next = peer.next.max(match_index + 1),
             // Resume right after the acknowledged index, because later entries that were sent while
             // probing may not have arrived.
-            Pace::Probe(_) | Pace::Snapshot(_) => {
-                (peer.pace, peer.next) = (Pace::Stream, there + 1);
+            ProgressState::Probe(_) | ProgressState::Snapshot(_) => {
+                (peer.pace, peer.next) = (ProgressState::Stream, match_index + 1);
             }
         }
         self.send_append(s, from, SendReason::NewEntries, io);
@@ -200,16 +210,16 @@ impl Raft {
         }
         peer.round = peer.round.max(round);
         let matched = peer.matched.unwrap_or(0);
-        let late = match peer.pace {
-            Pace::Probe(_) => at + 1 != peer.next,
-            Pace::Stream => at <= matched,
-            Pace::Snapshot(_) => true,
+        let is_stale = match peer.pace {
+            ProgressState::Probe(_) => at + 1 != peer.next,
+            ProgressState::Stream => at <= matched,
+            ProgressState::Snapshot(_) => true,
         };
-        if late {
+        if is_stale {
             return;
         }
         peer.next = rules::next_index(log, at, hint, matched);
-        peer.pace = Pace::Probe(Sent::No);
+        peer.pace = ProgressState::Probe(ProbeSent::No);
         self.send_append(s, from, SendReason::NewEntries, io);
     }
 

@@ -25,10 +25,13 @@
 
 use super::algorithm::Line;
 use super::message::{Message, Note};
-use super::rules::{self, Hears, Refusal};
+use super::rules::{self, LeaderContact, Refusal};
 use super::state::{Role, Server};
 use super::{Raft, ReadsBy};
 use crate::sim::{Context, LocalTime, NodeId, OpId, Span};
+
+#[doc(hidden)]
+pub use super::compat::renamed::lease::*;
 
 /// Builds a link query with a slow leader: Node C, whose clock runs at 40%. A partition separates
 /// Node C and the operators from everyone else. Node D is elected and shuts the machine down at 613
@@ -115,8 +118,8 @@ impl Lease {
 ///
 /// assert_eq!(lasts(Span::ms(150), 10), Span::ms(135));
 /// ```
-pub fn lasts(election: Span, slower: u32) -> Span {
-    Span(election.0 * u64::from(100_u32.saturating_sub(slower)) / 100)
+pub fn lease_duration(election: Span, drift_percent: u32) -> Span {
+    Span(election.0 * u64::from(100_u32.saturating_sub(drift_percent)) / 100)
 }
 
 impl Raft {
@@ -147,7 +150,7 @@ impl Raft {
         io.line(Line::HoldLease);
         let from = if io.line(Line::LeaseStart) { began } else { now };
         let span = match io.line(Line::LeaseMargin) {
-            true => lasts(self.election, self.drift),
+            true => lease_duration(self.election, self.drift),
             false => self.election,
         };
         let until = LocalTime(from.0.saturating_add_unsigned(span.0));
@@ -177,13 +180,13 @@ impl Raft {
     /// `rules::vote` protects a leader only from candidates whose term is later than the voter's.
     /// That is not enough. Suppose a follower has just acknowledged a heartbeat. A delayed response
     /// with a higher term can then move that follower into the candidate's term.
-    pub(super) fn protect_lease(&self, s: &Server, hears: Hears) -> Result<(), Refusal> {
+    pub(super) fn protect_lease(&self, s: &Server, hears: LeaderContact) -> Result<(), Refusal> {
         let is_undecided = s.vote.is_none() && matches!(s.role, Role::Follower(None));
         match hears {
             _ if !self.uses_leases() || !is_undecided => Ok(()),
-            Hears::Leader => Err(Refusal::HearsLeader),
-            Hears::Forgotten => Err(Refusal::Restarted),
-            Hears::Nobody => Ok(()),
+            LeaderContact::Leader => Err(Refusal::HearsLeader),
+            LeaderContact::Forgotten => Err(Refusal::Restarted),
+            LeaderContact::Nobody => Ok(()),
         }
     }
 

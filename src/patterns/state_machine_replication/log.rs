@@ -14,8 +14,11 @@
 
 use super::machine::Request;
 use super::voters::Voters;
-use crate::patterns::kit::history::Shown;
+use crate::patterns::kit::history::DisplayOnly;
 use std::fmt;
+
+#[doc(hidden)]
+pub use super::compat::renamed::log::*;
 
 /// The term and 1-based index of a log entry. Positions are ordered by term, then by index, which
 /// is the "at least as up-to-date" relation (Ongaro and Ousterhout 2014, 5.4.1).
@@ -46,7 +49,7 @@ impl fmt::Display for Position {
 
 /// The payload of a log entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum What {
+pub enum Payload {
     /// A no-op, which a new leader appends first.
     Noop,
     /// A client request to apply.
@@ -61,7 +64,7 @@ pub struct Entry {
     /// The term of the leader that created the entry.
     pub term: u32,
     /// The payload.
-    pub what: What,
+    pub what: Payload,
 }
 
 /// A log. `base` stands in for the compacted prefix. So even an empty log has a last position, and
@@ -71,36 +74,36 @@ pub struct Log {
     pub(super) base: Position,
     pub(super) entries: Vec<Entry>,
     /// Cached index of the last configuration entry, or 0 if there is none.
-    last_voters: Shown<u32>,
+    last_voters: DisplayOnly<u32>,
 }
 
 impl Log {
     /// Creates a log that is compacted up to `base` and continues with `entries`.
     pub fn new(base: Position, entries: Vec<Entry>) -> Log {
-        let mut log = Log { base, entries, last_voters: Shown(0) };
+        let mut log = Log { base, entries, last_voters: DisplayOnly(0) };
         log.find_voters();
         log
     }
 
     /// Recomputes `last_voters`.
     fn find_voters(&mut self) {
-        let says = |entry: &Entry| matches!(entry.what, What::Voters(_));
-        let at = self.entries.iter().rposition(says);
-        self.last_voters = Shown(at.map_or(0, |at| self.first() + at as u32));
+        let is_config = |entry: &Entry| matches!(entry.what, Payload::Voters(_));
+        let at = self.entries.iter().rposition(is_config);
+        self.last_voters = DisplayOnly(at.map_or(0, |at| self.first() + at as u32));
     }
 
     /// Returns the index and the voters of the last configuration entry, or `None` if there is none
     /// after the snapshot.
     pub fn voters(&self) -> Option<(u32, Voters)> {
         match self.get(self.last_voters.0)?.what {
-            What::Voters(voters) => Some((self.last_voters.0, voters)),
-            What::Noop | What::Apply(_) => None,
+            Payload::Voters(voters) => Some((self.last_voters.0, voters)),
+            Payload::Noop | Payload::Apply(_) => None,
         }
     }
 
     /// Creates a log of no-op entries with the given terms, starting at index 1.
     pub fn of_terms(terms: &[u32]) -> Log {
-        let entry = |term: &u32| Entry { term: *term, what: What::Noop };
+        let entry = |term: &u32| Entry { term: *term, what: Payload::Noop };
         Log::new(Position::default(), terms.iter().map(entry).collect())
     }
 
@@ -142,18 +145,18 @@ impl Log {
     }
 
     /// Returns at most `max_count` entries starting at `from`, or none if `from` is out of range.
-    pub fn slice(&self, from: u32, most: u32) -> &[Entry] {
+    pub fn slice(&self, from: u32, max_count: u32) -> &[Entry] {
         let Some(at) = from.checked_sub(self.base.index + 1) else { return &[] };
         let rest = self.entries.get(at as usize..).unwrap_or_default();
-        &rest[..rest.len().min(most as usize)]
+        &rest[..rest.len().min(max_count as usize)]
     }
 
     /// Appends `entry` and returns its index.
     pub fn push(&mut self, entry: Entry) -> u32 {
         self.entries.push(entry);
         let index = self.last().index;
-        if matches!(entry.what, What::Voters(_)) {
-            self.last_voters = Shown(index);
+        if matches!(entry.what, Payload::Voters(_)) {
+            self.last_voters = DisplayOnly(index);
         }
         index
     }
@@ -161,9 +164,9 @@ impl Log {
     /// Replaces all entries from index `from` on with `entries`. The compacted prefix is
     /// unaffected.
     pub fn replace(&mut self, from: u32, entries: &[Entry]) {
-        let hidden = (self.base.index + 1).saturating_sub(from);
+        let compacted = (self.base.index + 1).saturating_sub(from);
         self.entries.truncate((from.max(self.first()) - self.first()) as usize);
-        self.entries.extend_from_slice(entries.get(hidden as usize..).unwrap_or_default());
+        self.entries.extend_from_slice(entries.get(compacted as usize..).unwrap_or_default());
         self.find_voters();
     }
 

@@ -6,9 +6,12 @@
 //! that a duplicate request is applied only once (Ongaro 2014, 6.3).
 
 use super::text;
-use super::voters::{Rare, Voters};
+use super::voters::{HashIfSet, Voters};
 use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
+
+#[doc(hidden)]
+pub use super::compat::renamed::machine::*;
 
 /// The machine's operating state.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -24,7 +27,7 @@ pub enum Status {
 
 /// A quantity that a sensor measures.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Sensed {
+pub enum Quantity {
     /// In degrees Celsius.
     Temperature,
     /// In millimeters per second.
@@ -34,42 +37,43 @@ pub enum Sensed {
 }
 
 /// All measured quantities, in the order in which readings are stored.
-pub const SENSED: [Sensed; 3] = [Sensed::Temperature, Sensed::Vibration, Sensed::Energy];
+pub const QUANTITIES: [Quantity; 3] =
+    [Quantity::Temperature, Quantity::Vibration, Quantity::Energy];
 
-impl Sensed {
+impl Quantity {
     /// Returns the name used in links and sentences.
     pub fn word(self) -> &'static str {
         match self {
-            Sensed::Temperature => "temperature",
-            Sensed::Vibration => "vibration",
-            Sensed::Energy => "energy",
+            Quantity::Temperature => "temperature",
+            Quantity::Vibration => "vibration",
+            Quantity::Energy => "energy",
         }
     }
 
     /// Returns the unit symbol.
     pub fn unit(self) -> &'static str {
         match self {
-            Sensed::Temperature => "°C",
-            Sensed::Vibration => "mm/s",
-            Sensed::Energy => "kW",
+            Quantity::Temperature => "°C",
+            Quantity::Vibration => "mm/s",
+            Quantity::Energy => "kW",
         }
     }
 
     /// Returns the threshold above which the machine slows down.
     pub fn limit(self) -> i32 {
         match self {
-            Sensed::Temperature => 80,
-            Sensed::Vibration => 7,
-            Sensed::Energy => 50,
+            Quantity::Temperature => 80,
+            Quantity::Vibration => 7,
+            Quantity::Energy => 50,
         }
     }
 }
 
 /// An operation that a client requests.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Ask {
+pub enum Action {
     /// Records a sensor reading.
-    Reading(Sensed, i32),
+    Reading(Quantity, i32),
     /// "High Temperature Alert": shuts the machine down.
     Alert,
     /// An operator's command to start the machine again.
@@ -86,7 +90,7 @@ pub struct Request {
     /// The client's sequence number, starting at 1.
     pub sequence: u32,
     /// The operation.
-    pub ask: Ask,
+    pub ask: Action,
 }
 
 /// The machine's observable state, which is the reply to every request.
@@ -94,7 +98,7 @@ pub struct Request {
 pub struct View {
     /// The operating state.
     pub status: Status,
-    /// The last readings, in the order of [`SENSED`].
+    /// The last readings, in the order of [`QUANTITIES`].
     pub readings: [i32; 3],
     /// Number of alerts applied.
     pub alerts: u32,
@@ -108,34 +112,34 @@ impl Default for View {
 
 impl View {
     /// Returns the last reading of `sensed`.
-    pub fn reading(&self, sensed: Sensed) -> i32 {
+    pub fn reading(&self, sensed: Quantity) -> i32 {
         self.readings[sensed as usize]
     }
 
     /// Describes the first part of this view that differs from `other`, trying the status, then the
     /// readings, then the number of alerts.
     pub fn unlike(&self, other: &View) -> String {
-        let differs = |sensed: &Sensed| self.reading(*sensed) != other.reading(*sensed);
-        match SENSED.into_iter().find(differs) {
+        let differs = |sensed: &Quantity| self.reading(*sensed) != other.reading(*sensed);
+        match QUANTITIES.into_iter().find(differs) {
             _ if self.status != other.status => self.status.to_string(),
-            Some(sensed) => Ask::Reading(sensed, self.reading(sensed)).to_string(),
+            Some(sensed) => Action::Reading(sensed, self.reading(sensed)).to_string(),
             None => text::alerts(self.alerts),
         }
     }
 
     /// Returns the state after applying `ask`.
-    pub fn after(mut self, ask: Ask) -> View {
+    pub fn after(mut self, ask: Action) -> View {
         match ask {
-            Ask::Reading(sensed, value) => self.readings[sensed as usize] = value,
-            Ask::Alert => {
+            Action::Reading(sensed, value) => self.readings[sensed as usize] = value,
+            Action::Alert => {
                 self.alerts += 1;
                 self.status = Status::ShutDown;
             }
-            Ask::Reset => self.status = Status::Running,
-            Ask::Read => {}
+            Action::Reset => self.status = Status::Running,
+            Action::Read => {}
         }
         if self.status != Status::ShutDown {
-            let high = SENSED.iter().any(|sensed| self.reading(*sensed) > sensed.limit());
+            let high = QUANTITIES.iter().any(|sensed| self.reading(*sensed) > sensed.limit());
             self.status = if high { Status::Slowed } else { Status::Running };
         }
         self
@@ -162,7 +166,7 @@ pub struct Transition {
 
 /// Whether a request is new or a duplicate.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Turn {
+pub enum Occurrence {
     /// The request is applied for the first time.
     First,
     /// The request is a duplicate and changes nothing.
@@ -180,7 +184,7 @@ pub struct Machine {
     pub transitions: Vec<Transition>,
     /// The last applied configuration, kept here so that snapshots include it. `None` before the
     /// first membership change.
-    pub voters: Rare<Option<Voters>>,
+    pub voters: HashIfSet<Option<Voters>>,
 }
 
 impl Machine {

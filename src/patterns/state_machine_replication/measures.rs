@@ -10,9 +10,9 @@
 //! assert!((split_vote(5, 4, 0.1) - 0.0523).abs() < 0.0001);
 //! ```
 
-use super::figures::First;
+use super::timings::ElectionOutcome;
 use super::{Mistake, Raft, Replication, Workload, text};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Switch, Theory};
 use crate::sim::Span;
 
@@ -43,7 +43,7 @@ pub(super) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
         mean(commits, committed),
         mean(waited, latencies.len() as u32),
         mean(Span(vacant), later.len() as u32),
-        split.map(|first| f64::from(u8::from(first == First::Split))),
+        split.map(|first| f64::from(u8::from(first == ElectionOutcome::Split))),
         count(figures.split_votes as usize),
         count(history.leaders.len()),
         Some(down.as_ms()),
@@ -53,7 +53,7 @@ pub(super) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
         Some(run.costs.forced_writes as f64),
         count(history.deliveries.items().len()),
     ];
-    let figures = text::FIGURES.iter().zip(values);
+    let figures = text::METRICS.iter().zip(values);
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
@@ -136,16 +136,16 @@ pub fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
 
 /// Returns the theoretical expectations for these settings.
 pub(super) fn expected(raft: &Raft) -> Vec<Theory> {
-    let plain = raft.replication == Replication::Raft
+    let is_modeled = raft.replication == Replication::Raft
         && raft.mistake == Mistake::None
         && raft.off.is_empty();
     match raft.workload {
-        Workload::Steady if plain && raft.sensors == 1 => {
+        Workload::Steady if is_modeled && raft.sensors == 1 => {
             let (mean, source) = (commit_ms(raft), text::COMMIT_TIME);
             vec![Theory { metric: "commit_ms", mean, source }]
         }
         Workload::Election
-            if plain && raft.latency == Latency::Constant && raft.prevote == Switch::Off =>
+            if is_modeled && raft.latency == Latency::Constant && raft.prevote == Switch::Off =>
         {
             elections(raft)
         }
@@ -181,12 +181,12 @@ fn elections(raft: &Raft) -> Vec<Theory> {
     // when the candidates campaigned. That approximation is too coarse when split votes are
     // frequent, so no election time is predicted then.
     let round = raft.election.as_ms() + range / f64::from(alive + 1);
-    let won = 2.0 * heard;
+    let win_time = 2.0 * heard;
     let before = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;
-    let again = split / (1.0 - split) * (round + heard / 2.0);
+    let split_time = split / (1.0 - split) * (round + heard / 2.0);
     let theory = |metric, mean, source| Theory { metric, mean, source };
     let shares = theory("split_share", split, text::SPLIT_SHARE);
-    let time = theory("election_ms", before + round + won + again, text::ELECTION_TIME);
+    let time = theory("election_ms", before + round + win_time + split_time, text::ELECTION_TIME);
     [shares].into_iter().chain((split < 0.1).then_some(time)).collect()
 }
 
@@ -194,8 +194,8 @@ fn elections(raft: &Raft) -> Vec<Theory> {
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "election",
-        title: said_of("election", text::SWEEPS).title,
-        watch: said_of("election", text::SWEEPS).text,
+        title: phrase_by_id("election", text::SWEEPS).title,
+        watch: phrase_by_id("election", text::SWEEPS).text,
         claim: 9,
         base: "workload=election&latency=constant&delay=10ms&prevote=off&election=150ms",
         over: "election_most",
@@ -211,8 +211,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "commit",
-        title: said_of("commit", text::SWEEPS).title,
-        watch: said_of("commit", text::SWEEPS).text,
+        title: phrase_by_id("commit", text::SWEEPS).title,
+        watch: phrase_by_id("commit", text::SWEEPS).text,
         claim: 12,
         base: "workload=steady&sensors=1&delay=5ms&election=1s",
         over: "nodes",

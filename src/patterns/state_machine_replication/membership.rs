@@ -12,10 +12,10 @@
 //! majorities of the old and the new configuration always overlap.
 
 use super::algorithm::Line;
-use super::log::What;
-use super::message::{Course, Message, Note, Why};
+use super::log::Payload;
+use super::message::{ChangeStatus, Message, Note, Why};
 use super::state::{Role, Server};
-use super::voters::{Change, Learner, Seat, Voters};
+use super::voters::{Change, Learner, MembershipStatus, Voters};
 use super::{Raft, Replication};
 use crate::sim::{Context, NodeId, World};
 
@@ -61,7 +61,7 @@ impl Raft {
     ) {
         match s.leader(io.me()).filter(|leader| *leader != io.me()) {
             Some(leader) => {
-                io.note(Note::Reconfigures { change, course: Course::PassedOn(leader) });
+                io.note(Note::Reconfigures { change, course: ChangeStatus::PassedOn(leader) });
                 io.send(leader, Message::Reconfigure { change });
             }
             None => self.enqueue_change(s, change, io),
@@ -77,7 +77,7 @@ impl Raft {
         io: &mut Context<'_, Self>,
     ) {
         let (voters, blocker) = (self.voters(s), self.change_blocker(s));
-        let course = match &mut s.role {
+        let status = match &mut s.role {
             Role::Leader(lead) => {
                 let queue = &mut lead.changes.0.queue;
                 let planned = queue.iter().fold(voters, |all, next| all.after(*next));
@@ -88,23 +88,23 @@ impl Raft {
                         match blocker {
                             None if is_next => return,
                             None if !self.is_enabled(Line::OneChange) => return,
-                            None => Course::AfterLastChange,
-                            Some(course) => course,
+                            None => ChangeStatus::AfterLastChange,
+                            Some(status) => status,
                         }
                     }
-                    Change::Remove(id) if planned.has(id) => Course::LastVoter,
-                    _ => Course::NotNeeded,
+                    Change::Remove(id) if planned.has(id) => ChangeStatus::LastVoter,
+                    _ => ChangeStatus::NotNeeded,
                 }
             }
-            _ if self.replication == Replication::None => Course::NoVotes,
-            _ => Course::NoLeader,
+            _ if self.replication == Replication::None => ChangeStatus::NoVotes,
+            _ => ChangeStatus::NoLeader,
         };
-        match course {
-            Course::AfterOwnCommit => io.line(Line::CommitFirst),
-            Course::AfterLastChange => io.line(Line::OneChange),
+        match status {
+            ChangeStatus::AfterOwnCommit => io.line(Line::CommitFirst),
+            ChangeStatus::AfterLastChange => io.line(Line::OneChange),
             _ => false,
         };
-        io.note(Note::Reconfigures { change, course });
+        io.note(Note::Reconfigures { change, course: status });
     }
 
     /// Returns the reason why a leader cannot append a membership change yet, if any.
@@ -113,13 +113,13 @@ impl Raft {
     /// configuration. The reason is that an earlier leader may have appended a change that this
     /// leader has not seen. After the commit, such a change can no longer take effect (Ongaro 2015,
     /// on the raft-dev mailing list).
-    fn change_blocker(&self, s: &Server) -> Option<Course> {
+    fn change_blocker(&self, s: &Server) -> Option<ChangeStatus> {
         let is_uncommitted = s.log.voters().is_some_and(|(index, _)| index > s.commit);
         let is_new = s.log.term(s.commit) != Some(s.term);
         if is_uncommitted && self.is_enabled(Line::OneChange) {
-            return Some(Course::AfterLastChange);
+            return Some(ChangeStatus::AfterLastChange);
         }
-        (is_new && self.is_enabled(Line::CommitFirst)).then_some(Course::AfterOwnCommit)
+        (is_new && self.is_enabled(Line::CommitFirst)).then_some(ChangeStatus::AfterOwnCommit)
     }
 
     /// Appends the queued changes that are ready, and steps down once the leader's own removal is
@@ -137,11 +137,11 @@ impl Raft {
             // This change has no effect, which can happen if it was queued behind a change that was
             // aborted.
             if voters == self.voters(s) {
-                let course = match change {
-                    Change::Remove(id) if voters.has(id) => Course::LastVoter,
-                    _ => Course::NotNeeded,
+                let status = match change {
+                    Change::Remove(id) if voters.has(id) => ChangeStatus::LastVoter,
+                    _ => ChangeStatus::NotNeeded,
                 };
-                io.note(Note::Reconfigures { change, course });
+                io.note(Note::Reconfigures { change, course: status });
                 s.pop_change();
                 continue;
             }
@@ -160,7 +160,7 @@ impl Raft {
             io.line(Line::OneChange);
             io.line(Line::NewVoters);
             s.pop_change();
-            self.append_entry(s, What::Voters(voters), io);
+            self.append_entry(s, Payload::Voters(voters), io);
         }
     }
 
@@ -178,7 +178,7 @@ impl Raft {
             let (round, until) = (1, last);
             let learner = Learner { node, round, until, began: now, matched: None, since: now };
             lead.changes.0.learner = Some(learner);
-            io.note(Note::Reconfigures { change, course: Course::CopiesFirst });
+            io.note(Note::Reconfigures { change, course: ChangeStatus::CopiesFirst });
             self.add_learner(s, node, io);
             return false;
         };
@@ -215,7 +215,7 @@ impl Raft {
         if let Role::Leader(lead) = &mut s.role {
             lead.peers.remove(&node);
         }
-        io.note(Note::Reconfigures { change: Change::Add(node), course: Course::NoProgress });
+        io.note(Note::Reconfigures { change: Change::Add(node), course: ChangeStatus::NoProgress });
     }
 
     /// Reacts to a log modification that changed the configuration: if the voters now differ from
@@ -244,20 +244,20 @@ impl Raft {
     }
 
     /// Returns a node's membership status.
-    pub(super) fn membership_status(&self, world: &World<Raft>, id: NodeId) -> Seat {
-        let copies = |leader: NodeId| {
+    pub(super) fn membership_status(&self, world: &World<Raft>, id: NodeId) -> MembershipStatus {
+        let is_catching_up_from = |leader: NodeId| {
             let lead = world.node(leader).server().and_then(Server::lead);
             let learner = lead.and_then(|lead| lead.changes.0.learner);
             learner.is_some_and(|learner| learner.node == id)
         };
         if self.latest_voters(world).has(id) {
-            Seat::Votes
-        } else if self.servers().any(copies) {
-            Seat::Copies
+            MembershipStatus::Votes
+        } else if self.servers().any(is_catching_up_from) {
+            MembershipStatus::Copies
         } else if self.initial_voters().has(id) || world.history().was_voter(id) {
-            Seat::Removed
+            MembershipStatus::Removed
         } else {
-            Seat::StandsBy
+            MembershipStatus::StandsBy
         }
     }
 }

@@ -2,12 +2,15 @@
 //! node reports during a step. The text that learners see for these types is in the `text` module.
 
 use super::log::{Entry, Position};
-use super::machine::{Ask, Machine, Request, Status, Transition, Turn, View};
+use super::machine::{Action, Machine, Occurrence, Request, Status, Transition, View};
 use super::rules::{Answer, Refusal, Round};
-use super::state::{Health, Wants};
+use super::state::{Health, Subscription};
 use super::voters::{Change, Voters};
 use crate::sim::{NodeId, OpId, Span};
 use std::rc::Rc;
+
+#[doc(hidden)]
+pub use super::compat::renamed::message::*;
 
 /// A snapshot of the state machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,7 +48,7 @@ pub enum Message {
     /// InstallSnapshot.
     Install { term: u32, snapshot: Rc<Snapshot>, round: u32 },
     /// A client request.
-    Request { sequence: u32, ask: Ask },
+    Request { sequence: u32, ask: Action },
     /// The reply to a request, with the machine's state.
     Reply { sequence: u32, view: View },
     /// A non-leader's reply, naming the leader if it knows one.
@@ -68,7 +71,7 @@ pub enum Message {
     /// A subscriber acknowledges all events before `next`.
     Taken { next: u32 },
     /// The event stream acknowledges `Subscribe` or `Unsubscribe`.
-    Noted { wants: Wants },
+    Noted { wants: Subscription },
     /// A membership change that a follower forwards to its leader.
     Reconfigure { change: Change },
 }
@@ -100,7 +103,7 @@ pub enum Timer {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Command {
     /// Makes a sensor or the operators send a request.
-    Ask(Ask),
+    Ask(Action),
     /// Subscribes the operators to the event stream.
     Subscribe,
     /// Cancels the operators' subscription.
@@ -130,7 +133,7 @@ pub enum Why {
 
 /// The outcome or current status of a requested membership change.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Course {
+pub enum ChangeStatus {
     /// Forwarded to this leader.
     PassedOn(NodeId),
     /// Dropped, because there are no voters without replication.
@@ -193,7 +196,7 @@ pub enum Note {
     /// entries that are in its log.
     Committed { index: u32, term: u32, entries: Vec<Entry> },
     /// A node has applied a request.
-    Applied { index: u32, request: Request, turn: Turn },
+    Applied { index: u32, request: Request, turn: Occurrence },
     /// The status of a node's state machine changed.
     Machine { index: u32, status: Status },
     /// A node takes a snapshot and compacts its log.
@@ -212,7 +215,7 @@ pub enum Note {
     /// A repaired node has recovered everything that it lost.
     Restored { last: Position },
     /// A client sends a new request.
-    Asked { op: OpId, ask: Ask },
+    Asked { op: OpId, ask: Action },
     /// A client retries a request.
     AsksAgain { op: OpId, node: NodeId },
     /// A client was redirected.
@@ -230,7 +233,7 @@ pub enum Note {
     /// A leader serves a read from its lease, which has `left` remaining.
     ReadsAlone { op: OpId, index: u32, left: Span },
     /// A client receives its reply.
-    Answered { op: OpId, ask: Ask, view: View },
+    Answered { op: OpId, ask: Action, view: View },
     /// A client receives a reply from another node that contradicts the first reply.
     Contradicted { op: OpId, first: View, view: View },
     /// The event stream stores a new event.
@@ -244,7 +247,7 @@ pub enum Note {
     /// The leader is about to crash, as scripted by the election workload.
     Fails,
     /// The status of a requested membership change.
-    Reconfigures { change: Change, course: Course },
+    Reconfigures { change: Change, course: ChangeStatus },
     /// A node switches to this configuration.
     Counts { voters: Voters },
 }
@@ -267,8 +270,8 @@ impl Note {
             Note::Saved { .. } => "saves",
             Note::Mismatch { .. } => "lacks-entry",
             Note::Committed { .. } => "commits",
-            Note::Applied { turn: Turn::First, .. } => "applies",
-            Note::Applied { turn: Turn::Again, .. } => "skips",
+            Note::Applied { turn: Occurrence::First, .. } => "applies",
+            Note::Applied { turn: Occurrence::Again, .. } => "skips",
             Note::Machine { status: Status::Running, .. } => "machine-runs",
             Note::Machine { status: Status::Slowed, .. } => "machine-slows",
             Note::Machine { status: Status::ShutDown, .. } => "machine-stops",
@@ -281,10 +284,10 @@ impl Note {
             Note::Restored { .. } => "log-is-complete",
             Note::Fails => "fails",
             Note::Asked { ask, .. } => match ask {
-                Ask::Reading(..) => "sends-reading",
-                Ask::Alert => "sends-alert",
-                Ask::Reset => "sends-reset",
-                Ask::Read => "sends-read",
+                Action::Reading(..) => "sends-reading",
+                Action::Alert => "sends-alert",
+                Action::Reset => "sends-reset",
+                Action::Read => "sends-read",
             },
             Note::AsksAgain { .. } => "asks-again",
             Note::Redirected { .. } => "redirected",
@@ -296,10 +299,10 @@ impl Note {
             Note::ReadReplies { .. } => "answers-read",
             Note::ReadsAlone { .. } => "answers-alone",
             Note::Answered { ask, .. } => match ask {
-                Ask::Reading(..) => "reading-answered",
-                Ask::Alert => "alert-answered",
-                Ask::Reset => "reset-answered",
-                Ask::Read => "read-answered",
+                Action::Reading(..) => "reading-answered",
+                Action::Alert => "alert-answered",
+                Action::Reset => "reset-answered",
+                Action::Read => "read-answered",
             },
             Note::Contradicted { .. } => "answered-otherwise",
             Note::Published { item: Item::Transition(_), .. } => "publishes",
@@ -309,16 +312,16 @@ impl Note {
             Note::Took { .. } => "takes-event",
             Note::Counts { .. } => "changes-voters",
             Note::Reconfigures { course, .. } => match course {
-                Course::PassedOn(_) => "passes-change-on",
-                Course::NoVotes => "has-no-votes",
-                Course::NoLeader => "knows-no-leader",
-                Course::NotNeeded => "needs-no-change",
-                Course::LastVoter => "keeps-last-voter",
-                Course::CopiesFirst => "sends-log-first",
-                Course::AfterOwnCommit => "waits-for-own-commit",
-                Course::AfterLastChange => "waits-for-last-change",
-                Course::NoProgress => "gives-up-change",
-                Course::Dropped => "drops-change",
+                ChangeStatus::PassedOn(_) => "passes-change-on",
+                ChangeStatus::NoVotes => "has-no-votes",
+                ChangeStatus::NoLeader => "knows-no-leader",
+                ChangeStatus::NotNeeded => "needs-no-change",
+                ChangeStatus::LastVoter => "keeps-last-voter",
+                ChangeStatus::CopiesFirst => "sends-log-first",
+                ChangeStatus::AfterOwnCommit => "waits-for-own-commit",
+                ChangeStatus::AfterLastChange => "waits-for-last-change",
+                ChangeStatus::NoProgress => "gives-up-change",
+                ChangeStatus::Dropped => "drops-change",
             },
         }
     }

@@ -34,12 +34,13 @@ mod cards;
 mod chapters;
 mod checks;
 mod client;
+mod compat;
 mod corrections;
 pub mod deliveries;
 mod disk;
 mod election;
-mod ending;
-pub mod figures;
+mod termination;
+pub mod timings;
 mod fingerprint;
 mod follower;
 pub mod guarantees;
@@ -47,7 +48,7 @@ pub(super) mod guide;
 pub mod history;
 mod leader;
 pub mod lease;
-mod listing;
+mod pseudocode;
 pub mod log;
 pub mod machine;
 pub mod measures;
@@ -70,22 +71,25 @@ mod text;
 mod verdicts;
 pub mod voters;
 
+#[doc(hidden)]
+pub use compat::*;
+
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::choice;
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
-    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
-    Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Value, Values,
+    Lasting, Latency, Lesson, MessageRole, Metric, Milestone, Moment, Param, Params, Phrase,
+    Phrases, Preset, Run, Shot, Study, Sweep, Switch, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
 use crate::sim::{Delay, Lines, Network, NodeId, Span, World};
 use algorithm::Line;
-use machine::{Ask, SENSED};
+use machine::{Action, QUANTITIES};
 use message::{Command, Message, Note, Timer};
 use text::{EXPERIMENTS, MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD};
 use voters::Change;
@@ -100,12 +104,12 @@ settings! {
         /// Whether the nodes use Raft or act independently.
         replication: Replication;
         /// The minimum election timeout.
-        election: Span, when(replicated), range(|_| (50_000, LONGEST)),
+        election: Span, when(replicated), range(|_| (50_000, MAX_ELECTION_US)),
             default(|_| Value::Span(Span::ms(150)));
         /// The maximum election timeout.
-        election_most: Span, when(replicated), range(from_election), default(twice_election);
+        election_most: Span, when(replicated), range(election_max_range), default(default_election_max);
         /// The heartbeat interval.
-        heartbeat: Span, when(replicated), range(up_to_election), default(third_of_election);
+        heartbeat: Span, when(replicated), range(heartbeat_range), default(default_heartbeat);
         /// The duration of an fsync, or `None` if writes are durable immediately.
         force: Option<Span>, range(|_| (0, 1_000_000)), default(|_| Value::Span(Span::ms(5)));
         /// A client's request timeout.
@@ -119,19 +123,19 @@ settings! {
         /// Whether a leader steps down when it does not hear from a majority (CheckQuorum).
         check_quorum: Switch, when(replicated);
         /// Number of nodes that start as non-voters.
-        standby: u16, when(replicated), range(all_but_one),
+        standby: u16, when(replicated), range(standby_range),
             default(|_| Value::Number(0));
         /// The activity that runs without user input.
-        workload: Workload, offering(only_leaders_fail), group(Group::More);
+        workload: Workload, offering(is_workload_offered), group(Group::More);
         /// The method by which a leader avoids stale reads.
         reads: ReadsBy, when(replicated), group(Group::More);
     }
     and {
         /// The clock drift that leases tolerate: the percentage by which one clock may be slower
         /// than another.
-        drift: u32 = drift(), |it: &Values| it.count("drift");
+        drift: u32 = drift_param(), |it: &Values| it.count("drift");
         /// Number of applied entries between snapshots.
-        snapshot: Option<u32> = every(),
+        snapshot: Option<u32> = snapshot_param(),
             |it: &Values| it.number_or_off("snapshot").map(|every| every as u32);
         /// The distribution of message delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
@@ -142,31 +146,31 @@ settings! {
         mistake: Mistake = Param::mistake::<Mistake>().when(replicated),
             |it: &Values| if replicated(it) { it.choice("mistake") } else { Mistake::None };
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS).when(replicated), lines_off;
+        off: Lines = Param::off(algorithm::OFF_VALUES).when(replicated), lines_off;
     }
 }
 
 /// The longest election timeout that can be set, in microseconds.
-const LONGEST: i64 = 2_000_000;
+const MAX_ELECTION_US: i64 = 2_000_000;
 
 /// Whether the nodes replicate a log.
 fn replicated(values: &Values) -> bool {
     values.choice::<Replication>("replication") == Replication::Raft
 }
 
-fn from_election(values: &Values) -> (i64, i64) {
-    (values.span("election").0 as i64, LONGEST)
+fn election_max_range(values: &Values) -> (i64, i64) {
+    (values.span("election").0 as i64, MAX_ELECTION_US)
 }
 
-fn twice_election(values: &Values) -> Value {
-    Value::Span(Span((values.span("election").0 * 2).min(LONGEST as u64)))
+fn default_election_max(values: &Values) -> Value {
+    Value::Span(Span((values.span("election").0 * 2).min(MAX_ELECTION_US as u64)))
 }
 
-fn up_to_election(values: &Values) -> (i64, i64) {
+fn heartbeat_range(values: &Values) -> (i64, i64) {
     (1_000, values.span("election").0 as i64)
 }
 
-fn third_of_election(values: &Values) -> Value {
+fn default_heartbeat(values: &Values) -> Value {
     Value::Span(Span((values.span("election").0 * 33 / 100).max(1)).min(Span::ms(50)))
 }
 
@@ -176,17 +180,17 @@ fn leased(values: &Values) -> bool {
 }
 
 /// Returns the range of `standby`, which leaves at least one voter.
-fn all_but_one(values: &Values) -> (i64, i64) {
+fn standby_range(values: &Values) -> (i64, i64) {
     (0, i64::from(values.count("nodes")) - 1)
 }
 
 /// Offers the election workload only with replication, because it needs a leader to fail.
-fn only_leaders_fail(values: &Values, word: &str) -> bool {
+fn is_workload_offered(values: &Values, word: &str) -> bool {
     word != Workload::Election.word() || replicated(values)
 }
 
-fn every() -> Param {
-    let phrase = said_of("snapshot", SETTINGS);
+fn snapshot_param() -> Param {
+    let phrase = phrase_by_id("snapshot", SETTINGS);
     Param::number(phrase.id, phrase.title, 0, "")
         .about(phrase.text)
         .range(|_| (1, 1_000))
@@ -194,8 +198,8 @@ fn every() -> Param {
         .default(|_| Value::Number(50))
 }
 
-fn drift() -> Param {
-    let phrase = said_of("drift", SETTINGS);
+fn drift_param() -> Param {
+    let phrase = phrase_by_id("drift", SETTINGS);
     Param::number(phrase.id, phrase.title, 0, "%")
         .about(phrase.text)
         .group(Group::More)
@@ -258,7 +262,7 @@ impl Mistake {
     }
 }
 
-const WORDS: Experiments = Experiments(EXPERIMENTS);
+const EXPERIMENT: Experiments = Experiments(EXPERIMENTS);
 
 /// The experiments, each of which demonstrates a numbered claim or a broken rule. Those for claims
 /// are in the order of the claims.
@@ -271,166 +275,170 @@ const WORDS: Experiments = Experiments(EXPERIMENTS);
 /// - When the order of candidates matters, all timeouts are 200 ms, and clock rates set the order.
 ///   A clock at 200% times out after 100 ms.
 const PRESETS: &[Preset] = &[
-    WORDS.claim(
+    EXPERIMENT.claim(
         1,
         "apart",
         "replication=none&nodes=2&latency=constant&skip=all&\
          do=100ms.reading.S1.temperature.71~200ms.alert.S1~400ms.read.OP",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         2,
         "same-order",
         "latency=constant&skip=all&do=350ms.reading.S1.temperature.71~\
          350ms.reading.S2.vibration.9~450ms.alert.S1~450ms.reading.S2.energy.40",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         3,
         "leader-crashes",
         "latency=constant&skip=all&do=350ms.alert.S1~0.drop.C-S1.1~396ms.crash.C~\
          1.3s.restart.C",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         4,
         "minority",
         "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
          400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~420ms.alert.S1~900ms.reading.S2.vibration.5~\
          1.3s.heal",
     ),
-    WORDS.claim(5, "catches-up", "latency=constant"),
-    WORDS.claim(5, "figure-7", paper::FIGURE_7),
-    WORDS.claim(
+    EXPERIMENT.claim(5, "catches-up", "latency=constant"),
+    EXPERIMENT.claim(5, "figure-7", paper::FIGURE_7),
+    EXPERIMENT.claim(
         6,
         "snapshot",
         "snapshot=3&latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
          400ms.crash.E~450ms.reading.S1.temperature.72~520ms.reading.S1.temperature.73~\
          590ms.reading.S1.temperature.74~660ms.reading.S1.temperature.75~800ms.restart.E",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         7,
         "lost-log",
         "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~400ms.damage.E~\
          420ms.crash.E~500ms.restart.E~700ms.alert.S1~1s.repair.E",
     ),
-    WORDS.claim(8, "answer-lost", "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1"),
-    WORDS.claim(
+    EXPERIMENT.claim(8, "answer-lost", "latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1"),
+    EXPERIMENT.claim(
         8,
         "alert-twice",
         "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~400ms.alert.S1~\
          0.dup.S1-C.2",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         9,
         "narrow",
         "workload=election&prevote=off&check_quorum=off&latency=constant&\
          election_most=175ms",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         10,
         "no-prevote",
         "prevote=off&check_quorum=off&latency=constant&skip=all&do=350ms.split.E.A,B,C,D~\
          1.2s.heal",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         10,
         "prevote",
         "check_quorum=off&latency=constant&skip=all&do=350ms.split.E.A,B,C,D~1.2s.heal",
     ),
-    WORDS.claim(11, "figure-8", paper::FIGURE_8_D),
-    WORDS.claim(11, "figure-8-own", paper::FIGURE_8_E),
-    WORDS.claim(
+    EXPERIMENT.claim(11, "figure-8", paper::FIGURE_8_D),
+    EXPERIMENT.claim(11, "figure-8-own", paper::FIGURE_8_E),
+    EXPERIMENT.claim(
         12,
         "cost",
         "latency=constant&skip=all&do=350ms.reading.S1.temperature.71~\
          450ms.reading.S1.temperature.72~550ms.reading.S1.temperature.73",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         12,
         "cost-nine",
         "nodes=9&latency=constant&skip=all&do=450ms.reading.S1.temperature.71~\
          550ms.reading.S1.temperature.72~650ms.reading.S1.temperature.73",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         13,
         "majority",
         "latency=constant&skip=all&do=320ms.reading.S1.temperature.71~400ms.crash.A~\
          400ms.crash.B~440ms.alert.S1~600ms.crash.D~650ms.reading.S1.temperature.60~\
          1.6s.restart.A",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         14,
         "subscribers",
         "latency=constant&skip=all&do=320ms.reading.S1.temperature.90~450ms.crash.DB~\
          480ms.alert.S1~600ms.reset.OP~900ms.restart.DB~1.3s.unsubscribe.OP~1.4s.alert.S1",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "vote-on-disk",
         "mistake=forget-vote&nodes=3&prevote=off&check_quorum=off&election=200ms&\
          election_most=200ms&latency=constant&skip=all&\
          do=100ms.crash.B~150ms.restart.B~0.delay.C-B.1.23ms~220ms.crash.B~222ms.restart.B~\
          227ms.cut.A-C",
     ),
-    WORDS.broken("own-term", paper::FIGURE_8_MISTAKE),
-    WORDS.broken(
+    EXPERIMENT.broken("own-term", paper::FIGURE_8_MISTAKE),
+    EXPERIMENT.broken(
         "compare-logs",
         "mistake=no-check&nodes=3&prevote=off&check_quorum=off&election=200ms&\
          election_most=200ms&latency=constant&skip=all&\
          do=0.clock.C.0,200%~150ms.clock.C.0,100%~200ms.alert.S1~220ms.crash.A~260ms.crash.C~\
          261ms.restart.A~261ms.clock.A.0,400%~340ms.clock.A.0,100%",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "disk-first",
         "mistake=early-answer&nodes=3&prevote=off&check_quorum=off&election=200ms&\
          election_most=200ms&latency=constant&skip=all&\
          do=0.clock.C.0,200%~150ms.clock.C.0,100%~200ms.alert.S1~220ms.crash.A~235ms.crash.B",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "cut-on-conflict",
         "mistake=truncate&nodes=3&prevote=off&check_quorum=off&election=200ms&\
          election_most=200ms&latency=constant&skip=all&\
          do=0.clock.C.0,200%~150ms.clock.C.0,100%~0.delay.C-B.4.100ms~\
          200ms.alert.S1~220ms.crash.A",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "committed-only",
         "mistake=uncommitted&latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
          400ms.split.B,C,S1.A,D,E,S2,ES,DB,OP~420ms.alert.S1~900ms.reading.S2.vibration.5~\
          1.3s.heal",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "apply-once",
         "mistake=no-sessions&latency=constant&skip=all&do=320ms.alert.S1~0.drop.C-S1.1",
     ),
-    WORDS.broken(
+    EXPERIMENT.broken(
         "ask-before-read",
         "mistake=local-read&check_quorum=off&latency=constant&skip=all&do=320ms.read.OP~\
          400ms.split.C,OP.A,B,D,E,S1,S2,ES,DB~900ms.alert.S2~1.4s.read.OP",
     ),
-    WORDS.claim(
+    EXPERIMENT.claim(
         15,
         "replace",
         "nodes=4&standby=1&latency=constant&skip=all&do=320ms.reading.S1.temperature.71~\
          400ms.crash.B~500ms.add.C.D~500ms.remove.C.B~800ms.alert.S1",
     ),
-    WORDS.claim(15, "leaves", "latency=constant&skip=all&do=400ms.remove.C.C~900ms.alert.S1"),
-    WORDS.claim(
+    EXPERIMENT.claim(15, "leaves", "latency=constant&skip=all&do=400ms.remove.C.C~900ms.alert.S1"),
+    EXPERIMENT.claim(
         16,
         "disturbs",
         "prevote=off&check_quorum=off&latency=constant&skip=all&do=400ms.remove.C.E~1s.alert.S1",
     ),
-    WORDS.claim(16, "undisturbed", "latency=constant&skip=all&do=400ms.remove.C.E~1s.alert.S1"),
-    WORDS.broken("removed-stands", paper::REMOVED_STANDS),
-    WORDS.broken("gap", paper::EMPTY_LOG),
-    WORDS.broken("added-at-once", paper::ADDED_AT_ONCE),
-    WORDS.broken("disjoint", paper::FIGURE_4_3_MISTAKE),
-    WORDS.broken("two-removed", paper::TWO_REMOVED),
-    WORDS.broken("two-changes", paper::TWO_CHANGES_MISTAKE),
-    WORDS.claim(17, "read-index", "latency=constant&skip=all&do=400ms.read.OP"),
-    WORDS.claim(17, "read-lease", "reads=lease&latency=constant&skip=all&do=400ms.read.OP"),
-    WORDS.claim(18, "slow-leader", lease::SLOW_LEADER),
-    WORDS.claim(18, "slow-leader-allowed", lease::SLOW_LEADER_ALLOWED),
-    WORDS.broken("wait-after-restart", lease::RESTARTED_MISTAKE),
-    WORDS.broken("lease-start", lease::LATE_ANSWER_MISTAKE),
-    WORDS.broken("lease-margin", lease::SLOW_LEADER_MISTAKE),
+    EXPERIMENT.claim(
+        16,
+        "undisturbed",
+        "latency=constant&skip=all&do=400ms.remove.C.E~1s.alert.S1",
+    ),
+    EXPERIMENT.broken("removed-stands", paper::REMOVED_CAMPAIGNS),
+    EXPERIMENT.broken("gap", paper::EMPTY_LOG),
+    EXPERIMENT.broken("added-at-once", paper::ADDED_AT_ONCE),
+    EXPERIMENT.broken("disjoint", paper::FIGURE_4_3_MISTAKE),
+    EXPERIMENT.broken("two-removed", paper::TWO_REMOVED),
+    EXPERIMENT.broken("two-changes", paper::TWO_CHANGES_MISTAKE),
+    EXPERIMENT.claim(17, "read-index", "latency=constant&skip=all&do=400ms.read.OP"),
+    EXPERIMENT.claim(17, "read-lease", "reads=lease&latency=constant&skip=all&do=400ms.read.OP"),
+    EXPERIMENT.claim(18, "slow-leader", lease::SLOW_LEADER),
+    EXPERIMENT.claim(18, "slow-leader-allowed", lease::SLOW_LEADER_ALLOWED),
+    EXPERIMENT.broken("wait-after-restart", lease::RESTARTED_MISTAKE),
+    EXPERIMENT.broken("lease-start", lease::LATE_ANSWER_MISTAKE),
+    EXPERIMENT.broken("lease-margin", lease::SLOW_LEADER_MISTAKE),
 ];
 
 const ABOUT: About = About {
@@ -564,7 +572,7 @@ impl Lesson for Raft {
     }
 
     fn algorithm(&self) -> Algorithm {
-        listing::algorithm(self)
+        pseudocode::algorithm(self)
     }
 
     fn storyboard() -> Option<&'static Storyboard> {
@@ -623,12 +631,15 @@ impl Lesson for Raft {
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
         match (verb, args) {
             ("reading", [Arg::Word(what), Arg::Number(value)]) => {
-                let sensed = SENSED.into_iter().find(|sensed| sensed.word() == what);
-                Ok(Command::Ask(Ask::Reading(sensed.ok_or(text::NOT_SENSED)?, *value as i32)))
+                let sensed = QUANTITIES.into_iter().find(|sensed| sensed.word() == what);
+                Ok(Command::Ask(Action::Reading(
+                    sensed.ok_or(text::UNKNOWN_QUANTITY)?,
+                    *value as i32,
+                )))
             }
-            ("alert", []) => Ok(Command::Ask(Ask::Alert)),
-            ("read", []) => Ok(Command::Ask(Ask::Read)),
-            ("reset", []) => Ok(Command::Ask(Ask::Reset)),
+            ("alert", []) => Ok(Command::Ask(Action::Alert)),
+            ("read", []) => Ok(Command::Ask(Action::Read)),
+            ("reset", []) => Ok(Command::Ask(Action::Reset)),
             ("subscribe", []) => Ok(Command::Subscribe),
             ("unsubscribe", []) => Ok(Command::Unsubscribe),
             ("damage", []) => Ok(Command::Damage),
@@ -648,7 +659,7 @@ impl Lesson for Raft {
         node.0 > self.nodes
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
             Message::Append { .. }
             | Message::Install { .. }
@@ -656,7 +667,7 @@ impl Lesson for Raft {
             | Message::Publish { .. }
             | Message::Report { .. }
             | Message::Reconfigure { .. }
-            | Message::Event { .. } => Look::Request,
+            | Message::Event { .. } => MessageRole::Request,
             Message::Voted { .. }
             | Message::Accepted { .. }
             | Message::Rejected { .. }
@@ -665,9 +676,9 @@ impl Lesson for Raft {
             | Message::Published { .. }
             | Message::Reported { .. }
             | Message::Taken { .. }
-            | Message::Noted { .. } => Look::Answer,
+            | Message::Noted { .. } => MessageRole::Answer,
             Message::Vote { .. } | Message::Subscribe { .. } | Message::Unsubscribe => {
-                Look::Question
+                MessageRole::Question
             }
         }
     }
@@ -748,7 +759,7 @@ impl Lesson for Raft {
     }
 
     fn glance(&self, world: &World<Self>, node: NodeId) -> Card {
-        cards::glance(self, world, node)
+        cards::summary_card(self, world, node)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
@@ -759,49 +770,3 @@ impl Lesson for Raft {
         measures::expected(self)
     }
 }
-
-/// Re-exports of items that moved to `message`.
-#[deprecated(note = "now in `message`")]
-pub mod note {
-    pub use super::message::{Note, Source, Why};
-}
-
-/// Re-exports of items that moved to `state_machine_replication`.
-#[deprecated(note = "now in `state_machine_replication` itself")]
-pub mod params {
-    pub use super::{Mistake, Replication, Workload};
-}
-
-/// The experiments, which [`Lesson`] now provides.
-#[deprecated(note = "ask `Lesson::presets`")]
-pub mod presets {
-    use crate::lesson::Preset;
-
-    /// All experiments.
-    pub const ALL: &[Preset] = super::PRESETS;
-}
-
-/// Re-exports of `guarantees` under its name from the first release.
-#[deprecated(note = "now called `guarantees`")]
-pub mod properties {
-    pub use super::guarantees::{
-        APPEND_ONLY, COMMITTED, COMPLETE, DURABLE, FORWARD, IN_ORDER, LED, LINEARIZABLE, MATCHING,
-        ONCE, ONE_LEADER, ONE_VOTE, PUBLISHED, SAME, STOPPED, TAKEN,
-    };
-}
-
-/// Re-exports of items that moved to `measures`.
-#[deprecated(note = "now in `measures`")]
-pub mod theory {
-    pub use super::measures::{at_least, commit_ms, quorum_round_trip, split_vote};
-}
-
-/// Display names of nodes.
-#[deprecated(note = "ask the cast of the protocol")]
-pub mod words {
-    pub use super::text::{letter, node};
-}
-
-/// An empty module, kept so that imports of it compile.
-#[deprecated(note = "it never exported anything; remove the import")]
-pub mod inspect {}

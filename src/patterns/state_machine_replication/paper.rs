@@ -117,7 +117,7 @@ pub(super) const ADDED_AT_ONCE: &str = concat!(
 );
 
 /// The shortest run in which a node deposes the leader after its removal is committed.
-pub(super) const REMOVED_STANDS: &str = concat!(
+pub(super) const REMOVED_CAMPAIGNS: &str = concat!(
     "sensors=1&workload=idle&check_quorum=off&nodes=3&force=off&off=ask-first&do=0.hold.A-C.3~",
     "0.hold.C-B.1~0.delay.A-B.1.2ms~0.delay.A-B.2.6ms~0.delay.A-B.3.2ms~0.delay.A-C.1.6ms~",
     "0.delay.A-C.2.8ms~0.delay.B-A.1.2ms~0.delay.B-A.2.4ms~0.delay.B-A.3.2ms~0.delay.C-A.1.2ms~",

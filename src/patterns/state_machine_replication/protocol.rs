@@ -40,13 +40,15 @@ use super::guarantees;
 use super::history::History;
 use super::log::Log;
 use super::message::{Command, Message, Note, Timer};
-use super::state::{Client, Desk, Node, Role as Part, Server, Stream, Subscriber, Wants};
+use super::state::{
+    Client, Node, Operators, Role as Part, Server, Stream, Subscriber, Subscription,
+};
 use super::text::letter;
-use super::voters::Rare;
+use super::voters::HashIfSet;
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Fault, Input, Lines, LocalTime, NodeId, Property, Protocol, Role, Routine, Span, Time,
-    World,
+    Context, Fault, Input, Lines, LocalTime, NodeId, PendingActivity, Property, Protocol, Role,
+    Span, Time, World,
 };
 use std::rc::Rc;
 
@@ -80,7 +82,7 @@ impl Protocol for Raft {
         match before {
             Some(Node::Server(server)) => Node::Server(Box::new(self.reboot(server))),
             Some(Node::Sensor(client)) => Node::Sensor(client.reboot()),
-            Some(Node::Desk(desk)) => Node::Desk(Desk {
+            Some(Node::Desk(desk)) => Node::Desk(Operators {
                 client: desk.client.reboot(),
                 subscriber: desk.subscriber.clone(),
             }),
@@ -134,13 +136,13 @@ impl Protocol for Raft {
     /// Traffic among servers, the event stream and subscribers never stops. It therefore counts as
     /// background activity, which does not keep a run going. A client's retries also count as
     /// background activity once it has waited a long time (`Timer::Persist`).
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
-            Routine::Timer(timer) => !matches!(timer, Timer::Fail | Timer::Retry),
-            Routine::Message(
+            PendingActivity::Timer(timer) => !matches!(timer, Timer::Fail | Timer::Retry),
+            PendingActivity::Message(
                 Message::Request { .. } | Message::Reply { .. } | Message::Reconfigure { .. },
             ) => false,
-            Routine::Message(_) => true,
+            PendingActivity::Message(_) => true,
         }
     }
 }
@@ -206,7 +208,7 @@ impl Raft {
     fn first_boot(&self, me: NodeId) -> Node {
         let client =
             Client { sequence: 0, open: None, queue: Vec::new(), leader: NodeId(0), told: None };
-        let subscriber = Subscriber { wants: Wants::Events, next: 1, last: None };
+        let subscriber = Subscriber { wants: Subscription::Events, next: 1, last: None };
         let stream = self.stream();
         match me {
             _ if me.0 < self.nodes => Node::Server(Box::default()),
@@ -216,7 +218,7 @@ impl Raft {
                 ..Stream::default()
             }),
             _ if me == self.database() => Node::Database(subscriber),
-            _ => Node::Desk(Desk { client, subscriber }),
+            _ => Node::Desk(Operators { client, subscriber }),
         }
     }
 }
@@ -241,7 +243,7 @@ impl Server {
             machine: super::machine::Machine::default(),
             waits_since: LocalTime(0),
             heard: None,
-            restarted: Rare(None),
+            restarted: HashIfSet(None),
         }
     }
 }

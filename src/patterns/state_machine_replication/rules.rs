@@ -49,6 +49,9 @@
 use super::log::{Entry, Log, Position};
 use crate::sim::NodeId;
 
+#[doc(hidden)]
+pub use super::compat::renamed::rules::*;
+
 /// Returns the size of a majority of `voters`.
 pub fn majority(voters: usize) -> usize {
     voters / 2 + 1
@@ -104,7 +107,7 @@ pub enum Round {
 
 /// Whether a voter has heard from a leader within the minimum election timeout.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Hears {
+pub enum LeaderContact {
     /// The voter has heard from a leader, so no new leader is needed.
     Leader,
     /// The voter has not heard from a leader.
@@ -122,9 +125,9 @@ pub struct Voter {
     pub vote: Option<NodeId>,
     /// The position of its last log entry.
     pub last: Position,
-    /// Whether it has heard from a leader recently. The caller passes `Hears::Nobody` if leader
+    /// Whether it has heard from a leader recently. The caller passes `LeaderContact::Nobody` if leader
     /// stickiness does not apply to this request.
-    pub hears: Hears,
+    pub hears: LeaderContact,
 }
 
 /// A vote request.
@@ -169,9 +172,9 @@ pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
     let same = candidacy.term == voter.term;
     if !same || candidacy.round == Round::Pre {
         match voter.hears {
-            Hears::Leader => return Err(Refusal::HearsLeader),
-            Hears::Forgotten => return Err(Refusal::Restarted),
-            Hears::Nobody => {}
+            LeaderContact::Leader => return Err(Refusal::HearsLeader),
+            LeaderContact::Forgotten => return Err(Refusal::Restarted),
+            LeaderContact::Nobody => {}
         }
     }
     if let Some(other) = voter.vote.filter(|other| same && *other != candidacy.from) {
@@ -212,7 +215,7 @@ pub fn commit_index(commit: u32, acknowledged: u32, entry_term: Option<u32>, ter
 
 /// The result of the AppendEntries consistency check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Fit {
+pub enum AppendCheck {
     /// The log does not contain the preceding entry. The value is a hint: a position at which the
     /// log may agree with the leader's.
     Mismatch(Position),
@@ -243,21 +246,24 @@ pub fn append_entries(
     prev: Position,
     entries: &[Entry],
     leader_commit: u32,
-) -> Fit {
+) -> AppendCheck {
     // Entries in a snapshot are committed, so they match every leader's log.
-    let known = |place: Position| match place.index < log.first() - 1 {
+    let known = |position: Position| match position.index < log.first() - 1 {
         true => true,
-        false => log.term(place.index) == Some(place.term),
+        false => log.term(position.index) == Some(position.term),
     };
     if !known(prev) {
         let end = log.last().index;
-        return Fit::Mismatch(conflict_hint(log, Position::new(prev.term, prev.index.min(end))));
+        return AppendCheck::Mismatch(conflict_hint(
+            log,
+            Position::new(prev.term, prev.index.min(end)),
+        ));
     }
-    let places = (prev.index + 1..).zip(entries);
-    let mut fresh = places.skip_while(|(index, entry)| known(Position::new(entry.term, *index)));
+    let indexed = (prev.index + 1..).zip(entries);
+    let mut fresh = indexed.skip_while(|(index, entry)| known(Position::new(entry.term, *index)));
     let replace_from = fresh.next().map(|(index, _)| index);
     let matched = prev.index + entries.len() as u32;
-    Fit::Matches { replace_from, matched, commit: commit.max(leader_commit.min(matched)) }
+    AppendCheck::Matches { replace_from, matched, commit: commit.max(leader_commit.min(matched)) }
 }
 
 /// Returns the last position at which `log` may agree with another log that contains the position

@@ -4,10 +4,10 @@
 
 use super::Raft;
 use super::algorithm::Line;
-use super::log::What;
-use super::machine::Turn;
-use super::message::{Command, Course, Message, Note, Source, Timer, Why};
-use super::rules::{Answer, Hears, Round};
+use super::log::Payload;
+use super::machine::Occurrence;
+use super::message::{ChangeStatus, Command, Message, Note, Source, Timer, Why};
+use super::rules::{Answer, LeaderContact, Round};
 use super::state::{Role, Server};
 use crate::sim::{Context, Input, NodeId};
 
@@ -90,7 +90,9 @@ impl Raft {
         match message {
             Message::Vote { round: Round::Pre, .. }
             | Message::Voted { round: Round::Pre, answer: Answer::Yes, .. } => None,
-            Message::Vote { .. } if self.leader_contact(s, Round::Real, io) != Hears::Nobody => {
+            Message::Vote { .. }
+                if self.leader_contact(s, Round::Real, io) != LeaderContact::Nobody =>
+            {
                 None
             }
             Message::Vote { term, .. }
@@ -130,7 +132,7 @@ impl Raft {
             io.note(Note::StepsDown { term: s.term, why });
         }
         for change in s.lead().into_iter().flat_map(|lead| &lead.changes.0.queue) {
-            io.note(Note::Reconfigures { change: *change, course: Course::Dropped });
+            io.note(Note::Reconfigures { change: *change, course: ChangeStatus::Dropped });
         }
         s.role = Role::Follower(None);
         s.heard = None;
@@ -142,9 +144,9 @@ impl Raft {
             return io.disarm(Timer::Election);
         }
         s.waits_since = io.stopwatch();
-        let most =
+        let max_timeout =
             if self.is_enabled(Line::RandomTimeout) { self.election_most } else { self.election };
-        io.arm_between(Timer::Election, self.election, most);
+        io.arm_between(Timer::Election, self.election, max_timeout);
     }
 
     /// Does the work that any step may have enabled: advances commitIndex, renews the lease,
@@ -178,21 +180,21 @@ impl Raft {
 
     fn apply_one(&self, s: &mut Server, index: u32, io: &mut Context<'_, Self>) {
         let request = match s.log.get(index).map(|entry| entry.what) {
-            Some(What::Apply(request)) => request,
-            Some(What::Voters(voters)) => {
+            Some(Payload::Apply(request)) => request,
+            Some(Payload::Voters(voters)) => {
                 s.machine.voters.0 = Some(voters);
                 return;
             }
-            Some(What::Noop) | None => return,
+            Some(Payload::Noop) | None => return,
         };
         io.line(Line::CommittedOnly);
         let known = s.machine.has_applied(request.client, request.sequence);
-        let turn = match known && io.line(Line::ApplyOnce) {
-            true => Turn::Again,
-            false => Turn::First,
+        let occurrence = match known && io.line(Line::ApplyOnce) {
+            true => Occurrence::Again,
+            false => Occurrence::First,
         };
-        io.note(Note::Applied { index, request, turn });
-        if turn == Turn::First {
+        io.note(Note::Applied { index, request, turn: occurrence });
+        if occurrence == Occurrence::First {
             let was = s.machine.view.status;
             s.machine.apply(index, request);
             let status = s.machine.view.status;
@@ -201,9 +203,9 @@ impl Raft {
             }
         }
         if s.lead().is_some() {
-            let source = match turn {
-                Turn::First => Source::Applied,
-                Turn::Again => Source::Session,
+            let source = match occurrence {
+                Occurrence::First => Source::Applied,
+                Occurrence::Again => Source::Session,
             };
             self.reply(s, request, source, io);
         }

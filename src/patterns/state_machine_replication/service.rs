@@ -7,10 +7,10 @@
 //! it skips the confirmation (see `lease`).
 
 use super::algorithm::Line;
-use super::log::{Entry, What};
-use super::machine::{Ask, Request, Transition};
+use super::log::{Entry, Payload};
+use super::machine::{Action, Request, Transition};
 use super::message::{Message, Note, Source};
-use super::state::{Reading, Role, Server};
+use super::state::{PendingRead, Role, Server};
 use super::{Raft, Replication};
 use crate::sim::{Context, NodeId};
 
@@ -21,7 +21,7 @@ impl Raft {
         s: &mut Server,
         client: NodeId,
         sequence: u32,
-        ask: Ask,
+        ask: Action,
         io: &mut Context<'_, Self>,
     ) {
         let request = Request { client, sequence, ask };
@@ -32,14 +32,14 @@ impl Raft {
             let leader = s.leader(io.me());
             return io.send(client, Message::Redirect { sequence, leader });
         };
-        let under_way = lead.taken.get(&client).is_some_and(|last| last.sequence >= sequence);
+        let is_in_log = lead.taken.get(&client).is_some_and(|last| last.sequence >= sequence);
         let is_done = s.machine.has_applied(client, sequence);
         match ask {
-            Ask::Read if self.try_lease_read(s, (client, sequence), io) => {}
-            Ask::Read if io.line(Line::AskBeforeRead) => {
+            Action::Read if self.try_lease_read(s, (client, sequence), io) => {}
+            Action::Read if io.line(Line::AskBeforeRead) => {
                 self.start_read_index(s, client, sequence, io)
             }
-            Ask::Read => {
+            Action::Read => {
                 let view = s.machine.view;
                 io.note(Note::ReadReplies { client, index: s.applied });
                 io.send(client, Message::Reply { sequence, view });
@@ -47,13 +47,13 @@ impl Raft {
             _ if is_done && io.line(Line::ApplyOnce) => {
                 self.reply(s, request, Source::Session, io);
             }
-            _ if under_way && io.line(Line::ApplyOnce) => io.note(Note::Duplicate { request }),
+            _ if is_in_log && io.line(Line::ApplyOnce) => io.note(Note::Duplicate { request }),
             _ => {
                 if let Role::Leader(lead) = &mut s.role {
                     lead.taken.insert(client, request);
                 }
                 io.line(Line::OnRequest);
-                self.append_entry(s, What::Apply(request), io);
+                self.append_entry(s, Payload::Apply(request), io);
             }
         }
     }
@@ -83,7 +83,7 @@ impl Raft {
         sequence: u32,
         io: &mut Context<'_, Self>,
     ) {
-        let known = |read: &Reading| read.client == client && read.sequence == sequence;
+        let known = |read: &PendingRead| read.client == client && read.sequence == sequence;
         if s.lead().is_some_and(|lead| lead.reads.iter().any(known)) {
             return;
         }
@@ -91,7 +91,7 @@ impl Raft {
         io.note(Note::Reads { client, index: s.commit });
         let round = self.broadcast_heartbeat(s, io);
         if let Role::Leader(lead) = &mut s.role {
-            lead.reads.push(Reading { client, sequence, index, round });
+            lead.reads.push(PendingRead { client, sequence, index, round });
         }
     }
 
@@ -149,12 +149,12 @@ impl Raft {
     /// Applies a request immediately and locally, as a node does without replication.
     fn apply_unreplicated(&self, s: &mut Server, request: Request, io: &mut Context<'_, Self>) {
         let Request { client, sequence, ask } = request;
-        if ask == Ask::Read {
+        if ask == Action::Read {
             io.line(Line::SayAlone);
             return io.send(client, Message::Reply { sequence, view: s.machine.view });
         }
         io.line(Line::ActAlone);
-        let index = s.log.push(Entry { term: s.term, what: What::Apply(request) });
+        let index = s.log.push(Entry { term: s.term, what: Payload::Apply(request) });
         s.mark_dirty(Some(index));
         s.commit = index;
         io.note(Note::TakesUp { request, index });

@@ -3,13 +3,16 @@
 
 use super::lease::Lease;
 use super::log::{Log, Position};
-use super::machine::{Ask, Machine, Request, View};
+use super::machine::{Action, Machine, Request, View};
 use super::message::{Item, Message, Snapshot};
 use super::rules::Answer;
-use super::voters::{Changes, Rare};
+use super::voters::{Changes, HashIfSet};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{LocalTime, NodeId};
 use std::rc::Rc;
+
+#[doc(hidden)]
+pub use super::compat::renamed::state::*;
 
 /// Whether the log disk is readable.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -69,17 +72,17 @@ pub enum Role {
     /// Campaigning in its current term.
     Candidate(Votes),
     /// The leader of its current term.
-    Leader(Box<Lead>),
+    Leader(Box<LeaderState>),
     /// Unable to read its log, and waiting for manual repair.
     Halted,
 }
 
 /// The flow control state for a follower (`StateType` in etcd's raft).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Pace {
+pub enum ProgressState {
     /// One message at a time, until the leader finds where the logs diverge. The value says whether
     /// a probe is in flight.
-    Probe(Sent),
+    Probe(ProbeSent),
     /// Entries are pipelined without waiting for responses (`StateReplicate` in etcd's raft).
     Stream,
     /// A snapshot up to this index is in flight.
@@ -88,7 +91,7 @@ pub enum Pace {
 
 /// Whether a probe is in flight.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Sent {
+pub enum ProbeSent {
     /// A probe is in flight.
     Yes,
     /// No probe is in flight.
@@ -104,7 +107,7 @@ pub struct Peer {
     /// acknowledgment.
     pub matched: Option<u32>,
     /// The flow control state.
-    pub pace: Pace,
+    pub pace: ProgressState,
     /// The last heartbeat round that the follower has responded to.
     pub round: u32,
     /// Whether the follower has responded since the last CheckQuorum.
@@ -114,14 +117,14 @@ pub struct Peer {
 impl Peer {
     /// Creates the state for a follower whose log is unknown. Probing starts at index `next`.
     pub(super) fn new(next: u32) -> Peer {
-        let pace = Pace::Probe(Sent::No);
+        let pace = ProgressState::Probe(ProbeSent::No);
         Peer { next, matched: None, pace, round: 0, heard: Answer::Yes }
     }
 }
 
 /// A pending ReadIndex read.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Reading {
+pub struct PendingRead {
     /// The client that sent the read.
     pub client: NodeId,
     /// The client's sequence number.
@@ -135,22 +138,22 @@ pub struct Reading {
 
 /// A leader's volatile state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Lead {
+pub struct LeaderState {
     /// The replication targets: the other voters and any learner.
     pub peers: SortedMap<NodeId, Peer>,
     /// The number of the latest heartbeat round.
     pub round: u32,
     /// Pending reads.
-    pub reads: Vec<Reading>,
+    pub reads: Vec<PendingRead>,
     /// Each client's last request in the log, whether this leader appended or inherited it.
     pub taken: SortedMap<NodeId, Request>,
     /// The 1-based number of the next transition that the event stream expects, or `None` until the
     /// stream has responded to this leader.
     pub published: Option<u32>,
     /// Pending membership changes.
-    pub changes: Rare<Changes>,
+    pub changes: HashIfSet<Changes>,
     /// The lease, which stays empty unless reads use leases.
-    pub lease: Rare<Lease>,
+    pub lease: HashIfSet<Lease>,
 }
 
 /// A Raft server: a node with a copy of the log and the state machine.
@@ -191,16 +194,16 @@ pub struct Server {
     pub heard: Option<LocalTime>,
     /// Monotonic time of the last restart. Set only with lease reads: a lease relies on followers
     /// remembering when they last heard from the leader, and a restart erases that.
-    pub restarted: Rare<Option<LocalTime>>,
+    pub restarted: HashIfSet<Option<LocalTime>>,
 }
 
 /// A client's pending request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Open {
+pub struct PendingRequest {
     /// The sequence number.
     pub sequence: u32,
     /// The operation.
-    pub ask: Ask,
+    pub ask: Action,
     /// Number of retries so far.
     pub tries: u8,
 }
@@ -212,9 +215,9 @@ pub struct Client {
     /// client reserves numbers on disk in advance, so no disk write is simulated for it.
     pub sequence: u32,
     /// The pending request.
-    pub open: Option<Open>,
+    pub open: Option<PendingRequest>,
     /// Operations waiting to be sent.
-    pub queue: Vec<Ask>,
+    pub queue: Vec<Action>,
     /// The node that the client believes is the leader.
     pub leader: NodeId,
     /// The last reply.
@@ -225,7 +228,7 @@ pub struct Client {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Subscriber {
     /// Whether it is subscribed.
-    pub wants: Wants,
+    pub wants: Subscription,
     /// The number of the next event to consume.
     pub next: u32,
     /// The last event consumed.
@@ -234,7 +237,7 @@ pub struct Subscriber {
 
 /// A subscriber's desired subscription state.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Wants {
+pub enum Subscription {
     /// Subscribed.
     Events,
     /// Unsubscribed.
@@ -243,7 +246,7 @@ pub enum Wants {
 
 /// The operators, who are both a client and a subscriber.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Desk {
+pub struct Operators {
     /// Their state as a client.
     pub client: Client,
     /// Their state as a subscriber.
@@ -275,7 +278,7 @@ pub enum Node {
     /// The database, which stores the machine's latest status.
     Database(Subscriber),
     /// The operators.
-    Desk(Desk),
+    Desk(Operators),
 }
 
 impl Node {
@@ -308,7 +311,7 @@ impl Node {
 
 impl Server {
     /// Returns the leader state, if this server is a leader.
-    pub fn lead(&self) -> Option<&Lead> {
+    pub fn lead(&self) -> Option<&LeaderState> {
         match &self.role {
             Role::Leader(lead) => Some(lead),
             _ => None,

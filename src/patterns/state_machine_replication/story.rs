@@ -13,14 +13,16 @@ mod logs;
 mod membership;
 
 use super::cards::wall_time;
-use super::machine::{Ask, Sensed, Status};
+use super::machine::{Action, Quantity, Status};
 use super::message::{Command, Item, Note};
 use super::paper;
 use super::text::Cluster;
-use super::text::story::{self as text, AllStopped, Hears, Publishes, Reads, RetryPolicy, Stops};
+use super::text::story::{
+    self as text, AllStopped, PublishTiming, ReadMethod, Recipients, RetryPolicy, ShutdownReason,
+};
 use super::voters::{Change, Voters};
 use super::{Line, Raft, Replication, Workload};
-use crate::lesson::{Beat, Cue, Elsewhere, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
@@ -40,13 +42,13 @@ pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
     match raft.workload {
         // Without replication there is no leader to fail.
         Workload::Election if raft.replication == Replication::Raft => {
-            raft.servers().map(failing).collect()
+            raft.servers().map(crash_on_failure).collect()
         }
         Workload::Story | Workload::Election => {
             let mut cues = main_cues(raft, last);
             if raft.sensors > 1 {
                 let crashed = move |now: &Now<'_>| is_fault(now, &Fault::Crash(last));
-                let report = ask(raft, 2, Ask::Reading(Sensed::Vibration, 5));
+                let report = ask(raft, 2, Action::Reading(Quantity::Vibration, 5));
                 // Sensor 2 does not know the leader yet and is redirected first. It starts 15 ms
                 // before the alert, so that both requests reach the leader at about the same time.
                 cues.push(Cue::once(crashed, Span::ms(45), report));
@@ -65,33 +67,33 @@ pub(super) fn script(raft: &Raft) -> Vec<Cue<Raft>> {
 }
 
 /// Returns an intervention that makes a sensor send `ask`.
-fn ask(raft: &Raft, sensor: u16, ask: Ask) -> Intervention<Raft> {
+fn ask(raft: &Raft, sensor: u16, ask: Action) -> Intervention<Raft> {
     Intervention::Command(raft.sensor(sensor), Command::Ask(ask))
 }
 
 /// Returns the cues for the first sensor, the last node and the operators.
 fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
     vec![
-        Cue::once(ready, Span::ms(100), ask(raft, 1, Ask::Reading(Sensed::Temperature, 71))),
+        Cue::once(ready, Span::ms(100), ask(raft, 1, Action::Reading(Quantity::Temperature, 71))),
         Cue::once(
-            |now| answered(now, |ask| matches!(ask, Ask::Reading(..))),
+            |now| answered(now, |ask| matches!(ask, Action::Reading(..))),
             Span::ms(60),
             Intervention::Fault(Fault::Crash(last)),
         ),
         Cue::once(
             move |now| is_fault(now, &Fault::Crash(last)),
             Span::ms(60),
-            ask(raft, 1, Ask::Alert),
+            ask(raft, 1, Action::Alert),
         ),
         Cue::once(
-            |now| answered(now, |ask| *ask == Ask::Alert),
+            |now| answered(now, |ask| *ask == Action::Alert),
             Span::ms(100),
             Intervention::Fault(Fault::Restart(last)),
         ),
         Cue::once(
             move |now| is_fault(now, &Fault::Restart(last)),
             Span::ms(150),
-            Intervention::Command(raft.operators(), Command::Ask(Ask::Read)),
+            Intervention::Command(raft.operators(), Command::Ask(Action::Read)),
         ),
     ]
 }
@@ -99,12 +101,12 @@ fn main_cues(raft: &Raft, last: NodeId) -> Vec<Cue<Raft>> {
 /// Returns the cues that crash the leader once the cluster is idle, and then send another reading.
 fn failover_cues(raft: &Raft) -> Vec<Cue<Raft>> {
     let crash = |id: NodeId| {
-        let is_it = move |now: &Now<'_>| has_answered_operators(now) == Some(id);
-        Cue::once(is_it, raft.election_most, Intervention::Fault(Fault::Crash(id)))
+        let has_answered = move |now: &Now<'_>| has_answered_operators(now) == Some(id);
+        Cue::once(has_answered, raft.election_most, Intervention::Fault(Fault::Crash(id)))
     };
     let mut cues: Vec<Cue<Raft>> = raft.servers().map(crash).collect();
-    let report = ask(raft, 1, Ask::Reading(Sensed::Temperature, 64));
-    cues.push(Cue::once(leader_is_gone, Span::ms(20), report));
+    let report = ask(raft, 1, Action::Reading(Quantity::Temperature, 64));
+    cues.push(Cue::once(has_leader_crashed, Span::ms(20), report));
     cues
 }
 
@@ -115,12 +117,12 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
     let change = |at, change| Intervention::Command(at, Command::Reconfigure(change));
     let add = |at| change(at, Change::Add(new));
     if new.0 < 3 {
-        let is_read = |now: &Now<'_>| answered(now, |ask| *ask == Ask::Read);
+        let is_read = |now: &Now<'_>| answered(now, |ask| *ask == Action::Read);
         return vec![Cue::once(is_read, Span::ms(100), add(NodeId(0)))];
     }
     let both = |id: NodeId| {
         let is_down = move |now: &Now<'_>| now.world.slot(id).status == NodeStatus::Down;
-        let goes_on = |ask: &Ask| *ask == Ask::Reading(Sensed::Temperature, 64);
+        let is_failover_reading = |ask: &Action| *ask == Action::Reading(Quantity::Temperature, 64);
         let other = NodeId(u16::from(id.0 == 0));
         let is_added = move |now: &Now<'_>| {
             let commits = |note: &Note| matches!(note, Note::Committed { .. });
@@ -128,7 +130,11 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
             voters.is_some_and(|it| it.has(new)) && now.notes().any(|(_, note)| commits(note))
         };
         [
-            Cue::once(move |now| is_down(now) && answered(now, goes_on), Span::ms(100), add(other)),
+            Cue::once(
+                move |now| is_down(now) && answered(now, is_failover_reading),
+                Span::ms(100),
+                add(other),
+            ),
             Cue::once(
                 move |now| is_down(now) && is_added(now),
                 Span::ms(100),
@@ -140,7 +146,7 @@ fn replacement_cues(raft: &Raft, new: NodeId) -> Vec<Cue<Raft>> {
 }
 
 /// Returns the number of answered requests for `ask`.
-fn answered_count(now: &Now<'_>, ask: Ask) -> usize {
+fn answered_count(now: &Now<'_>, ask: Action) -> usize {
     let calls = now.world.history().calls.iter();
     calls.filter(|call| call.ask == ask && call.ended.is_some()).count()
 }
@@ -148,16 +154,16 @@ fn answered_count(now: &Now<'_>, ask: Ask) -> usize {
 /// Returns the node that has just answered the run's first read. Returns `None` unless an alert was
 /// answered before and all nodes are up, as in the default story.
 fn has_answered_operators(now: &Now<'_>) -> Option<NodeId> {
-    let (from, ..) = now.arrived().filter(|_| answered(now, |ask| *ask == Ask::Read))?;
-    let is_story = answered_count(now, Ask::Read) == 1 && answered_count(now, Ask::Alert) > 0;
+    let (from, ..) = now.arrived().filter(|_| answered(now, |ask| *ask == Action::Read))?;
+    let is_story = answered_count(now, Action::Read) == 1 && answered_count(now, Action::Alert) > 0;
     let all_up = now.protocol.servers().all(|id| now.world.is_up(id));
     (is_story && all_up).then_some(from)
 }
 
 /// Whether a leader has just crashed, after the operators' read was answered.
-fn leader_is_gone(now: &Now<'_>) -> bool {
+fn has_leader_crashed(now: &Now<'_>) -> bool {
     let server = crashed(now).and_then(|id| now.world.node(id).server());
-    server.is_some_and(|server| server.lead().is_some()) && answered_count(now, Ask::Read) > 0
+    server.is_some_and(|server| server.lead().is_some()) && answered_count(now, Action::Read) > 0
 }
 
 /// Whether the script can start: a leader was just elected or, without replication, the run has
@@ -169,7 +175,7 @@ fn ready(now: &Now<'_>) -> bool {
     }
 }
 
-fn answered(now: &Now<'_>, which: fn(&Ask) -> bool) -> bool {
+fn answered(now: &Now<'_>, which: fn(&Action) -> bool) -> bool {
     now.notes().any(|(_, note)| matches!(note, Note::Answered { ask, .. } if which(ask)))
 }
 
@@ -178,7 +184,7 @@ fn is_fault(now: &Now<'_>, fault: &Fault) -> bool {
 }
 
 /// Returns a cue that permanently crashes node `id` when it announces its failure.
-fn failing(id: NodeId) -> Cue<Raft> {
+fn crash_on_failure(id: NodeId) -> Cue<Raft> {
     let fails =
         move |now: &Now<'_>| now.notes().any(|(who, note)| who == id && *note == Note::Fails);
     Cue::once(fails, Span(0), Intervention::Fault(Fault::Crash(id)))
@@ -203,7 +209,11 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
         all.push(part("late-lease", late_lease));
     }
     let asks = part("alert", alert);
-    all.push(asks.asking(text::HOW_MANY_WILL_APPLY, |now| now.protocol.nodes > 1, have_applied));
+    all.push(asks.asking(
+        text::APPLIED_COUNT_QUESTION,
+        |now| now.protocol.nodes > 1,
+        applied_count_answer,
+    ));
     if is_replicated && raft.sensors > 1 && raft.is_enabled(Line::CommittedOnly) {
         all.push(part("order", logs::order));
     }
@@ -237,7 +247,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
 
 /// Runs in which a prediction question has a different correct answer than in the default story.
 /// Each link opens at the event where the question is asked.
-pub(super) const ELSEWHERE: &[Elsewhere] = &[
+pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
     when("stands", 1, "do=225ms.crash.C&at=1"),
     when("stands", 2, "do=230ms.split.C.A,B,D,E~450ms.heal&at=1"),
     when("alert", 0, "do=552ms.crash.C&at=101"),
@@ -279,11 +289,11 @@ fn factory(now: &Now<'_>) -> Option<String> {
 fn reading(now: &Now<'_>) -> Option<String> {
     let retry_policy = match (now.protocol.replication, now.protocol.is_enabled(Line::ApplyOnce)) {
         (Replication::None, _) => RetryPolicy::Never,
-        (Replication::Raft, true) => RetryPolicy::Recognised,
-        (Replication::Raft, false) => RetryPolicy::NotRecognised,
+        (Replication::Raft, true) => RetryPolicy::Deduplicated,
+        (Replication::Raft, false) => RetryPolicy::NotDeduplicated,
     };
     now.notes().find_map(|(who, note)| match note {
-        Note::Asked { ask: ask @ Ask::Reading(..), op } => {
+        Note::Asked { ask: ask @ Action::Reading(..), op } => {
             Some(text::reading(&name(now, who), *ask, op.number, retry_policy))
         }
         _ => None,
@@ -291,23 +301,23 @@ fn reading(now: &Now<'_>) -> Option<String> {
 }
 
 /// Returns the recipients of this sensor's alert.
-fn recipients(now: &Now<'_>, sensor: NodeId) -> Option<Hears> {
+fn recipients(now: &Now<'_>, sensor: NodeId) -> Option<Recipients> {
     if now.protocol.replication == Replication::None {
-        return Some(Hears::Listeners(now.protocol.listeners(sensor).collect()));
+        return Some(Recipients::Listeners(now.protocol.listeners(sensor).collect()));
     }
     let to = now.world.node(sensor).client()?.leader;
     let history = now.world.history();
     let latest = history.leaders.last_key_value().map(|(term, _)| term);
     Some(match history.leading.get(&to) {
-        None => Hears::Other(to),
-        term if term == latest => Hears::Leader(to),
-        Some(_) => Hears::FormerLeader(to),
+        None => Recipients::Other(to),
+        term if term == latest => Recipients::Leader(to),
+        Some(_) => Recipients::FormerLeader(to),
     })
 }
 
 fn alert(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
-        Note::Asked { ask: Ask::Alert, .. } => {
+        Note::Asked { ask: Action::Alert, .. } => {
             let voters = now.protocol.latest_voters(now.world);
             let up = voters.iter().filter(|id| now.world.is_up(*id)).count();
             Some(text::alert(&name(now, who), &recipients(now, who)?, up, cluster(now, voters)))
@@ -320,7 +330,7 @@ fn alert(now: &Now<'_>) -> Option<String> {
 /// number of running nodes.
 fn applied_by(now: &Now<'_>) -> Option<(Vec<NodeId>, usize)> {
     let (sensor, number) = now.notes().find_map(|(who, note)| match note {
-        Note::Answered { op, ask: Ask::Alert, .. } => Some((who, op.number)),
+        Note::Answered { op, ask: Action::Alert, .. } => Some((who, op.number)),
         _ => None,
     })?;
     let running: Vec<NodeId> = now.protocol.servers().filter(|id| now.world.is_up(*id)).collect();
@@ -331,7 +341,7 @@ fn applied_by(now: &Now<'_>) -> Option<(Vec<NodeId>, usize)> {
     Some((running.iter().copied().filter(has_applied).collect(), running.len()))
 }
 
-fn have_applied(now: &Now<'_>) -> Option<usize> {
+fn applied_count_answer(now: &Now<'_>) -> Option<usize> {
     const NONE: usize = 0;
     const SOME: usize = 1;
     const ALL: usize = 2;
@@ -348,9 +358,9 @@ fn stops(now: &Now<'_>) -> Option<String> {
         Note::Machine { index, status: Status::ShutDown } => {
             let is_committed = now.world.node(who).server()?.commit >= *index;
             let why = match (now.protocol.replication, is_committed) {
-                (Replication::None, _) => Stops::Heard,
-                (Replication::Raft, true) => Stops::Committed,
-                (Replication::Raft, false) => Stops::Logged,
+                (Replication::None, _) => ShutdownReason::Heard,
+                (Replication::Raft, true) => ShutdownReason::Committed,
+                (Replication::Raft, false) => ShutdownReason::Logged,
             };
             Some(text::stops(who, *index, why))
         }
@@ -368,19 +378,19 @@ fn all_stopped(now: &Now<'_>) -> Option<String> {
         return None;
     }
     let servers = voters.iter().filter_map(|id| now.world.node(id).server());
-    let mut places = servers.map(|it| it.machine.transitions.last().map(|it| it.index));
-    let first = places.next();
-    let how = match (now.protocol.replication, places.all(|place| Some(place) == first)) {
-        (Replication::None, _) => AllStopped::ByThemselves,
-        (Replication::Raft, true) => AllStopped::OnePlace,
-        (Replication::Raft, false) => AllStopped::OtherPlaces,
+    let mut indexes = servers.map(|it| it.machine.transitions.last().map(|it| it.index));
+    let first = indexes.next();
+    let how = match (now.protocol.replication, indexes.all(|index| Some(index) == first)) {
+        (Replication::None, _) => AllStopped::Independently,
+        (Replication::Raft, true) => AllStopped::SameIndex,
+        (Replication::Raft, false) => AllStopped::DifferentIndexes,
     };
     Some(text::all_stopped(cluster(now, voters), how))
 }
 
 fn apart(now: &Now<'_>) -> Option<String> {
     let sensor = now.notes().find_map(|(who, note)| match note {
-        Note::Answered { ask: Ask::Alert, .. } => Some(who),
+        Note::Answered { ask: Action::Alert, .. } => Some(who),
         _ => None,
     })?;
     let (up, down) = stopped(now);
@@ -394,9 +404,9 @@ fn published(now: &Now<'_>) -> Option<String> {
             let committed = now.world.history().committed().len();
             let is_committed = committed >= transition.index as usize;
             let how = match (is_committed, now.protocol.is_enabled(Line::CommittedOnly)) {
-                (true, true) => Publishes::AfterCommit,
-                (true, false) => Publishes::Regardless,
-                (false, _) => Publishes::Uncommitted,
+                (true, true) => PublishTiming::AfterCommit,
+                (true, false) => PublishTiming::Regardless,
+                (false, _) => PublishTiming::Uncommitted,
             };
             Some(text::published(*number, transition.status, how))
         }
@@ -414,14 +424,14 @@ fn taken(now: &Now<'_>) -> Option<String> {
 fn read(now: &Now<'_>) -> Option<String> {
     let raft = now.protocol;
     let how = |op, by| match (raft.replication, raft.nodes, raft.is_enabled(Line::AskBeforeRead)) {
-        (_, 1, _) => Reads::Alone,
-        (Replication::None, ..) => Reads::ForItself,
-        _ if now.world.history().was_lease_read(op, by) => Reads::Leased,
-        (.., true) => Reads::Confirmed,
-        (.., false) => Reads::Unconfirmed,
+        (_, 1, _) => ReadMethod::Alone,
+        (Replication::None, ..) => ReadMethod::Unreplicated,
+        _ if now.world.history().was_lease_read(op, by) => ReadMethod::Leased,
+        (.., true) => ReadMethod::Confirmed,
+        (.., false) => ReadMethod::Unconfirmed,
     };
     now.notes().find_map(|(_, note)| match note {
-        Note::Answered { ask: Ask::Read, view, op } => {
+        Note::Answered { ask: Action::Read, view, op } => {
             let by = now.arrived()?.0;
             Some(text::read(view.status, by, how(*op, by)))
         }

@@ -9,7 +9,7 @@
 use super::Raft;
 use super::machine::Transition;
 use super::message::{Command, Item, Message, Note, Timer};
-use super::state::{Desk, Stream, Subscriber, Wants};
+use super::state::{Operators, Stream, Subscriber, Subscription};
 use crate::sim::{Context, Input, NodeId};
 
 impl Raft {
@@ -36,14 +36,14 @@ impl Raft {
                 Message::Subscribe { next } => {
                     stream.subscribers.insert(from, next);
                     io.note(Note::Subscribed { who: from, next });
-                    io.send(from, Message::Noted { wants: Wants::Events });
+                    io.send(from, Message::Noted { wants: Subscription::Events });
                     self.deliver(stream, from, io);
                 }
                 Message::Unsubscribe => {
                     if stream.subscribers.remove(&from).is_some() {
                         io.note(Note::Unsubscribed { who: from });
                     }
-                    io.send(from, Message::Noted { wants: Wants::Nothing });
+                    io.send(from, Message::Noted { wants: Subscription::Nothing });
                 }
                 Message::Taken { next } => {
                     let known = stream.subscribers.get_mut(&from).filter(|before| **before < next);
@@ -113,7 +113,7 @@ impl Raft {
         io: &mut Context<'_, Self>,
     ) {
         let Input::Message { message: Message::Event { number, item }, .. } = input else { return };
-        if subscriber.wants == Wants::Nothing {
+        if subscriber.wants == Subscription::Nothing {
             return io.send(self.stream(), Message::Unsubscribe);
         }
         if number == subscriber.next {
@@ -125,37 +125,37 @@ impl Raft {
 
     pub(super) fn step_operators(
         &self,
-        desk: &mut Desk,
+        operators: &mut Operators,
         input: Input<Self>,
         io: &mut Context<'_, Self>,
     ) {
         match input {
             Input::Command(Command::Subscribe) => {
-                desk.subscriber.wants = Wants::Events;
-                self.send_subscription(&desk.subscriber, io);
+                operators.subscriber.wants = Subscription::Events;
+                self.send_subscription(&operators.subscriber, io);
             }
             Input::Command(Command::Unsubscribe) => {
-                desk.subscriber.wants = Wants::Nothing;
-                self.send_subscription(&desk.subscriber, io);
+                operators.subscriber.wants = Subscription::Nothing;
+                self.send_subscription(&operators.subscriber, io);
             }
-            Input::Timer(Timer::Subscribe) => self.send_subscription(&desk.subscriber, io),
+            Input::Timer(Timer::Subscribe) => self.send_subscription(&operators.subscriber, io),
             Input::Message { message: Message::Noted { wants }, .. } => {
-                if wants == desk.subscriber.wants {
+                if wants == operators.subscriber.wants {
                     io.disarm(Timer::Subscribe);
                 }
             }
             Input::Message { message: Message::Event { .. }, .. } => {
-                self.step_subscriber(&mut desk.subscriber, input, io);
+                self.step_subscriber(&mut operators.subscriber, input, io);
             }
-            input => self.step_client(&mut desk.client, input, io),
+            input => self.step_client(&mut operators.client, input, io),
         }
     }
 
     /// Sends `Subscribe` or `Unsubscribe` to the event stream, and retries until acknowledged.
     fn send_subscription(&self, subscriber: &Subscriber, io: &mut Context<'_, Self>) {
         let message = match subscriber.wants {
-            Wants::Events => Message::Subscribe { next: subscriber.next },
-            Wants::Nothing => Message::Unsubscribe,
+            Subscription::Events => Message::Subscribe { next: subscriber.next },
+            Subscription::Nothing => Message::Unsubscribe,
         };
         io.send(self.stream(), message);
         io.arm(Timer::Subscribe, self.retry);

@@ -9,6 +9,9 @@ use super::rules::majority;
 use crate::sim::{LocalTime, NodeId};
 use std::hash::{Hash, Hasher};
 
+#[doc(hidden)]
+pub use super::compat::renamed::voters::*;
+
 /// A configuration: the set of voters, as a bit set over the first 16 node ids.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Voters(pub(super) u16);
@@ -69,13 +72,13 @@ impl Voters {
 /// This type exists only because fields of the released API use it. New fields do not need it to
 /// keep run digests stable, because digests cover only the fields that `fingerprint.rs` lists.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Rare<T>(pub T);
+pub struct HashIfSet<T>(pub T);
 
-impl<T: Default + PartialEq + Hash> Hash for Rare<T> {
+impl<T: Default + PartialEq + Hash> Hash for HashIfSet<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if self.0 == T::default() {
             // Only the hasher of the parallel search notices an empty write. The write tells apart
-            // two states that hold the same value in different `Rare` fields, which could otherwise
+            // two states that hold the same value in different `HashIfSet` fields, which could otherwise
             // get the same hash.
             state.write(&[]);
         } else {
@@ -113,7 +116,7 @@ pub struct Learner {
 
 /// A node's membership status, as an observer sees it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Seat {
+pub enum MembershipStatus {
     /// A voter.
     Votes,
     /// A learner that is catching up in order to become a voter.
@@ -159,7 +162,7 @@ mod tests {
 
     #[test]
     fn a_default_rare_value_does_not_affect_the_hash() {
-        assert_eq!(hash(&(7, Rare(None::<u8>), 8)), hash(&(7, 8)));
-        assert_ne!(hash(&(7, Rare(Some(0_u8)), 8)), hash(&(7, 8)));
+        assert_eq!(hash(&(7, HashIfSet(None::<u8>), 8)), hash(&(7, 8)));
+        assert_ne!(hash(&(7, HashIfSet(Some(0_u8)), 8)), hash(&(7, 8)));
     }
 }

@@ -24,7 +24,7 @@ impl Listing {
     }
 
     /// Whether the rule `id` is switched on. `None` if it is not listed as a rule.
-    pub(crate) fn switch(&self, id: &str) -> Option<bool> {
+    pub(crate) fn is_switched_on(&self, id: &str) -> Option<bool> {
         let line = self.algorithm.line(id)?;
         line.rule.map(|_| !self.algorithm.is_off(line))
     }
@@ -32,12 +32,12 @@ impl Listing {
     /// Whether the text of the line `id`, or of a line tagged with that id, contains `value`. Code
     /// that replaces a switched-off rule is ignored.
     pub(crate) fn shows(&self, id: &str, value: &str) -> bool {
-        self.lines(id).any(|line| !line.is_replacement() && self.words(line).contains(value))
+        self.lines(id).any(|line| !line.is_replacement() && self.text(line).contains(value))
     }
 
     /// Returns the code that is listed in place of the rule `id` while that rule is switched off.
     pub(crate) fn replacement(&self, id: &str) -> Option<String> {
-        self.lines(id).find(|line| line.is_replacement()).map(|line| self.words(line))
+        self.lines(id).find(|line| line.is_replacement()).map(|line| self.text(line))
     }
 
     /// Returns the 0-based position of the line `id` among all lines of the listing.
@@ -51,7 +51,7 @@ impl Listing {
         self.algorithm.all_lines().filter(belongs)
     }
 
-    fn words(&self, line: &Line) -> String {
+    fn text(&self, line: &Line) -> String {
         line.words(&self.params, &self.values)
     }
 }

@@ -4,14 +4,14 @@
 
 use super::{link, run, standing, values};
 use crate::lesson::algorithm::Named;
-use crate::lesson::{AnyLesson, Entry, Expected, Found, Lesson, Rule};
-use crate::run::trace::{Standing, Trace};
+use crate::lesson::{AnyLesson, CheckResult, Entry, Expected, Lesson, Rule};
+use crate::run::trace::{PropertyStatus, Trace};
 use crate::sim::Lines;
 
 /// Returns the lines that were executed anywhere in `trace`.
-fn ran(trace: &Trace) -> Lines {
-    let came = trace.records.iter().fold(Lines::NONE, |all, record| all.with(record.lines));
-    came.without(trace.algorithm.off)
+fn executed_lines(trace: &Trace) -> Lines {
+    let reached = trace.records.iter().fold(Lines::NONE, |all, record| all.with(record.lines));
+    reached.without(trace.algorithm.off)
 }
 
 /// Checks that every line of the pseudocode is executed in at least one run. `query` gives the
@@ -21,7 +21,7 @@ fn ran(trace: &Trace) -> Lines {
 pub(crate) fn every_line_runs<L: Lesson>(query: &str, more: &[&str]) {
     let experiments = L::presets().iter().map(|preset| preset.link);
     let runs = experiments.chain(more.iter().copied()).chain([""]);
-    let ran = runs.fold(Lines::NONE, |all, link| all.with(ran(&run::<L>(link))));
+    let ran = runs.fold(Lines::NONE, |all, link| all.with(executed_lines(&run::<L>(link))));
     let listed = run::<L>(query).algorithm;
     let missing: Vec<&str> =
         listed.lines().filter(|line| !ran.meets(line.line)).map(|line| line.id).collect();
@@ -32,41 +32,41 @@ pub(crate) fn every_line_runs<L: Lesson>(query: &str, more: &[&str]) {
 /// once the rule is switched off.
 #[track_caller]
 pub(crate) fn every_rule_is_needed<L: Lesson>(rules: &[Rule]) {
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for Rule { line, breaks, run: link, .. } in rules {
         let (with, without) = (run::<L>(link), run::<L>(&format!("{link}&off={line}")));
-        let broken = |trace| matches!(standing(trace, breaks), Standing::Broken(..));
+        let broken = |trace| matches!(standing(trace, breaks), PropertyStatus::Broken(..));
         if broken(&with) {
-            wrong.push(format!("{line}: {breaks} breaks all the same"));
+            problems.push(format!("{line}: {breaks} breaks all the same"));
         }
         if !broken(&without) {
-            wrong.push(format!("{line}: {breaks} holds without it"));
+            problems.push(format!("{line}: {breaks} holds without it"));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 /// Checks that the model checker finds a counterexample of the declared length for each rule that
 /// has a check, and that the counterexample can be opened as a run.
 #[track_caller]
 pub(crate) fn shortest_runs_are_found<L: Lesson>(rules: &[Rule]) {
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for rule in rules {
         let Some(check) = rule.check else { continue };
         assert!(check.params.contains(&format!("off={}", rule.line)), "{}", rule.line);
         let checked = Entry::<L>::new().check(&check).go(u32::MAX);
         let moves = match &checked.found {
-            Some(Found::Broken(shown)) if shown.run.is_some() => shown.moves.len(),
+            Some(CheckResult::Broken(shown)) if shown.run.is_some() => shown.moves.len(),
             other => {
-                wrong.push(format!("{}: {other:?} among {} states", rule.line, checked.states));
+                problems.push(format!("{}: {other:?} among {} states", rule.line, checked.states));
                 continue;
             }
         };
         if check.expected != Expected::Breaks(moves) {
-            wrong.push(format!("{}: {moves} moves, not {:?}", rule.line, check.expected));
+            problems.push(format!("{}: {moves} moves, not {:?}", rule.line, check.expected));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 /// Checks that legacy links, which switch a rule off through a parameter, give the same run as
@@ -84,7 +84,7 @@ pub(crate) fn check_legacy_links<L: Lesson>(rules: &[Rule], more: &[&str]) {
 }
 
 /// Returns the ids of the lines that `event` executed, and the id of the line to highlight.
-pub(crate) fn lit(trace: &Trace, event: u32) -> (Vec<&str>, &str) {
+pub(crate) fn highlighted_lines(trace: &Trace, event: u32) -> (Vec<&str>, &str) {
     let (algorithm, lines) = (&trace.algorithm, trace.record(event).lines);
     let ran = algorithm.lines().filter(|line| lines.without(algorithm.off).meets(line.line));
     (ran.map(|line| line.id).collect(), algorithm.present(lines).map_or("", |line| line.id))
@@ -100,21 +100,21 @@ pub(crate) fn listing<L: Lesson>(query: &str) -> String {
 /// separated by whitespace, in the order that exports use. Also checks that every line fits the
 /// column beside the scene.
 #[track_caller]
-pub(crate) fn lists<L: Lesson>(query: &str, ids: &str) {
+pub(crate) fn assert_lines<L: Lesson>(query: &str, ids: &str) {
     const COLUMNS: usize = 42;
     let values = values::<L>(query);
     let algorithm = L::new(&values).algorithm();
     let listed: Vec<&str> = algorithm.lines().map(|line| line.id).collect();
     assert_eq!(listed, ids.split_whitespace().collect::<Vec<_>>(), "{query}");
     for line in algorithm.all_lines() {
-        let words = line.words(&L::params(), &values);
-        assert!(2 * usize::from(line.depth) + words.chars().count() <= COLUMNS, "{words}");
+        let text = line.words(&L::params(), &values);
+        assert!(2 * usize::from(line.depth) + text.chars().count() <= COLUMNS, "{text}");
     }
 }
 
-/// Like `lists`, but expects the pseudocode to contain every line of `N`.
+/// Like `assert_lines`, but expects the pseudocode to contain every line of `N`.
 #[track_caller]
-pub(crate) fn lists_every_line<L: Lesson, N: Named>(query: &str) {
+pub(crate) fn assert_every_line_listed<L: Lesson, N: Named>(query: &str) {
     let ids: Vec<&str> = N::ALL.iter().map(|(_, id)| *id).collect();
-    lists::<L>(query, &ids.join(" "));
+    assert_lines::<L>(query, &ids.join(" "));
 }

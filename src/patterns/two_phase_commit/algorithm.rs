@@ -4,7 +4,7 @@
 use super::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
 use super::text;
 use super::{Mistake, TwoPhaseCommit};
-use crate::lesson::algorithm::{Named, words};
+use crate::lesson::algorithm::{Named, rule_options};
 use crate::lesson::{Bounds, Rule, Timers, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, TWICE, shortest};
 use crate::sim::Lines;
@@ -91,14 +91,14 @@ pub(super) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
 
 /// Returns the first disabled line among the lines that a step has `reached`. The step would have
 /// executed that line if it were enabled.
-pub(super) fn missed(lesson: &TwoPhaseCommit, came: Lines) -> Option<Line> {
+pub(super) fn first_skipped_line(lesson: &TwoPhaseCommit, reached: Lines) -> Option<Line> {
     let off = switched_off(lesson);
-    let is_it = |line: &Line| off.meets((*line).into()) && came.meets((*line).into());
+    let is_it = |line: &Line| off.meets((*line).into()) && reached.meets((*line).into());
     Line::ALL.iter().map(|(line, _)| *line).find(is_it)
 }
 
 /// The values that the `off` parameter accepts in links.
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
 /// A transfer of more than the account holds.
@@ -109,7 +109,7 @@ const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
 const TIMEOUTS_AND_CRASH: Bounds = Bounds { timers: Timers::Any, ..CRASH };
 
 /// Timers may fire at any moment, and one message is duplicated.
-const TIMEOUTS_TWICE: Bounds = Bounds { timers: Timers::Any, ..TWICE };
+const TIMEOUTS_AND_DUPLICATE: Bounds = Bounds { timers: Timers::Any, ..TWICE };
 
 /// Timers may fire at any moment, and one message is lost.
 const TIMEOUTS_AND_LOSS: Bounds = Bounds { drops: 1, ..TIMEOUTS };
@@ -125,46 +125,54 @@ pub(super) const SAGA_COMPENSATES: &str =
 pub(super) const SAGA_SPENDS_PENDING: &str = "protocol=saga&participants=3&latency=constant&\
                                 do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3";
 
-const WHY: Rules = Rules(text::RULES);
+const EXPLANATIONS: Rules = Rules(text::RULES);
 
 /// Every line that can be switched off. A rule's index here is its bit in the value of the `off`
 /// parameter, so the order must never change.
 pub(super) static RULES: [Rule; 23] = [
     Rule {
         check: shortest("off=all-votes", OVERDRAWING_TRANSFER, Bounds::CALM, AGREEMENT, 7),
-        ..WHY.rule("all-votes", AGREEMENT, "amount=3000")
+        ..EXPLANATIONS.rule("all-votes", AGREEMENT, "amount=3000")
     },
     Rule {
         check: shortest("off=vote-timeout", OVERDRAWING_TRANSFER, Bounds::CALM, TERMINATION, 7),
-        ..WHY.rule("vote-timeout", TERMINATION, "do=1ms.crash.N2")
+        ..EXPLANATIONS.rule("vote-timeout", TERMINATION, "do=1ms.crash.N2")
     },
     Rule {
         off: Some(("mistake", "send-early")),
         check: shortest("off=commit-point", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 12),
-        ..WHY.rule(
+        ..EXPLANATIONS.rule(
             "commit-point",
             AGREEMENT,
             "latency=constant&force=30ms&do=0.drop.C-N2.2~65ms.crash.C~200ms.restart.C",
         )
     },
-    WHY.rule("send-again", TERMINATION, "latency=constant&do=0.drop.C-N2.2~40ms.cut.N2-C"),
-    WHY.rule("presume-abort", TERMINATION, "latency=constant&do=30ms.crash.C~200ms.restart.C"),
+    EXPLANATIONS.rule("send-again", TERMINATION, "latency=constant&do=0.drop.C-N2.2~40ms.cut.N2-C"),
+    EXPLANATIONS.rule(
+        "presume-abort",
+        TERMINATION,
+        "latency=constant&do=30ms.crash.C~200ms.restart.C",
+    ),
     Rule {
         check: shortest("off=read-log", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 13),
-        ..WHY.rule("read-log", AGREEMENT, "latency=constant&do=20ms.crash.C.1~200ms.restart.C")
+        ..EXPLANATIONS.rule(
+            "read-log",
+            AGREEMENT,
+            "latency=constant&do=20ms.crash.C.1~200ms.restart.C",
+        )
     },
     Rule {
         check: shortest("off=check-money", OVERDRAWING_TRANSFER, Bounds::CALM, OVERDRAFT, 9),
-        ..WHY.rule("check-money", OVERDRAFT, "amount=3000")
+        ..EXPLANATIONS.rule("check-money", OVERDRAFT, "amount=3000")
     },
     Rule {
         off: Some(("mistake", "no-locks")),
-        ..WHY.rule("lock", OVERDRAFT, "concurrent=2&amount=1500")
+        ..EXPLANATIONS.rule("lock", OVERDRAFT, "concurrent=2&amount=1500")
     },
     Rule {
         off: Some(("mistake", "vote-early")),
         check: shortest("off=log-then-vote", TRANSFER, CRASH, MONEY, 8),
-        ..WHY.rule(
+        ..EXPLANATIONS.rule(
             "log-then-vote",
             MONEY,
             "latency=constant&force=30ms&seed=2&do=20ms.crash.N2~200ms.restart.N2",
@@ -173,23 +181,23 @@ pub(super) static RULES: [Rule; 23] = [
     Rule {
         off: Some(("mistake", "decide-alone")),
         check: shortest("off=never-guess", TRANSFER, TIMEOUTS, AGREEMENT, 9),
-        ..WHY.rule("never-guess", AGREEMENT, "do=0.drop.C-N2.2")
+        ..EXPLANATIONS.rule("never-guess", AGREEMENT, "do=0.drop.C-N2.2")
     },
-    WHY.rule(
+    EXPLANATIONS.rule(
         "one-precommitted",
         AGREEMENT,
         "protocol=three-phase&latency=constant&do=80ms.crash.C.0~1s.restart.C",
     ),
-    WHY.rule(
+    EXPLANATIONS.rule(
         "none-precommitted",
         TERMINATION,
         "protocol=three-phase&latency=constant&do=30ms.crash.C",
     ),
     Rule {
         check: shortest("off=only-once", TRANSFER, TWICE, MONEY, 11),
-        ..WHY.rule("only-once", MONEY, "do=0.dup.C-N1.2")
+        ..EXPLANATIONS.rule("only-once", MONEY, "do=0.dup.C-N1.2")
     },
-    WHY.rule(
+    EXPLANATIONS.rule(
         "log-then-ack",
         AGREEMENT,
         "participants=3&latency=constant&do=54ms.crash.N1.1~80ms.transfer.C.N2.N3.100~\
@@ -198,11 +206,15 @@ pub(super) static RULES: [Rule; 23] = [
     Rule {
         off: Some(("mistake", "forget-prepared")),
         check: shortest("off=lock-again", TRANSFER, CRASH, MONEY, 11),
-        ..WHY.rule("lock-again", MONEY, "latency=constant&do=30ms.crash.N2~40ms.restart.N2")
+        ..EXPLANATIONS.rule(
+            "lock-again",
+            MONEY,
+            "latency=constant&do=30ms.crash.N2~40ms.restart.N2",
+        )
     },
     Rule {
         check: shortest("protocol=saga&off=log-then-step", TRANSFER, CRASH, MONEY, 3),
-        ..WHY.rule(
+        ..EXPLANATIONS.rule(
             "log-then-step",
             MONEY,
             "protocol=saga&latency=constant&do=30ms.crash.C~300ms.restart.C",
@@ -210,30 +222,30 @@ pub(super) static RULES: [Rule; 23] = [
     },
     Rule {
         check: shortest("protocol=saga&retry=1s&off=turn-back", TRANSFER, TIMEOUTS, ATOMIC, 4),
-        ..WHY.rule("turn-back", ATOMIC, SAGA_COMPENSATES)
+        ..EXPLANATIONS.rule("turn-back", ATOMIC, SAGA_COMPENSATES)
     },
     Rule {
         check: shortest("protocol=saga&off=repeat-undo", TRANSFER, TIMEOUTS_AND_LOSS, MONEY, 6),
-        ..WHY.rule(
+        ..EXPLANATIONS.rule(
             "repeat-undo",
             MONEY,
             "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2~0.drop.C-N1.2",
         )
     },
-    WHY.rule("pending", OVERDRAFT, SAGA_SPENDS_PENDING),
+    EXPLANATIONS.rule("pending", OVERDRAFT, SAGA_SPENDS_PENDING),
     Rule {
         check: shortest("protocol=saga&off=undo-done", TRANSFER, TIMEOUTS, MONEY, 5),
-        ..WHY.rule("undo-done", MONEY, SAGA_COMPENSATES)
+        ..EXPLANATIONS.rule("undo-done", MONEY, SAGA_COMPENSATES)
     },
     Rule {
-        check: shortest("protocol=saga&off=undo-once", TRANSFER, TIMEOUTS_TWICE, MONEY, 7),
-        ..WHY.rule(
+        check: shortest("protocol=saga&off=undo-once", TRANSFER, TIMEOUTS_AND_DUPLICATE, MONEY, 7),
+        ..EXPLANATIONS.rule(
             "undo-once",
             MONEY,
             "protocol=saga&latency=constant&do=50ms.crash.N2~1s.restart.N2~0.dup.C-N1.2",
         )
     },
-    WHY.rule(
+    EXPLANATIONS.rule(
         "by-majority",
         AGREEMENT,
         "coordinators=3&latency=constant&\
@@ -241,7 +253,7 @@ pub(super) static RULES: [Rule; 23] = [
     ),
     Rule {
         check: shortest("coordinators=3&off=ask-majority", TRANSFER, TWO_TIMEOUTS, AGREEMENT, 18),
-        ..WHY.rule(
+        ..EXPLANATIONS.rule(
             "ask-majority",
             AGREEMENT,
             "coordinators=3&latency=constant&do=0.drop.C-N3.1~0.drop.C-N2.2~70ms.crash.C",

@@ -3,11 +3,11 @@
 //! voted yes and does not know the decision yet.
 
 use super::TwoPhaseCommit;
-use super::coordinator::{Deal, Desk, Phase};
-use super::guarantees::{on_its_way, view};
+use super::coordinator::{Coordinator, Phase, Transaction};
+use super::guarantees::{bank_state, money_in_transit};
 use super::nodes::Node;
-use super::participant::{Bank, Hold, Since, Stage};
-use super::record::{Decision, Log, Record, Tx, Writing, money};
+use super::participant::{Bank, PreparedTx, Since, Stage};
+use super::record::{Decision, Log, Record, Tx, WriteMode, money};
 use super::replicas::Backup;
 use super::text::Names;
 use super::text::card as words;
@@ -29,7 +29,7 @@ pub(super) fn badge(
     match world.node(id) {
         // A crash erases the coordinator's in-memory transactions, so there is nothing to show.
         Node::Desk(_) if world.slot(id).status == Status::Down => (String::new(), Tone::Plain),
-        Node::Desk(desk) => desk_badge(desk, names),
+        Node::Desk(coordinator) => coordinator_badge(coordinator, names),
         Node::Backup(backup) => {
             let last = backup.log.records().filter(|record| record.decision().is_some()).last();
             match last {
@@ -39,8 +39,8 @@ pub(super) fn badge(
             }
         }
         Node::Bank(_) => {
-            let bank = view(lesson, world, id);
-            let tone = match bank.held.values().map(Hold::in_doubt).max() {
+            let bank = bank_state(lesson, world, id);
+            let tone = match bank.held.values().map(PreparedTx::is_in_doubt).max() {
                 Some(true) => Tone::Warn,
                 Some(false) => Tone::Active,
                 None => Tone::Good,
@@ -50,11 +50,11 @@ pub(super) fn badge(
     }
 }
 
-fn desk_badge(desk: &Desk, names: Names<'_>) -> (String, Tone) {
-    let Some((tx, deal)) = desk.deals.iter().next_back() else {
+fn coordinator_badge(coordinator: &Coordinator, names: Names<'_>) -> (String, Tone) {
+    let Some((tx, transaction)) = coordinator.deals.iter().next_back() else {
         return (String::new(), Tone::Plain);
     };
-    match deal.phase {
+    match transaction.phase {
         Phase::Telling(Decision::Commit) | Phase::Releasing => {
             (names.state(*tx, words::COMMIT), Tone::Good)
         }
@@ -72,19 +72,19 @@ pub(super) fn lasting(
     id: NodeId,
 ) -> Vec<Lasting> {
     let Node::Bank(_) = world.node(id) else { return Vec::new() };
-    let bank = view(lesson, world, id);
+    let bank = bank_state(lesson, world, id);
     let names = Names::Words(lesson, world.history());
-    let bound = bank.held.iter().filter(|(_, hold)| hold.stage != Stage::Preparing);
-    let bound = bound.map(|(tx, hold)| match hold.in_doubt() {
+    let prepared = bank.held.iter().filter(|(_, hold)| hold.stage != Stage::Preparing);
+    let prepared = prepared.map(|(tx, hold)| match hold.is_in_doubt() {
         true => Lasting::new(names.state(*tx, words::IN_DOUBT), Tone::Warn),
         false => Lasting::new(names.state(*tx, words::READY), Tone::Active),
     });
     let waits =
         bank.queue.keys().map(|tx| Lasting::new(words::waits(&names.numbered(*tx)), Tone::Active));
-    let pending = lesson.pending(&bank);
+    let pending = lesson.pending_credits(&bank);
     let pending =
         pending.keys().map(|tx| Lasting::new(names.state(*tx, words::IS_PENDING), Tone::Active));
-    bound.chain(waits).chain(pending).collect()
+    prepared.chain(waits).chain(pending).collect()
 }
 
 /// Returns a node's state for the inspector. A crashed node shows only its durable state.
@@ -92,20 +92,24 @@ pub(super) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
     let slot = world.slot(id);
     let is_down = slot.status == Status::Down;
     let card = match &slot.node {
-        Node::Desk(desk) if is_down => {
-            let log = desk.log.survivor();
-            let open = lesson.unfinished(&log).len();
-            desk_card(lesson, &Desk { log, deals: SortedMap::new(), ..desk.clone() }, open)
+        Node::Desk(coordinator) if is_down => {
+            let log = coordinator.log.survivor();
+            let open = lesson.open_transactions(&log).len();
+            coordinator_card(
+                lesson,
+                &Coordinator { log, deals: SortedMap::new(), ..coordinator.clone() },
+                open,
+            )
         }
-        Node::Desk(desk) => desk_card(lesson, desk, desk.deals.len()),
+        Node::Desk(coordinator) => coordinator_card(lesson, coordinator, coordinator.deals.len()),
         Node::Backup(backup) if is_down => {
             backup_card(&Backup { log: backup.log.survivor(), ..Backup::default() })
         }
         Node::Backup(backup) => backup_card(backup),
         Node::Bank(_) => {
-            let bank = view(lesson, world, id);
-            let card = bank_card(&bank, id, &lesson.pending(&bank));
-            match debit_in_transit(&bank, &on_its_way(lesson, world)) {
+            let bank = bank_state(lesson, world, id);
+            let card = bank_card(&bank, id, &lesson.pending_credits(&bank));
+            match debit_in_transit(&bank, &money_in_transit(lesson, world)) {
                 Some(amount) => Card { picture: Some(account_with_transit(&bank, amount)), ..card },
                 None => card,
             }
@@ -129,23 +133,23 @@ fn account(bank: &Bank) -> Picture {
 
 /// Saga: returns the part of this account's last debit that is in transit, that is, not yet
 /// credited to another account.
-fn debit_in_transit(bank: &Bank, on_its_way: &[(Tx, i64)]) -> Option<i64> {
+fn debit_in_transit(bank: &Bank, in_transit: &[(Tx, i64)]) -> Option<i64> {
     let last = bank.log.records().filter(|record| record.decision().is_some()).last();
     let Some(Record::Moved { tx, change: change @ ..0 }) = last else { return None };
-    let (_, amount) = on_its_way.iter().find(|(of, amount)| of == tx && *amount > 0)?;
+    let (_, amount) = in_transit.iter().find(|(of, amount)| of == tx && *amount > 0)?;
     Some(*amount.min(&-change))
 }
 
 /// Returns the picture of an account with money that has left it but not yet arrived.
 fn account_with_transit(bank: &Bank, amount: i64) -> Picture {
-    let change = Some(words::on_its_way(amount));
+    let change = Some(words::in_transit(amount));
     Picture::Money { amount: money(bank.balance), change, is_locked: false }
 }
 
 /// Returns an inspector row, marked as volatile if a crash would lose the value, and as durable
 /// otherwise.
-fn row(name: &str, value: String, loses: bool) -> Row {
-    match loses {
+fn row(name: &str, value: String, is_volatile: bool) -> Row {
+    match is_volatile {
         true => Row::volatile(name, value),
         false => Row::durable(name, value),
     }
@@ -153,7 +157,7 @@ fn row(name: &str, value: String, loses: bool) -> Row {
 
 /// Returns a participant's card. `pending` holds the credits that it cannot spend yet.
 fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
-    let doubt = bank.held.values().any(Hold::in_doubt);
+    let doubt = bank.held.values().any(PreparedTx::is_in_doubt);
     let tone = match (doubt, bank.held.is_empty()) {
         (true, _) => Tone::Warn,
         (false, false) => Tone::Active,
@@ -180,7 +184,7 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
         rows.push(row(words::PENDING, words::pending(pending), tail).tone(Tone::Active));
     }
     for (tx, hold) in &bank.held {
-        let (what, tone) = match (hold.stage, hold.in_doubt()) {
+        let (text, tone) = match (hold.stage, hold.is_in_doubt()) {
             (Stage::Preparing, _) => (words::PREPARING, Tone::Active),
             // After a restart, say "prepared" instead of "voted", because the log does not show
             // whether the vote was sent before the crash.
@@ -193,7 +197,7 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
             Stage::Precommitted => bank.ready_durably(*tx),
             _ => bank.prepared_durably(*tx),
         };
-        rows.push(row(&tx.to_string(), what.to_string(), !durable).tone(tone));
+        rows.push(row(&tx.to_string(), text.to_string(), !durable).tone(tone));
         if !hold.uncertain.is_empty() {
             let who = words::nodes(hold.uncertain.iter().copied());
             rows.push(Row::volatile(&words::in_doubt_too(*tx), who).tone(Tone::Warn));
@@ -209,18 +213,22 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
 }
 
 /// Returns the card of a coordinator with `open` unfinished transactions.
-fn desk_card(lesson: &TwoPhaseCommit, desk: &Desk, open: usize) -> Card {
-    let mut rows = vec![log_row(&desk.log), Row::durable(words::LAST_NUMBER, desk.numbered)];
-    for (tx, deal) in &desk.deals {
-        rows.push(Row::volatile(&tx.to_string(), phase(*tx, deal, &desk.log)).tone(Tone::Active));
-        for who in deal.changes.keys() {
-            let (says, tone) = participant_status(lesson, deal, *who);
-            rows.push(Row::volatile(&words::participant(*tx, *who), says).tone(tone));
+fn coordinator_card(lesson: &TwoPhaseCommit, coordinator: &Coordinator, open: usize) -> Card {
+    let mut rows =
+        vec![log_row(&coordinator.log), Row::durable(words::LAST_NUMBER, coordinator.numbered)];
+    for (tx, transaction) in &coordinator.deals {
+        rows.push(
+            Row::volatile(&tx.to_string(), phase_text(*tx, transaction, &coordinator.log))
+                .tone(Tone::Active),
+        );
+        for who in transaction.changes.keys() {
+            let (text, tone) = participant_status(lesson, transaction, *who);
+            rows.push(Row::volatile(&words::participant(*tx, *who), text).tone(tone));
         }
     }
-    let tone = if desk.deals.is_empty() { Tone::Plain } else { Tone::Active };
+    let tone = if coordinator.deals.is_empty() { Tone::Plain } else { Tone::Active };
     let line = words::unfinished(open);
-    Card { line, tone, rows, cells: stage_cells(&desk.log), ..Card::default() }
+    Card { line, tone, rows, cells: stage_cells(&coordinator.log), ..Card::default() }
 }
 
 /// Returns the card of a backup coordinator.
@@ -235,22 +243,22 @@ fn backup_card(backup: &Backup) -> Card {
     Card { line, tone, rows, cells: stage_cells(&backup.log), ..Card::default() }
 }
 
-fn phase(tx: Tx, deal: &Deal, log: &Log) -> String {
+fn phase_text(tx: Tx, transaction: &Transaction, log: &Log) -> String {
     let record = |decision: Decision| {
         let mut lines = log.lines().filter(|(_, line, _)| line.record.tx() == tx);
         let line = lines.find(|(_, line, _)| line.record.decision() == Some(decision));
         line.map(|(number, ..)| number)
     };
-    match deal.phase {
-        Phase::Voting => words::votes(deal.yes.len(), deal.changes.len()),
+    match transaction.phase {
+        Phase::Voting => words::votes(transaction.yes.len(), transaction.changes.len()),
         Phase::Deciding(decision) => words::forcing(decision, record(decision)),
-        Phase::Telling(decision) => words::telling(decision, record(decision)),
+        Phase::Telling(decision) => words::sending(decision, record(decision)),
         Phase::Readying => words::READYING.to_string(),
         Phase::Asking => words::ASKING.to_string(),
         Phase::Debiting => words::DEBITING.to_string(),
         Phase::Crediting => words::CREDITING.to_string(),
         Phase::Planning => words::PLANNING.to_string(),
-        Phase::Stepping => words::steps(deal.yes.len(), deal.changes.len()),
+        Phase::Stepping => words::steps(transaction.yes.len(), transaction.changes.len()),
         Phase::Releasing => words::RELEASING.to_string(),
         Phase::Undoing(_) => words::UNDOING.to_string(),
         Phase::Proposing => words::PROPOSING.to_string(),
@@ -258,25 +266,33 @@ fn phase(tx: Tx, deal: &Deal, log: &Log) -> String {
 }
 
 /// Returns the coordinator's view of a participant's status.
-fn participant_status(lesson: &TwoPhaseCommit, deal: &Deal, who: NodeId) -> (&'static str, Tone) {
-    let answered = deal.answered.contains(&who);
-    match deal.phase {
+fn participant_status(
+    lesson: &TwoPhaseCommit,
+    transaction: &Transaction,
+    who: NodeId,
+) -> (&'static str, Tone) {
+    let answered = transaction.answered.contains(&who);
+    match transaction.phase {
         Phase::Undoing(_) if answered => (words::UNDONE, Tone::Good),
-        _ if !lesson.votes() && deal.no.contains(&who) => (words::REJECTED, Tone::Bad),
-        _ if !lesson.votes() && deal.yes.contains_key(&who) => (words::DONE, Tone::Good),
-        _ if deal.no.contains(&who) => (words::VOTED_NO, Tone::Bad),
+        _ if !lesson.has_voting_phase() && transaction.no.contains(&who) => {
+            (words::REJECTED, Tone::Bad)
+        }
+        _ if !lesson.has_voting_phase() && transaction.yes.contains_key(&who) => {
+            (words::DONE, Tone::Good)
+        }
+        _ if transaction.no.contains(&who) => (words::VOTED_NO, Tone::Bad),
         Phase::Telling(_) if answered => (words::KNOWS, Tone::Good),
         Phase::Telling(_) => (words::TOLD, Tone::Warn),
         Phase::Readying if answered => (words::IS_READY, Tone::Good),
-        _ if deal.yes.contains_key(&who) => (words::VOTED_YES, Tone::Good),
+        _ if transaction.yes.contains_key(&who) => (words::VOTED_YES, Tone::Good),
         _ => (words::NO_ANSWER, Tone::Plain),
     }
 }
 
 fn log_row(log: &Log) -> Row {
-    let says: Vec<String> = log.records().map(ToString::to_string).collect();
-    let says = if says.is_empty() { words::EMPTY.to_string() } else { says.join(", ") };
-    Row::durable(words::LOG, says).cells(cells(log, usize::MAX))
+    let text: Vec<String> = log.records().map(ToString::to_string).collect();
+    let text = if text.is_empty() { words::EMPTY.to_string() } else { text.join(", ") };
+    Row::durable(words::LOG, text).cells(cells(log, usize::MAX))
 }
 
 /// Returns the last records, abbreviated for the stage: PREP 1, PREC 1, COMM 1.
@@ -292,13 +308,13 @@ fn stage_cells(log: &Log) -> Vec<Cell> {
 }
 
 /// Returns the last `limit` records. Those that a crash would lose are marked volatile.
-fn cells(log: &Log, most: usize) -> Vec<Cell> {
-    let skip = log.lines().len().saturating_sub(most);
+fn cells(log: &Log, limit: usize) -> Vec<Cell> {
+    let skip = log.lines().len().saturating_sub(limit);
     let lines = log.lines().skip(skip).map(|(number, line, durable)| {
         let (keep, tone) = match (durable, line.writing) {
             (true, _) => (Durability::Durable, Tone::Plain),
-            (false, Writing::Forced) => (Durability::Volatile, Tone::Active),
-            (false, Writing::Lazy) => (Durability::Volatile, Tone::Plain),
+            (false, WriteMode::Forced) => (Durability::Volatile, Tone::Active),
+            (false, WriteMode::Lazy) => (Durability::Volatile, Tone::Plain),
         };
         let about = words::record(line, durable);
         Cell { keep, tone, about, ..Cell::new(number, &line.record) }

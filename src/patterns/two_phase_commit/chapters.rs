@@ -2,7 +2,7 @@
 //! In the second, two-phase commit prevents that loss. In the third, the coordinator crashes and
 //! two-phase commit blocks.
 
-use super::scene::notice::{
+use super::scene::step_card::{
     ALL_VOTES, CHECK, COMMIT_POINT, LOCK_TIME, PHASE_ONE, PHASE_TWO, PROMISE,
 };
 use super::scene::{DEPENDS, GOAL, REMEDIES};
@@ -56,7 +56,7 @@ const PROBLEM: Chapter = Chapter {
             "Account A is stored on [[Node 1]], and account B on [[Node 2]]. Each holds $2,500, so \
              the bank has [[$5,000]] in all.",
         )
-        .about(BANKS),
+        .with_focus(BANKS),
         Part::new(
             "debit",
             2,
@@ -65,8 +65,8 @@ const PROBLEM: Chapter = Chapter {
              the transfer in two steps. First it tells [[Node 1]] to take the money from A (a \
              debit).",
         )
-        .about(&["bank-1"])
-        .detailed(
+        .with_focus(&["bank-1"])
+        .with_detail(
             "A machine keeps notes in its memory or on its disk. A crash erases the memory, but \
              the disk survives.",
         ),
@@ -77,8 +77,8 @@ const PROBLEM: Chapter = Chapter {
             "[[Node 1]] took the money from A. Then the coordinator [[crashed]] before it told \
              [[Node 2]] to add the money to B (a credit).",
         )
-        .about(&["total"])
-        .asking(Quiz {
+        .with_focus(&["total"])
+        .with_quiz(Quiz {
             question: "The coordinator is about to restart. What happens to the $1,000?",
             options: &["It is added to B", "It goes back to A", "It stays lost"],
             answer: 2,
@@ -93,7 +93,7 @@ const PROBLEM: Chapter = Chapter {
              finds [[$4,000]] instead of $5,000. A transfer has to change both accounts or \
              neither.",
         )
-        .about(&["total"]),
+        .with_focus(&["total"]),
     ],
 };
 
@@ -112,8 +112,8 @@ const PATTERN: Chapter = Chapter {
              Two-phase commit ensures that. Each machine keeps a log of its steps. A log record \
              survives a crash once it is on disk.",
         )
-        .about(&["coordinator"])
-        .cued(&[GOAL]),
+        .with_focus(&["coordinator"])
+        .with_cues(&[GOAL]),
         Part::new(
             "ask-first",
             1,
@@ -122,8 +122,8 @@ const PATTERN: Chapter = Chapter {
              Dashed means not on disk yet. Before any money moves, it asks both nodes to \
              [[prepare]].",
         )
-        .cued(&[PHASE_ONE])
-        .about(&["coordinator"]),
+        .with_cues(&[PHASE_ONE])
+        .with_focus(&["coordinator"]),
         Part::new(
             "check-and-lock",
             3,
@@ -131,8 +131,8 @@ const PATTERN: Chapter = Chapter {
             "[[Node 1]] checks that A has enough money. Each node locks its account against other \
              transfers and writes [[PREPARED]] to its own log. No balance has changed yet.",
         )
-        .cued(&[CHECK])
-        .about(BANKS),
+        .with_cues(&[CHECK])
+        .with_focus(BANKS),
         Part::new(
             "promise",
             5,
@@ -141,9 +141,9 @@ const PATTERN: Chapter = Chapter {
              told to, even after a crash. The node is [[in doubt]] until it hears commit or \
              abort.",
         )
-        .cued(&[PROMISE])
+        .with_cues(&[PROMISE])
         .lasting()
-        .about(BANKS),
+        .with_focus(BANKS),
         Part::new(
             "every-vote",
             7,
@@ -151,9 +151,9 @@ const PATTERN: Chapter = Chapter {
             "The [[coordinator]] has a yes from both nodes, so it writes [[COMMIT]] to its log. A \
              single no, or a vote missing after 300\u{a0}ms, would abort the transfer.",
         )
-        .cued(&[ALL_VOTES])
-        .about(&["coordinator"])
-        .asking(Quiz {
+        .with_cues(&[ALL_VOTES])
+        .with_focus(&["coordinator"])
+        .with_quiz(Quiz {
             question: "Both nodes have voted yes. From which moment is the transfer certain to \
                        commit?",
             options: &[
@@ -172,9 +172,9 @@ const PATTERN: Chapter = Chapter {
             "[[COMMIT]] is now on the coordinator’s disk, so no crash can undo the transfer. This \
              moment is the commit point. Only now does the [[coordinator]] tell the nodes.",
         )
-        .cued(&[COMMIT_POINT])
+        .with_cues(&[COMMIT_POINT])
         .lasting()
-        .about(&["coordinator"]),
+        .with_focus(&["coordinator"]),
         Part::new(
             "commit",
             10,
@@ -182,9 +182,9 @@ const PATTERN: Chapter = Chapter {
             "Each node makes its change and unlocks its account. A now has $1,500 and B has \
              $3,500.",
         )
-        .cued(&[PHASE_TWO])
-        .about(BANKS)
-        .detailed(
+        .with_cues(&[PHASE_TWO])
+        .with_focus(BANKS)
+        .with_detail(
             "COMMIT reached B first, so for a few milliseconds the total was $6,000. No audit \
              could see that, because the lock on A also blocks reads.",
         ),
@@ -195,7 +195,7 @@ const PATTERN: Chapter = Chapter {
             "Both nodes have saved the decision and [[acknowledged]] it (ACK). The coordinator \
              writes END to its log and can forget the transfer. The bank still has [[$5,000]].",
         )
-        .about(&["total"]),
+        .with_focus(&["total"]),
     ],
 };
 
@@ -213,8 +213,8 @@ const LIMIT: Chapter = Chapter {
             "We start over with $2,500 in each account, still using two-phase commit. Every \
              decision depends on one machine, the [[coordinator]].",
         )
-        .about(&["coordinator"])
-        .cued(&[DEPENDS]),
+        .with_focus(&["coordinator"])
+        .with_cues(&[DEPENDS]),
         Part::new(
             "crash-after-votes",
             8,
@@ -222,8 +222,8 @@ const LIMIT: Chapter = Chapter {
             "Both nodes have locked their accounts and voted [[yes]]. The coordinator [[crashes]] \
              before the votes arrive, so they are lost.",
         )
-        .about(&["coordinator"])
-        .asking(Quiz {
+        .with_focus(&["coordinator"])
+        .with_quiz(Quiz {
             question: "Node 1 has voted yes and hears nothing more. What may it do?",
             options: &[
                 "Keep the lock and keep asking",
@@ -243,7 +243,7 @@ const LIMIT: Chapter = Chapter {
              would be wrong. So they keep their locks and wait for the coordinator. This is \
              called blocking.",
         )
-        .about(BANKS),
+        .with_focus(BANKS),
         Part::new(
             "abort",
             27,
@@ -251,8 +251,8 @@ const LIMIT: Chapter = Chapter {
             "The [[coordinator]] restarts, finds no decision in its log and answers [[ABORT]]. No \
              money is lost, but both accounts were locked for 430\u{a0}ms.",
         )
-        .cued(&[LOCK_TIME])
-        .about(BANKS),
+        .with_cues(&[LOCK_TIME])
+        .with_focus(BANKS),
         Part::new(
             "remedies",
             31,
@@ -261,7 +261,7 @@ const LIMIT: Chapter = Chapter {
              systems use a saga, which takes no locks: debit A, then credit B, and refund A if \
              that fails.",
         )
-        .detailed(
+        .with_detail(
             "The backups agree on each decision by majority, with an algorithm such as Raft. A \
              saga undoes a step with a new one, such as a refund, called a compensation. A saga \
              has no locks, so others can see a half-done transfer. The credit to B is marked as \
@@ -270,10 +270,10 @@ const LIMIT: Chapter = Chapter {
              tells every node that all voted yes, so they can finish without the coordinator. But \
              if the network splits, one side can commit while the other aborts.",
         )
-        .about(&["remedies"])
-        .cued(&[REMEDIES])
+        .with_focus(&["remedies"])
+        .with_cues(&[REMEDIES])
         .lasting()
-        .offering(&[
+        .with_runs(&[
             ("Replicate the coordinator", "coordinators=3&latency=constant&do=30ms.crash.C"),
             ("Use a saga", "protocol=saga&latency=constant&do=30ms.crash.C~400ms.restart.C"),
         ]),

@@ -6,13 +6,16 @@ use super::message::{Command, Message, Note, Timer, Why};
 use super::nodes::Boot;
 use super::record::{Changes, Decision, Log, Record, Task, Tx};
 use super::{TwoPhaseCommit, Variant};
-use crate::lesson::algorithm::SECOND_PLACE;
+use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
 
+#[doc(hidden)]
+pub use super::compat::renamed::coordinator::*;
+
 /// The coordinator's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Desk {
+pub struct Coordinator {
     /// Whether the coordinator has restarted after a crash.
     pub boot: Boot,
     /// The write-ahead log.
@@ -24,12 +27,12 @@ pub struct Desk {
     /// one began before the last crash.
     pub before: u32,
     /// The open transactions. They are kept in memory, so a crash loses them.
-    pub deals: SortedMap<Tx, Deal>,
+    pub deals: SortedMap<Tx, Transaction>,
 }
 
 /// The coordinator's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Deal {
+pub struct Transaction {
     /// The kind of transaction.
     pub task: Task,
     /// The participants and their balance changes.
@@ -76,17 +79,17 @@ pub enum Phase {
     Proposing,
 }
 
-impl Desk {
+impl Coordinator {
     /// Returns the durable decision on `tx`. A decision that is not yet on disk does not count.
     pub fn decision(&self, tx: Tx) -> Option<Decision> {
-        let mine = self.log.durable().filter(|record| record.tx() == tx);
-        mine.filter_map(Record::decision).next()
+        let own_records = self.log.durable().filter(|record| record.tx() == tx);
+        own_records.filter_map(Record::decision).next()
     }
 }
 
-impl Deal {
-    pub(super) fn new(task: Task, changes: Changes, phase: Phase, why: Why) -> Deal {
-        Deal {
+impl Transaction {
+    pub(super) fn new(task: Task, changes: Changes, phase: Phase, why: Why) -> Transaction {
+        Transaction {
             task,
             changes,
             phase,
@@ -118,25 +121,32 @@ impl Deal {
 }
 
 impl TwoPhaseCommit {
-    pub(super) fn desk(&self, desk: &mut Desk, input: Input<Self>, io: &mut Context<'_, Self>) {
+    pub(super) fn step_coordinator(
+        &self,
+        coordinator: &mut Coordinator,
+        input: Input<Self>,
+        io: &mut Context<'_, Self>,
+    ) {
         if !matches!(input, Input::Forced(_)) {
-            desk.log.drop_removed();
+            coordinator.log.drop_removed();
         }
         match input {
-            Input::Boot => self.recover_coordinator(desk, io),
-            Input::Command(command) => self.begin(desk, &command, io),
-            Input::Message { from, message } => self.coordinator_receive(desk, from, message, io),
-            Input::Timer(Timer::Deadline(tx)) => self.on_vote_timeout(desk, tx, io),
-            Input::Timer(Timer::Resend(tx)) => self.on_resend_timer(desk, tx, io),
-            Input::Timer(Timer::Tally(tx)) => self.finish_precommit(desk, tx, io),
-            Input::Timer(Timer::Ask(tx)) => self.ask_participants(desk, tx, io),
-            Input::Timer(Timer::Step(tx)) => self.on_step_timeout(desk, tx, io),
+            Input::Boot => self.recover_coordinator(coordinator, io),
+            Input::Command(command) => self.begin(coordinator, &command, io),
+            Input::Message { from, message } => {
+                self.coordinator_receive(coordinator, from, message, io)
+            }
+            Input::Timer(Timer::Deadline(tx)) => self.on_vote_timeout(coordinator, tx, io),
+            Input::Timer(Timer::Resend(tx)) => self.on_resend_timer(coordinator, tx, io),
+            Input::Timer(Timer::Tally(tx)) => self.finish_precommit(coordinator, tx, io),
+            Input::Timer(Timer::Ask(tx)) => self.ask_participants(coordinator, tx, io),
+            Input::Timer(Timer::Step(tx)) => self.on_step_timeout(coordinator, tx, io),
             Input::Timer(Timer::Silence(_)) => {}
             Input::Forced(token) => {
-                for record in desk.log.forced(token) {
-                    self.on_desk_record_durable(desk, &record, io);
+                for record in coordinator.log.forced(token) {
+                    self.on_coordinator_record_durable(coordinator, &record, io);
                 }
-                desk.log.forget(|record| self.allows_forgetting(record));
+                coordinator.log.forget(|record| self.allows_forgetting(record));
             }
         }
     }
@@ -154,26 +164,30 @@ impl TwoPhaseCommit {
         }
     }
 
-    fn begin(&self, desk: &mut Desk, command: &Command, io: &mut Context<'_, Self>) {
+    fn begin(&self, coordinator: &mut Coordinator, command: &Command, io: &mut Context<'_, Self>) {
         io.line(Line::OnTransfer);
         if let Command::Transfer { from, to, .. } = command
             && from == to
         {
             return io.note(Note::Pointless { bank: *from });
         }
-        desk.numbered += 1;
-        let tx = Tx(desk.numbered);
+        coordinator.numbered += 1;
+        let tx = Tx(coordinator.numbered);
         let (task, changes) = self.changes(command);
         io.note(Note::Begun { tx, task, changes: changes.clone() });
-        desk.deals.insert(tx, Deal::new(task, changes.clone(), Phase::Voting, Why::AllYes));
+        coordinator
+            .deals
+            .insert(tx, Transaction::new(task, changes.clone(), Phase::Voting, Why::AllYes));
         match (self.variant, task) {
-            (Variant::None, _) | (Variant::Saga, Task::Audit) => return self.debit(desk, tx, io),
-            (Variant::Saga, Task::Transfer) => return self.plan_steps(desk, tx, io),
+            (Variant::None, _) | (Variant::Saga, Task::Audit) => {
+                return self.debit(coordinator, tx, io);
+            }
+            (Variant::Saga, Task::Transfer) => return self.plan_steps(coordinator, tx, io),
             _ => {}
         }
         io.line(Line::SendPrepare);
         let peers: Vec<NodeId> = changes.keys().copied().collect();
-        desk.log.write(Record::Begin { tx, task, changes: changes.clone() });
+        coordinator.log.write(Record::Begin { tx, task, changes: changes.clone() });
         for (who, change) in changes {
             io.send(who, Message::Prepare { tx, change, peers: peers.clone() });
         }
@@ -182,48 +196,58 @@ impl TwoPhaseCommit {
 
     fn coordinator_receive(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         from: NodeId,
         message: Message,
         io: &mut Context<'_, Self>,
     ) {
         match message {
-            Message::Yes { tx, balance } => self.on_yes_vote(desk, tx, from, balance, io),
-            Message::No { tx } => self.on_no_vote(desk, tx, from, io),
-            Message::Ack { tx, decision } => self.on_ack(desk, tx, decision, from, io),
-            Message::Ask { tx } => self.answer_decision_request(desk, tx, from, io),
+            Message::Yes { tx, balance } => self.on_yes_vote(coordinator, tx, from, balance, io),
+            Message::No { tx } => self.on_no_vote(coordinator, tx, from, io),
+            Message::Ack { tx, decision } => self.on_ack(coordinator, tx, decision, from, io),
+            Message::Ask { tx } => self.answer_decision_request(coordinator, tx, from, io),
             Message::Ready { tx } => {
-                let Some(deal) = desk.deals.get_mut(&tx) else { return };
-                if deal.phase == Phase::Readying {
+                let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+                if transaction.phase == Phase::Readying {
                     io.line(Line::AllReady);
-                    deal.answered.insert(from);
-                    if deal.answered.len() == deal.changes.len() {
-                        self.finish_precommit(desk, tx, io);
+                    transaction.answered.insert(from);
+                    if transaction.answered.len() == transaction.changes.len() {
+                        self.finish_precommit(coordinator, tx, io);
                     }
                 }
             }
             // Three-phase: the participants have decided without the coordinator.
-            Message::Commit { tx } => self.adopt(desk, tx, Decision::Commit, from, io),
-            Message::Abort { tx } => self.adopt(desk, tx, Decision::Abort, from, io),
-            Message::Moved { tx, balance } => match desk.deals.get(&tx).map(|deal| deal.phase) {
-                Some(Phase::Debiting | Phase::Crediting) => {
-                    self.on_moved(desk, tx, from, balance, io);
-                }
-                _ => self.on_step_done(desk, tx, from, balance, io),
-            },
-            Message::Refused { tx } => match desk.deals.get(&tx).map(|deal| deal.phase) {
-                Some(Phase::Debiting | Phase::Crediting) => self.on_debit_refused(desk, tx, io),
-                _ => self.on_step_rejected(desk, tx, from, io),
-            },
-            Message::Compensated { tx } | Message::Released { tx } => {
-                self.on_saga_ack(desk, tx, from, io);
+            Message::Commit { tx } => {
+                self.adopt_decision(coordinator, tx, Decision::Commit, from, io)
             }
-            Message::Ballot { tx, ballot } => self.promise(&mut desk.log, tx, ballot, io),
+            Message::Abort { tx } => {
+                self.adopt_decision(coordinator, tx, Decision::Abort, from, io)
+            }
+            Message::Moved { tx, balance } => {
+                match coordinator.deals.get(&tx).map(|transaction| transaction.phase) {
+                    Some(Phase::Debiting | Phase::Crediting) => {
+                        self.on_moved(coordinator, tx, from, balance, io);
+                    }
+                    _ => self.on_step_done(coordinator, tx, from, balance, io),
+                }
+            }
+            Message::Refused { tx } => {
+                match coordinator.deals.get(&tx).map(|transaction| transaction.phase) {
+                    Some(Phase::Debiting | Phase::Crediting) => {
+                        self.on_debit_refused(coordinator, tx, io)
+                    }
+                    _ => self.on_step_rejected(coordinator, tx, from, io),
+                }
+            }
+            Message::Compensated { tx } | Message::Released { tx } => {
+                self.on_saga_ack(coordinator, tx, from, io);
+            }
+            Message::Ballot { tx, ballot } => self.promise(&mut coordinator.log, tx, ballot, io),
             Message::Accept { tx, ballot, decision } => {
-                self.accept(&mut desk.log, (tx, ballot, decision), io);
+                self.accept(&mut coordinator.log, (tx, ballot, decision), io);
             }
             Message::Accepted { tx, ballot } => {
-                self.on_first_ballot_accepted(desk, (tx, ballot), from, io);
+                self.on_first_ballot_accepted(coordinator, (tx, ballot), from, io);
             }
             Message::Prepare { .. }
             | Message::Promise { .. }
@@ -241,24 +265,24 @@ impl TwoPhaseCommit {
     /// decision.
     fn on_yes_vote(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         from: NodeId,
         balance: i64,
         io: &mut Context<'_, Self>,
     ) {
-        if tx.0 <= desk.before && !desk.deals.contains_key(&tx) {
-            return self.answer_decision_request(desk, tx, from, io);
+        if tx.0 <= coordinator.before && !coordinator.deals.contains_key(&tx) {
+            return self.answer_decision_request(coordinator, tx, from, io);
         }
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        if deal.phase != Phase::Voting {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        if transaction.phase != Phase::Voting {
             return;
         }
-        deal.yes.insert(from, balance);
+        transaction.yes.insert(from, balance);
         let is_enough = match io.line(Line::AllVotes) {
-            true => deal.all_yes(),
+            true => transaction.all_yes(),
             // With the rule disabled, half of the votes suffice.
-            false => deal.yes.len() * 2 >= deal.changes.len(),
+            false => transaction.yes.len() * 2 >= transaction.changes.len(),
         };
         if !is_enough {
             return;
@@ -266,46 +290,52 @@ impl TwoPhaseCommit {
         io.disarm(Timer::Deadline(tx));
         match self.variant {
             Variant::ThreePhase => {
-                deal.phase = Phase::Readying;
-                desk.log.force(Record::Precommit { tx }, io);
+                transaction.phase = Phase::Readying;
+                coordinator.log.force(Record::Precommit { tx }, io);
             }
-            _ => self.decide_commit(desk, tx, io),
+            _ => self.decide_commit(coordinator, tx, io),
         }
     }
 
-    fn on_no_vote(&self, desk: &mut Desk, tx: Tx, from: NodeId, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        deal.no.insert(from);
-        if deal.phase != Phase::Voting {
+    fn on_no_vote(
+        &self,
+        coordinator: &mut Coordinator,
+        tx: Tx,
+        from: NodeId,
+        io: &mut Context<'_, Self>,
+    ) {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        transaction.no.insert(from);
+        if transaction.phase != Phase::Voting {
             // A participant that voted no has already aborted, so its vote counts as an
             // acknowledgment.
-            self.on_ack(desk, tx, Decision::Abort, from, io);
+            self.on_ack(coordinator, tx, Decision::Abort, from, io);
         } else if io.line(Line::VoteTimeout) {
-            self.decide(desk, tx, Decision::Abort, Why::Refused(from), io);
+            self.decide(coordinator, tx, Decision::Abort, Why::Refused(from), io);
         }
     }
 
     /// Aborts a transaction whose votes did not all arrive in time.
-    fn on_vote_timeout(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get(&tx) else { return };
-        if deal.phase == Phase::Voting && io.line(Line::VoteTimeout) {
-            let (had, of) = (deal.yes.len() as u16, deal.changes.len() as u16);
+    fn on_vote_timeout(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        if transaction.phase == Phase::Voting && io.line(Line::VoteTimeout) {
+            let (had, of) = (transaction.yes.len() as u16, transaction.changes.len() as u16);
             let why = Why::TimedOut { had, of, waited: self.vote_timeout };
-            self.decide(desk, tx, Decision::Abort, why, io);
+            self.decide(coordinator, tx, Decision::Abort, why, io);
         }
     }
 
     /// Decides to commit, once the votes are in. The forced COMMIT record is the commit point: no
     /// node learns the decision before it is durable.
-    fn decide_commit(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
+    fn decide_commit(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
         if self.is_replicated() {
-            return self.propose_commit(desk, tx, io);
+            return self.propose_commit(coordinator, tx, io);
         }
-        let Some(deal) = desk.deals.get(&tx) else { return };
-        let why = deal.commit_reason();
-        self.decide(desk, tx, Decision::Commit, why, io);
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let why = transaction.commit_reason();
+        self.decide(coordinator, tx, Decision::Commit, why, io);
         if self.skips_rule(Line::CommitPoint, io) {
-            self.send_decision(desk, tx, Decision::Commit, io);
+            self.send_decision(coordinator, tx, Decision::Commit, io);
         }
     }
 
@@ -313,57 +343,64 @@ impl TwoPhaseCommit {
     /// also means abort.
     fn decide(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         decision: Decision,
         why: Why,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        deal.why = why;
-        deal.phase = Phase::Deciding(decision);
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        transaction.why = why;
+        transaction.phase = Phase::Deciding(decision);
         for timer in [Timer::Deadline(tx), Timer::Ask(tx), Timer::Tally(tx)] {
             io.disarm(timer);
         }
         match (decision, self.variant) {
             (Decision::Abort, Variant::PresumedAbort) => {
-                desk.log.write(Record::Abort { tx });
+                coordinator.log.write(Record::Abort { tx });
                 io.note(Note::Verdict { tx, decision, why });
-                for who in deal.recipients() {
+                for who in transaction.recipients() {
                     io.send(who, Message::Abort { tx });
                 }
-                desk.deals.remove(&tx);
+                coordinator.deals.remove(&tx);
             }
             (Decision::Commit, _) => {
                 io.line(Line::WriteDecision);
-                desk.log.force(Record::Commit { tx }, io);
+                coordinator.log.force(Record::Commit { tx }, io);
             }
             (Decision::Abort, _) => {
-                io.line(SECOND_PLACE.with(Line::WriteDecision.into()));
-                desk.log.force(Record::Abort { tx }, io);
+                io.line(SECOND_OCCURRENCE.with(Line::WriteDecision.into()));
+                coordinator.log.force(Record::Abort { tx }, io);
             }
         }
     }
 
-    fn on_desk_record_durable(&self, desk: &mut Desk, record: &Record, io: &mut Context<'_, Self>) {
-        if self.on_ballot_record_durable(desk, record, io) {
+    fn on_coordinator_record_durable(
+        &self,
+        coordinator: &mut Coordinator,
+        record: &Record,
+        io: &mut Context<'_, Self>,
+    ) {
+        if self.on_ballot_record_durable(coordinator, record, io) {
             return;
         }
         let tx = record.tx();
-        let Some(deal) = desk.deals.get(&tx) else { return };
-        match (record, deal.phase) {
-            _ if self.variant == Variant::Saga => self.on_saga_record_durable(desk, record, io),
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        match (record, transaction.phase) {
+            _ if self.variant == Variant::Saga => {
+                self.on_saga_record_durable(coordinator, record, io)
+            }
             (Record::Precommit { .. }, Phase::Readying) => {
                 self.highlight(Line::AllVotes, io);
-                io.line(SECOND_PLACE);
-                for who in deal.changes.keys() {
+                io.line(SECOND_OCCURRENCE);
+                for who in transaction.changes.keys() {
                     io.send(*who, Message::Precommit { tx });
                 }
                 io.arm(Timer::Tally(tx), self.retry);
             }
             (_, Phase::Deciding(decision)) if record.decision() == Some(decision) => {
                 self.highlight(Line::CommitPoint, io);
-                self.send_decision(desk, tx, decision, io);
+                self.send_decision(coordinator, tx, decision, io);
             }
             _ => {}
         }
@@ -371,10 +408,14 @@ impl TwoPhaseCommit {
 
     /// Three-phase: ends the precommit phase and commits. A participant that has not replied READY
     /// is presumed to have failed, and will ask for the decision after it restarts.
-    fn finish_precommit(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        if desk.deals.get(&tx).is_some_and(|deal| deal.phase == Phase::Readying) {
+    fn finish_precommit(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
+        if coordinator
+            .deals
+            .get(&tx)
+            .is_some_and(|transaction| transaction.phase == Phase::Readying)
+        {
             io.line(Line::AllReady);
-            self.decide_commit(desk, tx, io);
+            self.decide_commit(coordinator, tx, io);
         }
     }
 
@@ -382,44 +423,47 @@ impl TwoPhaseCommit {
     /// it.
     pub(super) fn send_decision(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         decision: Decision,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
         io.line(Line::SendDecision);
         if decision == Decision::Abort {
-            io.line(SECOND_PLACE);
+            io.line(SECOND_OCCURRENCE);
         }
-        deal.phase = Phase::Telling(decision);
-        deal.answered.clear();
-        io.note(Note::Verdict { tx, decision, why: deal.why });
-        if (deal.task, decision) == (Task::Audit, Decision::Commit) && deal.all_yes() {
-            io.note(Note::Audited { tx, sum: deal.yes.values().sum() });
+        transaction.phase = Phase::Telling(decision);
+        transaction.answered.clear();
+        io.note(Note::Verdict { tx, decision, why: transaction.why });
+        if (transaction.task, decision) == (Task::Audit, Decision::Commit) && transaction.all_yes()
+        {
+            io.note(Note::Audited { tx, sum: transaction.yes.values().sum() });
         }
-        for who in deal.recipients() {
+        for who in transaction.recipients() {
             io.send(who, Message::of(decision, tx));
         }
         io.arm(Timer::Resend(tx), self.retry);
-        self.end_if_all_acked(desk, tx, io);
+        self.end_if_all_acked(coordinator, tx, io);
     }
 
-    fn on_resend_timer(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get(&tx) else { return };
-        match deal.phase {
+    fn on_resend_timer(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        match transaction.phase {
             Phase::Telling(decision) if io.line(Line::SendAgain) => {
-                for who in deal.recipients().filter(|who| !deal.answered.contains(who)) {
+                for who in
+                    transaction.recipients().filter(|who| !transaction.answered.contains(who))
+                {
                     io.send(who, Message::of(decision, tx));
                 }
                 io.arm(Timer::Resend(tx), self.retry);
             }
             Phase::Debiting | Phase::Crediting => {
                 io.line(Line::RepeatMove);
-                self.send_moves(desk, tx, io);
+                self.send_moves(coordinator, tx, io);
             }
-            Phase::Proposing => self.send_proposal(desk, tx, io),
-            _ => self.resend_saga(desk, tx, io),
+            Phase::Proposing => self.send_proposal(coordinator, tx, io),
+            _ => self.resend_saga(coordinator, tx, io),
         }
     }
 
@@ -428,29 +472,29 @@ impl TwoPhaseCommit {
     /// three-phase commit.
     fn on_ack(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         done: Decision,
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        if deal.phase == Phase::Telling(done) {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        if transaction.phase == Phase::Telling(done) {
             self.highlight(Line::SendAgain, io);
-            io.line(SECOND_PLACE);
-            deal.answered.insert(from);
-            self.end_if_all_acked(desk, tx, io);
+            io.line(SECOND_OCCURRENCE);
+            transaction.answered.insert(from);
+            self.end_if_all_acked(coordinator, tx, io);
         }
     }
 
     /// Writes END once all acknowledgments are in. The record is not forced, since no node waits
     /// for it.
-    fn end_if_all_acked(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get(&tx) else { return };
-        let Phase::Telling(decision) = deal.phase else { return };
-        if deal.recipients().all(|who| deal.answered.contains(&who)) {
-            desk.log.write(Record::End { tx });
-            desk.deals.remove(&tx);
+    fn end_if_all_acked(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Phase::Telling(decision) = transaction.phase else { return };
+        if transaction.recipients().all(|who| transaction.answered.contains(&who)) {
+            coordinator.log.write(Record::End { tx });
+            coordinator.deals.remove(&tx);
             io.disarm(Timer::Resend(tx));
             io.note(Note::Ended { tx, decision });
         }
@@ -464,20 +508,20 @@ impl TwoPhaseCommit {
     /// voter already had the decision on disk and will ignore a stale answer.
     fn answer_decision_request(
         &self,
-        desk: &Desk,
+        coordinator: &Coordinator,
         tx: Tx,
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnQuestion);
-        let decision = match desk.deals.get(&tx).map(|deal| deal.phase) {
+        let decision = match coordinator.deals.get(&tx).map(|transaction| transaction.phase) {
             Some(Phase::Telling(decision)) => Some(decision),
             Some(_) => None,
             // A decision missing from this log may be in the backups' logs.
-            None if self.is_replicated() => desk.log.decided(tx),
+            None if self.is_replicated() => coordinator.log.decided(tx),
             None => {
                 let presumed = || io.line(Line::PresumeAbort).then_some(Decision::Abort);
-                desk.decision(tx).or_else(presumed)
+                coordinator.decision(tx).or_else(presumed)
             }
         };
         if let Some(decision) = decision {
@@ -486,32 +530,32 @@ impl TwoPhaseCommit {
     }
 
     /// Three-phase: adopts a decision that the participants made without the coordinator.
-    fn adopt(
+    fn adopt_decision(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
-        to: Decision,
+        decision: Decision,
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        match deal.phase {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        match transaction.phase {
             Phase::Voting | Phase::Readying | Phase::Asking | Phase::Proposing => {
-                self.decide(desk, tx, to, Why::Told(from), io);
+                self.decide(coordinator, tx, decision, Why::Told(from), io);
             }
             // A participant's ABORT counts as an acknowledgment even if it is not durable, because
             // a forgotten transaction is presumed aborted. A COMMIT does not count: only an ACK
             // proves that a commit is durable.
-            Phase::Telling(Decision::Abort) => self.on_ack(desk, tx, to, from, io),
+            Phase::Telling(Decision::Abort) => self.on_ack(coordinator, tx, decision, from, io),
             _ => {}
         }
     }
 
-    fn ask_participants(&self, desk: &Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get(&tx) else { return };
-        if deal.phase == Phase::Asking {
+    fn ask_participants(&self, coordinator: &Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        if transaction.phase == Phase::Asking {
             self.highlight(Line::ReadLog, io);
-            for who in deal.changes.keys() {
+            for who in transaction.changes.keys() {
                 io.send(*who, Message::Ask { tx });
             }
             io.arm(Timer::Ask(tx), self.retry);
@@ -521,13 +565,13 @@ impl TwoPhaseCommit {
     /// Returns the transactions that recovery must finish. A logged decision is resent, and a
     /// missing one means abort. Presumed abort needs no recovery for aborted or undecided
     /// transactions.
-    pub(super) fn unfinished(&self, log: &Log) -> Vec<(Tx, Deal)> {
+    pub(super) fn open_transactions(&self, log: &Log) -> Vec<(Tx, Transaction)> {
         let records: Vec<&Record> = log.durable().collect();
         let mut open = Vec::new();
         for record in &records {
             let Record::Begin { tx, task, changes } = *record else { continue };
-            let mut mine = records.iter().filter(|record| record.tx() == *tx);
-            let decision = mine.clone().find_map(|record| record.decision());
+            let mut own_records = records.iter().filter(|record| record.tx() == *tx);
+            let decision = own_records.clone().find_map(|record| record.decision());
             if self.variant == Variant::PresumedAbort && decision != Some(Decision::Commit) {
                 continue;
             }
@@ -538,34 +582,35 @@ impl TwoPhaseCommit {
             }
             let phase = match decision {
                 Some(decision) => Phase::Deciding(decision),
-                None if mine.any(|record| **record == Record::Precommit { tx: *tx }) => {
+                None if own_records.any(|record| **record == Record::Precommit { tx: *tx }) => {
                     Phase::Asking
                 }
                 None => Phase::Voting,
             };
-            open.push((*tx, Deal::new(*task, changes.clone(), phase, Why::Logged)));
+            open.push((*tx, Transaction::new(*task, changes.clone(), phase, Why::Logged)));
         }
         open
     }
 
     /// Crash recovery: resumes every transaction that is open in the log.
-    fn recover_coordinator(&self, desk: &mut Desk, io: &mut Context<'_, Self>) {
-        let open = self.unfinished(&desk.log);
-        if desk.boot == Boot::Again {
+    fn recover_coordinator(&self, coordinator: &mut Coordinator, io: &mut Context<'_, Self>) {
+        let open = self.open_transactions(&coordinator.log);
+        if coordinator.boot == Boot::Again {
             io.line(match self.variant {
                 Variant::Saga => Line::GoOn,
                 _ => Line::ReadLog,
             });
             io.note(Note::Recovered { open: open.len() as u32 });
         }
-        let phases: Vec<(Tx, Phase)> = open.iter().map(|(tx, deal)| (*tx, deal.phase)).collect();
-        desk.deals.extend(open);
+        let phases: Vec<(Tx, Phase)> =
+            open.iter().map(|(tx, transaction)| (*tx, transaction.phase)).collect();
+        coordinator.deals.extend(open);
         for (tx, phase) in phases {
             match phase {
-                _ if self.variant == Variant::Saga => self.resume_saga(desk, tx, phase, io),
-                Phase::Deciding(decision) => self.send_decision(desk, tx, decision, io),
-                Phase::Asking => self.ask_participants(desk, tx, io),
-                _ => self.decide(desk, tx, Decision::Abort, Why::Recovered, io),
+                _ if self.variant == Variant::Saga => self.resume_saga(coordinator, tx, phase, io),
+                Phase::Deciding(decision) => self.send_decision(coordinator, tx, decision, io),
+                Phase::Asking => self.ask_participants(coordinator, tx, io),
+                _ => self.decide(coordinator, tx, Decision::Abort, Why::Recovered, io),
             }
         }
     }

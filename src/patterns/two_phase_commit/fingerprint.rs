@@ -4,28 +4,28 @@
 //! Changing these lists can invalidate the digests in links that are already shared. So do not add
 //! a new field here, and add a new enum variant only at the end of its list.
 
-use super::coordinator::{Deal, Desk, Phase};
+use super::coordinator::{Coordinator, Phase, Transaction};
 use super::message::Why;
 use super::nodes::{Boot, Node};
-use super::participant::{Bank, Hold, Since, Stage, Waiting};
-use super::record::{Decision, Line, Log, Record, Task, Tx, Writing};
-use super::replicas::{Backup, Lead};
+use super::participant::{Bank, PrepareRequest, PreparedTx, Since, Stage};
+use super::record::{Decision, Line, Log, Record, Task, Tx, WriteMode};
+use super::replicas::{Backup, Proposer};
 use super::termination::Tally;
 use crate::sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Desk(desk), Bank(bank), Backup(backup) }
-    struct Desk { boot, log, numbered, before, deals }
+    struct Coordinator { boot, log, numbered, before, deals }
     struct Bank { boot, log, balance, lock, held, done, queue, asked }
     struct Backup { boot, log, leads }
     enum Boot { First, Again }
     struct Log { lines, durable, removed }
     struct Tx { 0 }
-    struct Deal { task, changes, phase, yes, no, answered, why }
-    struct Hold { change, peers, stage, since, asked, uncertain, backup, tally }
+    struct Transaction { task, changes, phase, yes, no, answered, why }
+    struct PreparedTx { change, peers, stage, since, asked, uncertain, backup, tally }
     enum Decision { Commit, Abort }
-    struct Waiting { change, peers }
-    struct Lead { asked, ballot, promised, found, choice, accepted }
+    struct PrepareRequest { change, peers }
+    struct Proposer { asked, ballot, promised, found, choice, accepted }
     struct Line { record, writing }
     enum Task { Transfer, Audit }
     enum Phase {
@@ -75,5 +75,5 @@ fingerprints! {
         Promised { tx, ballot },
         Accepted { tx, ballot, decision },
     }
-    enum Writing { Forced, Lazy }
+    enum WriteMode { Forced, Lazy }
 }

@@ -6,21 +6,24 @@
 //! Bernstein, Hadzilacos and Goodman (1987, chapter 7). The tests in `tests/runs/checker` run
 //! larger model checks, which would take too long in the browser.
 
-use super::history::Deed;
+use super::history::TxHistory;
 use super::message::Vote;
 use super::nodes::COORDINATOR;
 use super::participant::{Bank, Since};
 use super::record::{Changes, Decision, Record, Task, Tx};
 use super::replicas::is_chosen;
-use super::text::{broken, check, named, open, unless};
+use super::text::{broken, check, open, tx_name, unless};
 use super::{TwoPhaseCommit, Variant};
-use crate::lesson::{Bounds, Check, Mail, Timers};
+use crate::lesson::{Bounds, Check, DeliveryMode, Timers};
 use crate::patterns::kit::guarantees::guarantee;
 use crate::patterns::kit::tables::{breaks, holds};
 use crate::sim::When::{Always, Finally, Sometimes};
 use crate::sim::sorted::SortedSet;
 use crate::sim::{NodeId, Property, Status, World};
 use std::borrow::Cow;
+
+#[doc(hidden)]
+pub use super::compat::renamed::guarantees::*;
 
 /// All nodes reach the same decision.
 pub const AGREEMENT: &str = "agreement";
@@ -60,20 +63,20 @@ pub(super) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
             guarantee(MONEY, Always, conserved).within(all_is_in_accounts),
             guarantee(OVERDRAFT, Always, never_overdrawn),
             guarantee(RESOLVED, Finally, resolved).given(all_are_up),
-            guarantee(PROGRESS, Sometimes, some_commit),
+            guarantee(PROGRESS, Sometimes, some_transfer_commits),
         ];
     }
     vec![
         guarantee(AGREEMENT, Always, agree).of_history().given(has_safe_protocol),
         guarantee(UNANIMITY, Always, unanimous).of_history().given(has_votes),
-        guarantee(GROUNDED, Always, grounded).of_history().given(has_votes),
+        guarantee(GROUNDED, Always, aborts_are_justified).of_history().given(has_votes),
         guarantee(STABILITY, Always, stable).of_history().given(has_safe_protocol),
         guarantee(MONEY, Always, conserved).given(has_safe_protocol).within(all_is_in_accounts),
         guarantee(OVERDRAFT, Always, never_overdrawn),
         guarantee(LOGGED, Always, logged_first).given(has_votes),
         guarantee(LOCKED, Always, locked_while_undecided).given(has_votes),
         guarantee(TERMINATION, Finally, all_decide).given(never_blocked),
-        guarantee(PROGRESS, Sometimes, some_commit),
+        guarantee(PROGRESS, Sometimes, some_transfer_commits),
     ]
 }
 
@@ -112,42 +115,43 @@ fn never_blocked(lesson: &TwoPhaseCommit) -> CheckResult {
 }
 
 fn agree(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, deed) in world.history().deeds() {
-        let first = |wanted| deed.decisions.iter().find(|(_, decision)| **decision == wanted);
+    for (tx, tx_history) in world.history().deeds() {
+        let first = |wanted| tx_history.decisions.iter().find(|(_, decision)| **decision == wanted);
         if let (Some((one, _)), Some((other, _))) =
             (first(Decision::Commit), first(Decision::Abort))
         {
-            return Err(broken::agreement(&named(lesson, world, tx), *one, *other));
+            return Err(broken::agreement(&tx_name(lesson, world, tx), *one, *other));
         }
     }
     Ok(())
 }
 
 fn unanimous(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, deed) in world.history().deeds() {
-        let commits = deed.decisions.iter().find(|(_, decision)| **decision == Decision::Commit);
+    for (tx, tx_history) in world.history().deeds() {
+        let commits =
+            tx_history.decisions.iter().find(|(_, decision)| **decision == Decision::Commit);
         let Some((who, _)) = commits else { continue };
-        let lacks = |id: &&NodeId| deed.votes.get(*id) != Some(&Vote::Yes);
-        if let Some(missing) = deed.changes.keys().find(lacks) {
-            return Err(broken::unanimity(&named(lesson, world, tx), *who, *missing));
+        let lacks = |id: &&NodeId| tx_history.votes.get(*id) != Some(&Vote::Yes);
+        if let Some(missing) = tx_history.changes.keys().find(lacks) {
+            return Err(broken::unanimity(&tx_name(lesson, world, tx), *who, *missing));
         }
     }
     Ok(())
 }
 
-fn grounded(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+fn aborts_are_justified(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     let Some(abort) = world.history().groundless_abort() else { return Ok(()) };
-    Err(broken::grounded(abort, &named(lesson, world, abort.tx)))
+    Err(broken::unjustified_abort(abort, &tx_name(lesson, world, abort.tx)))
 }
 
 fn stable(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     let Some(changed) = world.history().changed() else { return Ok(()) };
-    Err(broken::stability(changed, &named(lesson, world, changed.tx)))
+    Err(broken::stability(changed, &tx_name(lesson, world, changed.tx)))
 }
 
 /// Returns a participant's current state or, if it is down, the state that it would recover from
 /// disk.
-pub(super) fn view<'w>(
+pub(super) fn bank_state<'w>(
     lesson: &TwoPhaseCommit,
     world: &'w World<TwoPhaseCommit>,
     id: NodeId,
@@ -155,21 +159,21 @@ pub(super) fn view<'w>(
     let slot = world.slot(id);
     let bank = slot.node.bank().expect("a participant");
     match slot.status {
-        Status::Down => Cow::Owned(lesson.recovered(bank.log.survivor())),
+        Status::Down => Cow::Owned(lesson.replay_log(bank.log.survivor())),
         Status::Up | Status::Paused => Cow::Borrowed(bank),
     }
 }
 
 type Banks<'w> = Vec<(NodeId, Cow<'w, Bank>)>;
 
-fn views<'w>(lesson: &TwoPhaseCommit, world: &'w World<TwoPhaseCommit>) -> Banks<'w> {
-    lesson.banks().map(|id| (id, view(lesson, world, id))).collect()
+fn bank_states<'w>(lesson: &TwoPhaseCommit, world: &'w World<TwoPhaseCommit>) -> Banks<'w> {
+    lesson.banks().map(|id| (id, bank_state(lesson, world, id))).collect()
 }
 
 /// Returns the total amount of money: the sum of all balances, plus outstanding changes. A change
 /// is outstanding if its transaction has committed at another participant, but not yet at this one.
-pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
-    let banks = views(lesson, world);
+pub fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
+    let banks = bank_states(lesson, world);
     let mut sum: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();
     if lesson.variant == Variant::Saga {
         return sum
@@ -182,16 +186,16 @@ pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
         .map(|(tx, _)| *tx)
         .collect();
     let slot = world.slot(COORDINATOR);
-    let desk = slot.node.desk().filter(|_| slot.status != Status::Down);
+    let coordinator = slot.node.desk().filter(|_| slot.status != Status::Down);
     for tx in committed {
         for (id, bank) in banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx)) {
             sum += match bank.held.get(&tx) {
                 Some(hold) => hold.change,
                 // With `protocol=none`, only the coordinator's memory records the outstanding
                 // changes.
-                None if lesson.variant == Variant::None => {
-                    desk.and_then(|desk| desk.deals.get(&tx)?.changes.get(id).copied()).unwrap_or(0)
-                }
+                None if lesson.variant == Variant::None => coordinator
+                    .and_then(|coordinator| coordinator.deals.get(&tx)?.changes.get(id).copied())
+                    .unwrap_or(0),
                 // With the all-votes rule disabled, the participant may still be waiting for the
                 // lock.
                 None => bank.queue.get(&tx).map_or(0, |waiting| waiting.change),
@@ -204,9 +208,12 @@ pub fn audited(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
 /// Saga: returns the money in transit (debited but not yet credited) for each transfer that is open
 /// in the coordinator's log. An amount is negative if the debit has been compensated while the
 /// credit is still in effect. During that time, the balances exceed the initial total.
-pub(super) fn on_its_way(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Vec<(Tx, i64)> {
+pub(super) fn money_in_transit(
+    lesson: &TwoPhaseCommit,
+    world: &World<TwoPhaseCommit>,
+) -> Vec<(Tx, i64)> {
     match lesson.variant {
-        Variant::Saga => saga_amounts_in_transit(world, &views(lesson, world)),
+        Variant::Saga => saga_amounts_in_transit(world, &bank_states(lesson, world)),
         _ => Vec::new(),
     }
 }
@@ -240,36 +247,37 @@ fn saga_amounts_in_transit(world: &World<TwoPhaseCommit>, banks: &Banks<'_>) -> 
 }
 
 /// Returns the initial total of all accounts.
-pub(super) fn opening(lesson: &TwoPhaseCommit) -> i64 {
+pub(super) fn initial_total(lesson: &TwoPhaseCommit) -> i64 {
     lesson.balance * i64::from(lesson.participants)
 }
 
 fn conserved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let (sum, opening) = (audited(lesson, world), opening(lesson));
-    if sum == opening { Ok(()) } else { Err(broken::money_is(sum, opening)) }
+    let (sum, opening) = (total_money(lesson, world), initial_total(lesson));
+    if sum == opening { Ok(()) } else { Err(broken::wrong_total(sum, opening)) }
 }
 
 /// If a saga is half done, returns a node that has done its step and one that has not.
 fn half_done_nodes(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
-    (tx, deed): (Tx, &Deed),
+    (tx, tx_history): (Tx, &TxHistory),
 ) -> Option<(NodeId, NodeId)> {
-    let is_done = |id: &&NodeId| view(lesson, world, **id).done.get(&tx) == Some(&Decision::Commit);
-    let one = deed.changes.keys().find(is_done)?;
-    let other = deed.changes.keys().find(|id| !is_done(id))?;
+    let is_done =
+        |id: &&NodeId| bank_state(lesson, world, **id).done.get(&tx) == Some(&Decision::Commit);
+    let one = tx_history.changes.keys().find(is_done)?;
+    let other = tx_history.changes.keys().find(|id| !is_done(id))?;
     Some((*one, *other))
 }
 
-fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &Deed)> {
-    world.history().deeds().filter(|(_, deed)| deed.task == Task::Transfer)
+fn transfers(world: &World<TwoPhaseCommit>) -> impl Iterator<Item = (Tx, &TxHistory)> {
+    world.history().deeds().filter(|(_, tx_history)| tx_history.task == Task::Transfer)
 }
 
 /// Checks that a finished saga has either all of its steps in effect, or none.
 fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, deed) in transfers(world).filter(|(_, deed)| deed.ended.is_some()) {
-        if let Some((one, other)) = half_done_nodes(lesson, world, (tx, deed)) {
-            return Err(broken::atomic(&named(lesson, world, tx), one, other));
+    for (tx, tx_history) in transfers(world).filter(|(_, tx_history)| tx_history.ended.is_some()) {
+        if let Some((one, other)) = half_done_nodes(lesson, world, (tx, tx_history)) {
+            return Err(broken::atomic(&tx_name(lesson, world, tx), one, other));
         }
     }
     Ok(())
@@ -279,7 +287,7 @@ fn all_or_nothing(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Che
 /// undetermined, not as violated.
 fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     match transfers(world).find(|transfer| half_done_nodes(lesson, world, *transfer).is_some()) {
-        Some((tx, _)) => Err(open::half_done(&named(lesson, world, tx))),
+        Some((tx, _)) => Err(open::half_done(&tx_name(lesson, world, tx))),
         None => Ok(()),
     }
 }
@@ -287,8 +295,8 @@ fn none_is_half_done(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> 
 /// Returns an error if money is in transit when the run ends. It is not lost, but it is in no
 /// account either, so conservation is reported as undetermined.
 fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    match on_its_way(lesson, world).first() {
-        Some((tx, amount)) => Err(open::on_its_way(&named(lesson, world, *tx), *amount)),
+    match money_in_transit(lesson, world).first() {
+        Some((tx, amount)) => Err(open::in_transit(&tx_name(lesson, world, *tx), *amount)),
         // No saga has money in transit. If the total is still wrong, an undelivered message must
         // carry the difference. A real loss of money would already have been reported as a
         // violation.
@@ -300,29 +308,33 @@ fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) ->
 fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for transfer in transfers(world) {
         if let Some((one, other)) = half_done_nodes(lesson, world, transfer) {
-            return Err(broken::half_done(&named(lesson, world, transfer.0), one, other));
+            return Err(broken::half_done(&tx_name(lesson, world, transfer.0), one, other));
         }
     }
-    for (id, bank) in views(lesson, world) {
-        if let Some((tx, amount)) = lesson.pending(&bank).iter().next() {
-            return Err(broken::pending(&named(lesson, world, *tx), id, *amount));
+    for (id, bank) in bank_states(lesson, world) {
+        if let Some((tx, amount)) = lesson.pending_credits(&bank).iter().next() {
+            return Err(broken::pending(&tx_name(lesson, world, *tx), id, *amount));
         }
     }
     Ok(())
 }
 
 fn isolated(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    let opening = opening(lesson);
+    let opening = initial_total(lesson);
     if let Some(sum) = world.history().audits().iter().find(|sum| **sum != opening) {
         return Err(broken::audit(*sum, opening));
     }
     let Some(seen) = world.history().seen() else { return Ok(()) };
-    Err(broken::isolated(seen.at, &named(lesson, world, seen.tx), &named(lesson, world, seen.by)))
+    Err(broken::isolated(
+        seen.at,
+        &tx_name(lesson, world, seen.tx),
+        &tx_name(lesson, world, seen.by),
+    ))
 }
 
 fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
     for id in lesson.banks() {
-        let balance = view(lesson, world, id).balance;
+        let balance = bank_state(lesson, world, id).balance;
         if balance < 0 {
             return Err(broken::overdraft(id, balance));
         }
@@ -331,13 +343,13 @@ fn never_overdrawn(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> Ch
 }
 
 fn logged_first(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    for (tx, deed) in world.history().deeds() {
-        for (who, _) in deed.votes.iter().filter(|(_, vote)| **vote == Vote::Yes) {
+    for (tx, tx_history) in world.history().deeds() {
+        for (who, _) in tx_history.votes.iter().filter(|(_, vote)| **vote == Vote::Yes) {
             let mut durable = world.node(*who).journal().durable();
             let prepared =
                 |record: &Record| matches!(record, Record::Prepared { .. }) && record.tx() == tx;
             if !durable.any(prepared) {
-                return Err(broken::logged(&named(lesson, world, tx), *who));
+                return Err(broken::logged(&tx_name(lesson, world, tx), *who));
             }
         }
     }
@@ -350,9 +362,9 @@ fn locked_while_undecided(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>
         let undecided = bank.undecided();
         match (bank.lock, undecided.first()) {
             (Some(tx), _) if !undecided.contains(&tx) => {
-                return Err(broken::locked_for(id, &named(lesson, world, tx)));
+                return Err(broken::locked_for(id, &tx_name(lesson, world, tx)));
             }
-            (None, Some(tx)) => return Err(broken::not_locked(id, &named(lesson, world, *tx))),
+            (None, Some(tx)) => return Err(broken::not_locked(id, &tx_name(lesson, world, *tx))),
             _ if undecided.len() > 1 => return Err(broken::prepared_many(id, undecided.len())),
             _ => {}
         }
@@ -365,7 +377,7 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckRe
         let bank = world.node(id).bank().expect("a participant");
         let mut held = bank.held.iter().filter(|(_, hold)| hold.since == Since::Vote);
         if let Some((tx, _)) = held.next() {
-            return Err(broken::termination(id, &named(lesson, world, *tx)));
+            return Err(broken::termination(id, &tx_name(lesson, world, *tx)));
         }
     }
     Ok(())
@@ -374,34 +386,35 @@ fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckRe
 /// Whether a transaction is committed. The metrics use the same definition. A COMMIT record on the
 /// coordinator's disk suffices, even if a crash kept the coordinator from announcing it. With
 /// several coordinators, it suffices that a majority has accepted COMMIT on disk.
-pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, deed: &Deed) -> bool {
-    let desk = world.node(COORDINATOR).desk();
-    let logged = || desk.and_then(|desk| desk.decision(tx)) == Some(Decision::Commit);
-    deed.is_committed() || logged() || is_chosen(world, tx)
+pub(super) fn is_committed(world: &World<TwoPhaseCommit>, tx: Tx, tx_history: &TxHistory) -> bool {
+    let coordinator = world.node(COORDINATOR).desk();
+    let logged =
+        || coordinator.and_then(|coordinator| coordinator.decision(tx)) == Some(Decision::Commit);
+    tx_history.is_committed() || logged() || is_chosen(world, tx)
 }
 
-fn some_commit(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
-    match transfers(world).any(|(tx, deed)| is_committed(world, tx, deed)) {
+fn some_transfer_commits(_: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> CheckResult {
+    match transfers(world).any(|(tx, tx_history)| is_committed(world, tx, tx_history)) {
         true => Ok(()),
         false => Err(broken::PROGRESS.to_string()),
     }
 }
 
 /// Messages may be lost, duplicated or delayed without limit, and timers may fire at any moment.
-const ANYTHING: Bounds = Bounds { mail: Mail::Kept, timers: Timers::Any, ..Bounds::CALM };
-/// Like `ANYTHING`, and one node crashes and restarts.
-const ANYTHING_AND_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..ANYTHING };
+const UNRELIABLE: Bounds = Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..Bounds::CALM };
+/// Like `UNRELIABLE`, and one node crashes and restarts.
+const UNRELIABLE_AND_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..UNRELIABLE };
 /// Timers may fire at any moment, and messages arrive once.
 const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
 
 const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
 /// A transfer, and an audit at any moment after the transfer was requested.
-const AND_AUDIT: &[&str] = &["transfer.C.N1.N2.1000", "audit.C"];
+const TRANSFER_AND_AUDIT: &[&str] = &["transfer.C.N1.N2.1000", "audit.C"];
 
 /// The moves that are played before the search begins: both nodes vote yes, the coordinator crashes
 /// after proposing COMMIT, and Node 1 asks it for the decision in vain. From there, Node 1 can ask
 /// the backups, and one of them takes over.
-const PROPOSED: &[&str] = &[
+const CRASH_AFTER_PROPOSAL: &[&str] = &[
     "command.C",
     "deliver.C-N1.PREPARE",
     "deliver.C-N2.PREPARE",
@@ -416,17 +429,31 @@ const PROPOSED: &[&str] = &[
 /// Exhaustive checks of the guarantees, and the shortest counterexamples for properties that are
 /// not guaranteed.
 pub(super) const CHECKS: &[Check] = &[
-    holds(check("basic-agrees"), "protocol=basic", TRANSFER, ANYTHING_AND_CRASH, AGREEMENT, 8390),
+    holds(check("basic-agrees"), "protocol=basic", TRANSFER, UNRELIABLE_AND_CRASH, AGREEMENT, 8390),
     holds(
         check("presumed-abort-agrees"),
         "protocol=presumed-abort",
         TRANSFER,
-        Bounds { crashes: 2, restarts: 2, ..ANYTHING },
+        Bounds { crashes: 2, restarts: 2, ..UNRELIABLE },
         AGREEMENT,
         13092,
     ),
-    holds(check("basic-keeps-money"), "protocol=basic", TRANSFER, ANYTHING_AND_CRASH, MONEY, 8390),
-    holds(check("cooperative-agrees"), "protocol=cooperative", TRANSFER, ANYTHING, AGREEMENT, 3127),
+    holds(
+        check("basic-keeps-money"),
+        "protocol=basic",
+        TRANSFER,
+        UNRELIABLE_AND_CRASH,
+        MONEY,
+        8390,
+    ),
+    holds(
+        check("cooperative-agrees"),
+        "protocol=cooperative",
+        TRANSFER,
+        UNRELIABLE,
+        AGREEMENT,
+        3127,
+    ),
     breaks(
         check("no-protocol"),
         "protocol=none&latency=constant",
@@ -479,16 +506,16 @@ pub(super) const CHECKS: &[Check] = &[
         check("takes-over"),
         "coordinators=3",
         TRANSFER,
-        Bounds { opening: PROPOSED, timers: Timers::AtMost(1), ..Bounds::CALM },
+        Bounds { opening: CRASH_AFTER_PROPOSAL, timers: Timers::AtMost(1), ..Bounds::CALM },
         AGREEMENT,
         32160,
     ),
-    holds(check("saga-atomic"), "protocol=saga", TRANSFER, ANYTHING_AND_CRASH, ATOMIC, 3620),
-    holds(check("saga-keeps-money"), "protocol=saga", TRANSFER, ANYTHING_AND_CRASH, MONEY, 3620),
+    holds(check("saga-atomic"), "protocol=saga", TRANSFER, UNRELIABLE_AND_CRASH, ATOMIC, 3620),
+    holds(check("saga-keeps-money"), "protocol=saga", TRANSFER, UNRELIABLE_AND_CRASH, MONEY, 3620),
     breaks(
         check("saga-seen"),
         "protocol=saga&latency=constant",
-        AND_AUDIT,
+        TRANSFER_AND_AUDIT,
         Bounds::CALM,
         ISOLATED,
         11,
@@ -499,7 +526,7 @@ pub(super) const CHECKS: &[Check] = &[
         check("three-agree"),
         "protocol=basic&participants=3",
         &["share.C.N1.1000"],
-        ANYTHING_AND_CRASH,
+        UNRELIABLE_AND_CRASH,
         AGREEMENT,
         129322,
     ),

@@ -1,40 +1,43 @@
 //! Records what happened to each transaction across all nodes: the votes, the decisions and their
 //! timing. The guarantees are checked against this history.
 
-use super::grounds::Groundless;
+use super::abort_reasons::UnjustifiedAbort;
 use super::message::{Note, Vote};
 use super::nodes::COORDINATOR;
 use super::record::{Changes, Decision, Task, Tx};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{NodeId, Renaming, Span, Time};
 
+#[doc(hidden)]
+pub use super::compat::renamed::history::*;
+
 /// The time that a node has spent in a state, summed over all intervals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Stay {
+pub struct TimeInState {
     since: Option<Time>,
-    before: Span,
+    accumulated: Span,
 }
 
-impl Stay {
+impl TimeInState {
     fn begin(&mut self, now: Time) {
         self.since.get_or_insert(now);
     }
 
     fn end(&mut self, now: Time) {
         if let Some(since) = self.since.take() {
-            self.before = Span(self.before.0 + now.since(since).0);
+            self.accumulated = Span(self.accumulated.0 + now.since(since).0);
         }
     }
 
     /// Returns the total time up to `now`.
     pub fn until(&self, now: Time) -> Span {
-        Span(self.before.0 + self.since.map_or(0, |since| now.since(since).0))
+        Span(self.accumulated.0 + self.since.map_or(0, |since| now.since(since).0))
     }
 }
 
 /// The global history of one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Deed {
+pub struct TxHistory {
     /// The kind of transaction.
     pub task: Task,
     /// The participants and their balance changes.
@@ -61,14 +64,14 @@ pub struct Deed {
     /// coordinators.
     pub took_over: SortedSet<NodeId>,
     /// The time that each participant spent in doubt.
-    pub doubt: SortedMap<NodeId, Stay>,
+    pub doubt: SortedMap<NodeId, TimeInState>,
     /// The time that each participant spent waiting for a lock.
-    pub queued: SortedMap<NodeId, Stay>,
+    pub queued: SortedMap<NodeId, TimeInState>,
 }
 
 /// A vote or decision that a node reversed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Changed {
+pub struct Reversal {
     /// The node.
     pub who: NodeId,
     /// The transaction.
@@ -79,7 +82,7 @@ pub struct Changed {
 
 /// Saga: an isolation violation, in which an account was used between a step and its compensation.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Seen {
+pub struct DirtyRead {
     /// The node that holds the account.
     pub at: NodeId,
     /// The transaction whose step was compensated.
@@ -91,118 +94,121 @@ pub struct Seen {
 /// The history of all transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    deeds: SortedMap<Tx, Deed>,
-    changed: Option<Changed>,
-    groundless: Option<Groundless>,
+    transactions: SortedMap<Tx, TxHistory>,
+    reversal: Option<Reversal>,
+    unjustified_abort: Option<UnjustifiedAbort>,
     audits: Vec<i64>,
-    lowest: Option<i64>,
-    seen: Option<Seen>,
+    lowest_balance: Option<i64>,
+    dirty_read: Option<DirtyRead>,
 }
 
 impl History {
     /// Renames the participants, for symmetry reduction.
     pub(super) fn rename(&mut self, names: &Renaming) {
-        self.deeds.values_mut().for_each(|deed| deed.rename(names));
-        self.changed.iter_mut().for_each(|changed| names.node(&mut changed.who));
-        self.groundless.iter_mut().for_each(|abort| abort.rename(names));
+        self.transactions.values_mut().for_each(|tx_history| tx_history.rename(names));
+        self.reversal.iter_mut().for_each(|changed| names.node(&mut changed.who));
+        self.unjustified_abort.iter_mut().for_each(|abort| abort.rename(names));
     }
 
     pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
         if let Note::Begun { tx, task, changes } = note {
-            self.deeds.insert(*tx, Deed::new(*task, changes.clone(), now));
+            self.transactions.insert(*tx, TxHistory::new(*task, changes.clone(), now));
             return;
         }
         if let Note::Recovered { .. } = note {
-            for deed in self.deeds.values_mut() {
-                deed.record_restart(now, who);
+            for tx_history in self.transactions.values_mut() {
+                tx_history.record_restart(now, who);
             }
             return;
         }
         let Some(tx) = note.tx() else { return };
-        let Some(deed) = self.deeds.get_mut(&tx) else { return };
-        if self.groundless.is_none() {
-            self.groundless = deed.unjustified_abort(tx, who, note);
+        let Some(tx_history) = self.transactions.get_mut(&tx) else { return };
+        if self.unjustified_abort.is_none() {
+            self.unjustified_abort = tx_history.unjustified_abort(tx, who, note);
         }
         match note {
             Note::Voted { vote, .. } => {
-                let first = deed.vote(now, who, *vote);
+                let first = tx_history.vote(now, who, *vote);
                 if first != *vote {
-                    self.changed.get_or_insert(Changed { who, tx, decisions: None });
+                    self.reversal.get_or_insert(Reversal { who, tx, decisions: None });
                 }
             }
             Note::Verdict { decision, .. } => {
                 // A node that takes over also decides, but only the coordinator sets `verdict`.
                 if who == COORDINATOR {
-                    deed.verdict.get_or_insert((now, *decision));
+                    tx_history.verdict.get_or_insert((now, *decision));
                 }
-                self.decided(tx, who, *decision);
+                self.record_decision(tx, who, *decision);
             }
             Note::Applied { decision, balance, .. } => {
-                self.lowest = Some(self.lowest.map_or(*balance, |least| least.min(*balance)));
-                deed.record_applied(now, who);
-                self.decided(tx, who, *decision);
+                self.lowest_balance =
+                    Some(self.lowest_balance.map_or(*balance, |least| least.min(*balance)));
+                tx_history.record_applied(now, who);
+                self.record_decision(tx, who, *decision);
             }
-            Note::Queued { .. } => deed.queued.entry(who).or_default().begin(now),
-            Note::Preparing { .. } => deed.leave_queue(now, who),
-            Note::InDoubt { .. } => deed.doubt.entry(who).or_default().begin(now),
-            Note::Precommitted { .. } => deed.precommit(now, who),
+            Note::Queued { .. } => tx_history.queued.entry(who).or_default().begin(now),
+            Note::Preparing { .. } => tx_history.leave_queue(now, who),
+            Note::InDoubt { .. } => tx_history.doubt.entry(who).or_default().begin(now),
+            Note::Precommitted { .. } => tx_history.precommit(now, who),
             Note::TakesOver { .. } => {
-                deed.took_over.insert(who);
+                tx_history.took_over.insert(who);
             }
             Note::Moved { balance, .. } => {
-                self.lowest = Some(self.lowest.map_or(*balance, |least| least.min(*balance)));
-                deed.applied = Some(now);
+                self.lowest_balance =
+                    Some(self.lowest_balance.map_or(*balance, |least| least.min(*balance)));
+                tx_history.applied = Some(now);
             }
             Note::Compensated { balance, seen, .. } => {
-                self.lowest = Some(self.lowest.map_or(*balance, |least| least.min(*balance)));
-                let seen = seen.map(|by| Seen { at: who, tx, by });
-                self.seen = self.seen.or(seen);
+                self.lowest_balance =
+                    Some(self.lowest_balance.map_or(*balance, |least| least.min(*balance)));
+                let seen = seen.map(|by| DirtyRead { at: who, tx, by });
+                self.dirty_read = self.dirty_read.or(seen);
             }
-            Note::Released { .. } => deed.applied = Some(now),
-            Note::Ended { .. } => deed.ended = Some(now),
-            Note::Denied { .. } => deed.verdict = Some((now, Decision::Abort)),
+            Note::Released { .. } => tx_history.applied = Some(now),
+            Note::Ended { .. } => tx_history.ended = Some(now),
+            Note::Denied { .. } => tx_history.verdict = Some((now, Decision::Abort)),
             Note::Audited { sum, .. } => self.audits.push(*sum),
             _ => {}
         }
     }
 
-    fn decided(&mut self, tx: Tx, who: NodeId, decision: Decision) {
-        let Some(deed) = self.deeds.get_mut(&tx) else { return };
-        let first = *deed.decisions.entry(who).or_insert(decision);
+    fn record_decision(&mut self, tx: Tx, who: NodeId, decision: Decision) {
+        let Some(tx_history) = self.transactions.get_mut(&tx) else { return };
+        let first = *tx_history.decisions.entry(who).or_insert(decision);
         if first != decision {
             let decisions = Some((first, decision));
-            self.changed.get_or_insert(Changed { who, tx, decisions });
+            self.reversal.get_or_insert(Reversal { who, tx, decisions });
         }
     }
 
     /// Returns the history of every transaction.
-    pub fn deeds(&self) -> impl Iterator<Item = (Tx, &Deed)> {
-        self.deeds.iter().map(|(tx, deed)| (*tx, deed))
+    pub fn deeds(&self) -> impl Iterator<Item = (Tx, &TxHistory)> {
+        self.transactions.iter().map(|(tx, tx_history)| (*tx, tx_history))
     }
 
     /// Returns the history of `tx`.
-    pub fn deed(&self, tx: Tx) -> Option<&Deed> {
-        self.deeds.get(&tx)
+    pub fn deed(&self, tx: Tx) -> Option<&TxHistory> {
+        self.transactions.get(&tx)
     }
 
     /// The first vote or decision that was changed, if there is one.
-    pub fn changed(&self) -> Option<&Changed> {
-        self.changed.as_ref()
+    pub fn changed(&self) -> Option<&Reversal> {
+        self.reversal.as_ref()
     }
 
     /// The first abort without a valid reason, if there is one.
-    pub fn groundless_abort(&self) -> Option<&Groundless> {
-        self.groundless.as_ref()
+    pub fn groundless_abort(&self) -> Option<&UnjustifiedAbort> {
+        self.unjustified_abort.as_ref()
     }
 
     /// The lowest balance that any node reported.
     pub fn lowest(&self) -> Option<i64> {
-        self.lowest
+        self.lowest_balance
     }
 
     /// Saga: the first account that was used between a step and its compensation.
-    pub fn seen(&self) -> Option<&Seen> {
-        self.seen.as_ref()
+    pub fn seen(&self) -> Option<&DirtyRead> {
+        self.dirty_read.as_ref()
     }
 
     /// The totals that audits found, in order.
@@ -211,9 +217,9 @@ impl History {
     }
 }
 
-impl Deed {
-    fn new(task: Task, changes: Changes, began: Time) -> Deed {
-        Deed {
+impl TxHistory {
+    fn new(task: Task, changes: Changes, began: Time) -> TxHistory {
+        TxHistory {
             task,
             changes,
             began,

@@ -7,12 +7,12 @@
 //!    these round trips includes one forced write (fsync) at the participant.
 //! 2. The coordinator makes a forced write of its own. This write is the commit point.
 
-use super::guarantees::{is_committed, opening, view};
-use super::history::{Deed, Stay};
+use super::guarantees::{bank_state, initial_total, is_committed};
+use super::history::{TimeInState, TxHistory};
 use super::participant::Stage;
 use super::record::{Decision, Task};
 use super::{Mistake, TwoPhaseCommit, Variant, text, transit};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Latency, Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{NodeId, Span, Time};
@@ -21,43 +21,49 @@ use crate::sim::{NodeId, Span, Time};
 pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) -> Vec<Metric> {
     let history = run.world.history();
     let end = run.times.last().copied().unwrap_or(Time(0));
-    let deeds: Vec<&Deed> = history.deeds().map(|(_, deed)| deed).collect();
-    let transfers = || history.deeds().filter(|(_, deed)| deed.task == Task::Transfer);
-    let committed = || transfers().filter(|(tx, deed)| is_committed(run.world, *tx, deed));
+    let histories: Vec<&TxHistory> = history.deeds().map(|(_, tx_history)| tx_history).collect();
+    let transfers = || history.deeds().filter(|(_, tx_history)| tx_history.task == Task::Transfer);
+    let committed =
+        || transfers().filter(|(tx, tx_history)| is_committed(run.world, *tx, tx_history));
     let aborted = transfers()
-        .filter(|(tx, deed)| deed.is_aborted() && !is_committed(run.world, *tx, deed))
+        .filter(|(tx, tx_history)| {
+            tx_history.is_aborted() && !is_committed(run.world, *tx, tx_history)
+        })
         .count();
-    let each = |total: u64| match deeds.len() {
+    let per_transaction = |total: u64| match histories.len() {
         0 => None,
-        deeds => Some(total as f64 / deeds as f64),
+        histories => Some(total as f64 / histories as f64),
     };
-    let took = |until: fn(&Deed) -> Option<Time>| {
+    let mean_time_until = |until: fn(&TxHistory) -> Option<Time>| {
         let spans: Vec<f64> = committed()
-            .filter_map(|(_, deed)| Some(until(deed)?.since(deed.began).as_ms()))
+            .filter_map(|(_, tx_history)| Some(until(tx_history)?.since(tx_history.began).as_ms()))
             .collect();
         mean(&spans)
     };
-    let decided = |deed: &Deed| {
-        deed.verdict.filter(|(_, decision)| *decision == Decision::Commit).map(|(time, _)| time)
+    let decided = |tx_history: &TxHistory| {
+        tx_history
+            .verdict
+            .filter(|(_, decision)| *decision == Decision::Commit)
+            .map(|(time, _)| time)
     };
-    let doubt = durations(&deeds, end, |deed| &deed.doubt);
-    let queued = durations(&deeds, end, |deed| &deed.queued);
+    let doubt = durations(&histories, end, |tx_history| &tx_history.doubt);
+    let queued = durations(&histories, end, |tx_history| &tx_history.queued);
     let total = |spans: &[Span]| Some(Span(spans.iter().map(|span| span.0).sum()).as_ms());
     let longest = |spans: &[Span]| Some(spans.iter().max().map_or(0.0, |span| span.as_ms()));
     let prepared = |id| {
-        let bank = view(lesson, run.world, id);
+        let bank = bank_state(lesson, run.world, id);
         bank.held.values().filter(|hold| hold.stage != Stage::Preparing).count()
     };
     let open: usize = lesson.banks().map(prepared).sum();
-    let balances: i64 = lesson.banks().map(|id| view(lesson, run.world, id).balance).sum();
+    let balances: i64 = lesson.banks().map(|id| bank_state(lesson, run.world, id).balance).sum();
     let dollars = |sum: i64| sum as f64;
     let values = [
         Some(committed().count() as f64),
         Some(aborted as f64),
-        each(run.costs.messages),
-        each(run.costs.forced_writes),
-        took(decided),
-        took(|deed| deed.applied),
+        per_transaction(run.costs.messages),
+        per_transaction(run.costs.forced_writes),
+        mean_time_until(decided),
+        mean_time_until(|tx_history| tx_history.applied),
         total(&doubt),
         longest(&doubt),
         total(&queued),
@@ -66,7 +72,7 @@ pub(super) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
         Some(dollars(transit::total(lesson, run.world, run.flights))),
         history.audits().last().map(|sum| dollars(*sum)),
         history.lowest().map(dollars),
-        Some(dollars(opening(lesson) - balances)),
+        Some(dollars(initial_total(lesson) - balances)),
     ];
     let figures = text::METRICS.iter().zip(values);
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
@@ -76,15 +82,23 @@ fn mean(values: &[f64]) -> Option<f64> {
     (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
 }
 
-fn durations(deeds: &[&Deed], end: Time, of: fn(&Deed) -> &SortedMap<NodeId, Stay>) -> Vec<Span> {
-    deeds.iter().flat_map(|deed| of(deed).values()).map(|stay| stay.until(end)).collect()
+fn durations(
+    histories: &[&TxHistory],
+    end: Time,
+    of: fn(&TxHistory) -> &SortedMap<NodeId, TimeInState>,
+) -> Vec<Span> {
+    histories
+        .iter()
+        .flat_map(|tx_history| of(tx_history).values())
+        .map(|stay| stay.until(end))
+        .collect()
 }
 
 /// Returns the expected maximum of `n` round-trip times, in units of the mean one-way delay.
 ///
 /// Delays are uniform between 0.5 and 1.5 times the mean, so a round-trip time has a triangular
 /// distribution between 1 and 3. If F is its CDF, the expected maximum is 3 − ∫ Fⁿ over that range.
-pub(super) fn slowest_uniform(n: u32) -> f64 {
+pub(super) fn expected_max_round_trip(n: u32) -> f64 {
     // Integrate each half separately, with u running from 0 to 1. For a time t up to 2, u = t − 1
     // and F = u²/2 (`rising`). Above 2, u = 3 − t and F = 1 − u²/2 (`falling`), whose n-th power is
     // expanded with the binomial theorem.
@@ -106,7 +120,7 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let n = u32::from(lesson.participants);
     let trip = match lesson.latency {
         Latency::Constant => 2.0,
-        Latency::Uniform => slowest_uniform(n),
+        Latency::Uniform => expected_max_round_trip(n),
         // Exponential delays are unbounded, so a reply can always be late enough to cause a retry,
         // which the prediction does not model.
         Latency::Exponential => return Vec::new(),
@@ -128,9 +142,9 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
         // release, and forces two records. Steps run sequentially, so the latency uses the mean
         // delay, not the maximum.
         Variant::Saga => {
-            let given = (n - 1.0).min(lesson.amount as f64);
+            let recipients = (n - 1.0).min(lesson.amount as f64);
             let commit = n * (2.0 * delay + force) + 2.0 * force;
-            (2.0 * (n + given), 2.0 + n + given, Some(commit))
+            (2.0 * (n + recipients), 2.0 + n + recipients, Some(commit))
         }
         Variant::Basic | Variant::PresumedAbort | Variant::Cooperative => {
             (4.0 * n, 1.0 + 2.0 * n, Some(trip * delay + 2.0 * force))
@@ -139,17 +153,17 @@ pub(super) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
         Variant::ThreePhase => (6.0 * n, 2.0 + 3.0 * n, Some(2.0 * trip * delay + 4.0 * force)),
     };
     // Each backup adds an ACCEPT, its reply and a forced write.
-    let copies = f64::from(lesson.coordinators) - 1.0;
-    let (messages, forced) = (messages + 2.0 * copies, forced + copies);
+    let backups = f64::from(lesson.coordinators) - 1.0;
+    let (messages, forced) = (messages + 2.0 * backups, forced + backups);
     let commit = commit.filter(|_| !lesson.is_replicated());
     let theory = |metric, mean, source| Theory { metric, mean, source };
     let mut all = vec![
-        theory("messages", messages, text::COUNTED),
-        theory("forced_writes", forced, text::COUNTED),
+        theory("messages", messages, text::COUNT_FORMULA),
+        theory("forced_writes", forced, text::COUNT_FORMULA),
     ];
     let source = match lesson.variant {
-        Variant::Saga => text::IN_A_ROW,
-        _ => text::SLOWEST,
+        Variant::Saga => text::SEQUENTIAL_FORMULA,
+        _ => text::PARALLEL_FORMULA,
     };
     all.extend(commit.map(|mean| theory("commit_ms", mean, source)));
     all
@@ -161,8 +175,8 @@ const PARTICIPANTS: &[&str] = &["2", "3", "4", "5", "6"];
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "cost",
-        title: said_of("cost", text::SWEEPS).title,
-        watch: said_of("cost", text::SWEEPS).text,
+        title: phrase_by_id("cost", text::SWEEPS).title,
+        watch: phrase_by_id("cost", text::SWEEPS).text,
         claim: 11,
         base: "",
         over: "participants",
@@ -178,8 +192,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "time",
-        title: said_of("time", text::SWEEPS).title,
-        watch: said_of("time", text::SWEEPS).text,
+        title: phrase_by_id("time", text::SWEEPS).title,
+        watch: phrase_by_id("time", text::SWEEPS).text,
         claim: 11,
         base: "",
         over: "participants",

@@ -36,11 +36,12 @@
 pub mod algorithm;
 mod cards;
 mod chapters;
+mod compat;
 pub mod coordinator;
 mod corrections;
-mod direct;
+mod no_protocol;
 mod fingerprint;
-pub mod grounds;
+pub mod abort_reasons;
 pub mod guarantees;
 pub(super) mod guide;
 pub mod history;
@@ -64,17 +65,20 @@ mod text;
 mod transit;
 mod verdicts;
 
+#[doc(hidden)]
+pub use compat::*;
+
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Shot;
 use crate::lesson::algorithm::off;
 use crate::lesson::choice;
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
-    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
-    Preset, Run, Study, Sweep, Theory, Tone, Value, Values,
+    Lasting, Latency, Lesson, MessageRole, Metric, Milestone, Moment, Param, Params, Phrase,
+    Phrases, Preset, Run, Study, Sweep, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -97,17 +101,17 @@ settings! {
     }
     and {
         /// The amount of each scripted transfer, in dollars.
-        amount: i64 = dollars("amount", |_| (1, 1_000_000), |_| Value::Number(1_000)),
+        amount: i64 = dollars_param("amount", |_| (1, 1_000_000), |_| Value::Number(1_000)),
             |it: &Values| it.number("amount");
         /// The initial balance of every account, in dollars.
-        balance: i64 = dollars("balance", |_| (0, 1_000_000), |_| Value::Number(2_500)),
+        balance: i64 = dollars_param("balance", |_| (0, 1_000_000), |_| Value::Number(2_500)),
             |it: &Values| it.number("balance");
         /// The distribution of message delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(10))), |it: &Values| it.span("delay");
         /// The duration of a forced write (fsync).
-        force: Span = span("force").range(|_| (0, 1_000_000))
+        force: Span = span_param("force").range(|_| (0, 1_000_000))
             .default(|_| Value::Span(Span::ms(10))), |it: &Values| it.span("force");
         /// The coordinator's timeout for votes.
         vote_timeout: Span =
@@ -117,7 +121,7 @@ settings! {
         retry: Span = timeout_param("retry", |values| default_timeout(values, 8, 2)),
             |it: &Values| it.span("retry");
         /// Number of nodes that store the coordinator's decisions, including the coordinator.
-        coordinators: u16 = <u16 as Setting>::param(said_of("coordinators", SETTINGS))
+        coordinators: u16 = <u16 as Setting>::param(phrase_by_id("coordinators", SETTINGS))
             .range(|_| (1, 5)).default(|_| Value::Number(1)).when(can_be_replicated),
             |it: &Values| match can_be_replicated(it) {
                 true => <u16 as Setting>::read(it, "coordinators"),
@@ -127,12 +131,16 @@ settings! {
         /// older, and its values keep the names that they had in the first release.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
 }
 
-fn dollars(id: &str, range: fn(&Values) -> (i64, i64), default: fn(&Values) -> Value) -> Param {
-    <u32 as Setting>::param(said_of(id, SETTINGS)).range(range).default(default)
+fn dollars_param(
+    id: &str,
+    range: fn(&Values) -> (i64, i64),
+    default: fn(&Values) -> Value,
+) -> Param {
+    <u32 as Setting>::param(phrase_by_id(id, SETTINGS)).range(range).default(default)
 }
 
 /// Whether the chosen protocol supports a replicated coordinator. Only the basic and the
@@ -142,13 +150,13 @@ fn can_be_replicated(values: &Values) -> bool {
     matches!(values.choice("protocol"), Variant::Basic | Variant::PresumedAbort)
 }
 
-fn span(id: &str) -> Param {
-    <Span as Setting>::param(said_of(id, SETTINGS))
+fn span_param(id: &str) -> Param {
+    <Span as Setting>::param(phrase_by_id(id, SETTINGS))
 }
 
 /// Returns a timeout parameter.
 fn timeout_param(id: &str, default: fn(&Values) -> Value) -> Param {
-    span(id).group(Group::More).range(|_| (1_000, 60_000_000)).default(default)
+    span_param(id).group(Group::More).range(|_| (1_000, 60_000_000)).default(default)
 }
 
 /// Returns the duration of `delays` mean delays plus `writes` forced writes, clamped to the range
@@ -182,7 +190,7 @@ choice! {
     }
 }
 
-const WORDS: Experiments = Experiments(EXPERIMENTS);
+const EXPERIMENT_TABLE: Experiments = Experiments(EXPERIMENTS);
 
 /// The experiments. Each is a link that demonstrates one of the pattern's numbered claims (`claim`)
 /// or shows what goes wrong when a rule is disabled (`broken`).
@@ -192,94 +200,127 @@ const WORDS: Experiments = Experiments(EXPERIMENTS);
 /// PREPARED is durable at 25, and YES arrives at 35. COMMIT is durable at the coordinator at 45. It
 /// reaches the participants at 55 and is durable there at 65. Their acknowledgments arrive at 75.
 const PRESETS: &[Preset] = &[
-    WORDS.claim(1, "both-yes", "latency=constant"),
-    WORDS.claim(2, "one-no", "latency=constant&amount=3000"),
-    WORDS.claim(
+    EXPERIMENT_TABLE.claim(1, "both-yes", "latency=constant"),
+    EXPERIMENT_TABLE.claim(2, "one-no", "latency=constant&amount=3000"),
+    EXPERIMENT_TABLE.claim(
         3,
         "no-protocol",
         "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C",
     ),
-    WORDS.claim(
+    EXPERIMENT_TABLE.claim(
         3,
         "same-crash",
         "latency=constant&do=20ms.crash.C.0~300ms.restart.C~500ms.audit.C",
     ),
-    WORDS.claim(4, "node-crashes", "latency=constant&do=20ms.crash.N2~500ms.restart.N2"),
-    WORDS.claim(4, "vote-never-leaves", "latency=constant&do=20ms.crash.N2.0~500ms.restart.N2"),
-    WORDS.claim(5, "blocked", "latency=constant&do=30ms.crash.C"),
-    WORDS.claim(6, "none-told", "latency=constant&do=20ms.crash.C.0~400ms.restart.C"),
-    WORDS.claim(6, "one-told", "latency=constant&do=20ms.crash.C.1~400ms.restart.C"),
-    WORDS.claim(6, "nothing-saved", "latency=constant&do=30ms.crash.C~400ms.restart.C"),
-    WORDS.claim(7, "lost-vote", "latency=constant&do=0.drop.N2-C.1"),
-    WORDS.claim(7, "lost-decision", "latency=constant&do=0.drop.C-N2.2"),
-    WORDS.claim(8, "two-transfers", "latency=constant&concurrent=2&amount=1500"),
-    WORDS.claim(9, "peer-knows", "protocol=cooperative&latency=constant&do=20ms.crash.C.1"),
-    WORDS.claim(
+    EXPERIMENT_TABLE.claim(4, "node-crashes", "latency=constant&do=20ms.crash.N2~500ms.restart.N2"),
+    EXPERIMENT_TABLE.claim(
+        4,
+        "vote-never-leaves",
+        "latency=constant&do=20ms.crash.N2.0~500ms.restart.N2",
+    ),
+    EXPERIMENT_TABLE.claim(5, "blocked", "latency=constant&do=30ms.crash.C"),
+    EXPERIMENT_TABLE.claim(6, "none-told", "latency=constant&do=20ms.crash.C.0~400ms.restart.C"),
+    EXPERIMENT_TABLE.claim(6, "one-told", "latency=constant&do=20ms.crash.C.1~400ms.restart.C"),
+    EXPERIMENT_TABLE.claim(6, "nothing-saved", "latency=constant&do=30ms.crash.C~400ms.restart.C"),
+    EXPERIMENT_TABLE.claim(7, "lost-vote", "latency=constant&do=0.drop.N2-C.1"),
+    EXPERIMENT_TABLE.claim(7, "lost-decision", "latency=constant&do=0.drop.C-N2.2"),
+    EXPERIMENT_TABLE.claim(8, "two-transfers", "latency=constant&concurrent=2&amount=1500"),
+    EXPERIMENT_TABLE.claim(
+        9,
+        "peer-knows",
+        "protocol=cooperative&latency=constant&do=20ms.crash.C.1",
+    ),
+    EXPERIMENT_TABLE.claim(
         9,
         "peer-has-not-voted",
         "protocol=cooperative&latency=constant&do=0.drop.C-N2.1~30ms.crash.C",
     ),
-    WORDS.claim(9, "peers-in-doubt", "protocol=cooperative&latency=constant&do=30ms.crash.C"),
-    WORDS.claim(10, "three-phase", "protocol=three-phase&latency=constant&do=30ms.crash.C"),
-    WORDS.claim(
+    EXPERIMENT_TABLE.claim(
+        9,
+        "peers-in-doubt",
+        "protocol=cooperative&latency=constant&do=30ms.crash.C",
+    ),
+    EXPERIMENT_TABLE.claim(
+        10,
+        "three-phase",
+        "protocol=three-phase&latency=constant&do=30ms.crash.C",
+    ),
+    EXPERIMENT_TABLE.claim(
         10,
         "three-phase-split",
         "protocol=three-phase&latency=constant&do=50ms.split.C,N1.N2~1.5s.heal",
     ),
-    WORDS.claim(11, "six-nodes", "participants=6"),
-    WORDS.claim(11, "presumed-abort", "protocol=presumed-abort&latency=constant&amount=3000"),
-    WORDS.claim(11, "three-phase-cost", "protocol=three-phase&latency=constant"),
-    WORDS.claim(12, "waits-in-doubt", "latency=constant&concurrent=2&do=30ms.crash.C~2s.restart.C"),
-    WORDS.broken(
+    EXPERIMENT_TABLE.claim(11, "six-nodes", "participants=6"),
+    EXPERIMENT_TABLE.claim(
+        11,
+        "presumed-abort",
+        "protocol=presumed-abort&latency=constant&amount=3000",
+    ),
+    EXPERIMENT_TABLE.claim(11, "three-phase-cost", "protocol=three-phase&latency=constant"),
+    EXPERIMENT_TABLE.claim(
+        12,
+        "waits-in-doubt",
+        "latency=constant&concurrent=2&do=30ms.crash.C~2s.restart.C",
+    ),
+    EXPERIMENT_TABLE.broken(
         "log-then-vote",
         "mistake=vote-early&latency=constant&force=30ms&seed=2&do=20ms.crash.N2~200ms.restart.N2",
     ),
-    WORDS.broken("never-guess", "mistake=decide-alone&latency=constant&do=0.drop.C-N2.2"),
-    WORDS.broken(
+    EXPERIMENT_TABLE
+        .broken("never-guess", "mistake=decide-alone&latency=constant&do=0.drop.C-N2.2"),
+    EXPERIMENT_TABLE.broken(
         "commit-point",
         "mistake=send-early&latency=constant&force=30ms&do=0.drop.C-N2.2~65ms.crash.C~\
          200ms.restart.C",
     ),
-    WORDS.broken(
+    EXPERIMENT_TABLE.broken(
         "lock-again",
         "mistake=forget-prepared&latency=constant&do=30ms.crash.N2~40ms.restart.N2",
     ),
-    WORDS.broken("lock", "mistake=no-locks&latency=constant&concurrent=2&amount=1500"),
-    WORDS.claim(13, "saga-turns-back", algorithm::SAGA_COMPENSATES),
-    WORDS.claim(13, "saga-same-crash", "protocol=saga&latency=constant&do=30ms.crash.C"),
-    WORDS.claim(
+    EXPERIMENT_TABLE.broken("lock", "mistake=no-locks&latency=constant&concurrent=2&amount=1500"),
+    EXPERIMENT_TABLE.claim(13, "saga-turns-back", algorithm::SAGA_COMPENSATES),
+    EXPERIMENT_TABLE.claim(13, "saga-same-crash", "protocol=saga&latency=constant&do=30ms.crash.C"),
+    EXPERIMENT_TABLE.claim(
         13,
         "saga-goes-on",
         "protocol=saga&latency=constant&do=30ms.crash.C~400ms.restart.C",
     ),
-    WORDS.claim(
+    EXPERIMENT_TABLE.claim(
         13,
         "saga-rejected",
         "protocol=saga&participants=3&latency=constant&skip=all&\
          do=5ms.transfer.C.N3.N1.2000~200ms.collect.C.N1.2000",
     ),
-    WORDS.claim(14, "saga-audit", "protocol=saga&latency=constant&do=30ms.audit.C"),
-    WORDS.claim(
+    EXPERIMENT_TABLE.claim(14, "saga-audit", "protocol=saga&latency=constant&do=30ms.audit.C"),
+    EXPERIMENT_TABLE.claim(
         14,
         "saga-seen",
         "protocol=saga&latency=constant&do=50ms.crash.N2~100ms.transfer.C.N1.N2.2000~\
          1s.restart.N2",
     ),
-    WORDS.claim(14, "saga-pending", algorithm::SAGA_SPENDS_PENDING),
-    WORDS.broken(
+    EXPERIMENT_TABLE.claim(14, "saga-pending", algorithm::SAGA_SPENDS_PENDING),
+    EXPERIMENT_TABLE.broken(
         "pending",
         "protocol=saga&off=pending&participants=3&latency=constant&\
          do=60ms.crash.N3~100ms.transfer.C.N2.N1.2900~1s.restart.N3",
     ),
-    WORDS.broken(
+    EXPERIMENT_TABLE.broken(
         "undo-once",
         "protocol=saga&off=undo-once&latency=constant&\
          do=50ms.crash.N2~1s.restart.N2~0.dup.C-N1.2",
     ),
-    WORDS.claim(15, "three-coordinators", "coordinators=3&latency=constant&do=30ms.crash.C"),
-    WORDS.claim(15, "commit-is-found", "coordinators=3&latency=constant&do=50ms.crash.C"),
-    WORDS.claim(15, "replication-cost", "coordinators=3&latency=constant"),
-    WORDS.broken(
+    EXPERIMENT_TABLE.claim(
+        15,
+        "three-coordinators",
+        "coordinators=3&latency=constant&do=30ms.crash.C",
+    ),
+    EXPERIMENT_TABLE.claim(
+        15,
+        "commit-is-found",
+        "coordinators=3&latency=constant&do=50ms.crash.C",
+    ),
+    EXPERIMENT_TABLE.claim(15, "replication-cost", "coordinators=3&latency=constant"),
+    EXPERIMENT_TABLE.broken(
         "ask-majority",
         "coordinators=3&off=ask-majority&latency=constant&\
          do=0.drop.C-N3.1~0.drop.C-N2.2~70ms.crash.C",
@@ -448,7 +489,7 @@ impl Lesson for TwoPhaseCommit {
         }
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
             Message::Prepare { .. }
             | Message::Commit { .. }
@@ -457,7 +498,7 @@ impl Lesson for TwoPhaseCommit {
             | Message::Move { .. }
             | Message::Compensate { .. }
             | Message::Release { .. }
-            | Message::Accept { .. } => Look::Request,
+            | Message::Accept { .. } => MessageRole::Request,
             Message::Yes { .. }
             | Message::No { .. }
             | Message::Ack { .. }
@@ -468,8 +509,8 @@ impl Lesson for TwoPhaseCommit {
             | Message::Compensated { .. }
             | Message::Released { .. }
             | Message::Promise { .. }
-            | Message::Accepted { .. } => Look::Answer,
-            Message::Ask { .. } | Message::Ballot { .. } => Look::Question,
+            | Message::Accepted { .. } => MessageRole::Answer,
+            Message::Ask { .. } | Message::Ballot { .. } => MessageRole::Question,
         }
     }
 
@@ -550,42 +591,3 @@ impl Lesson for TwoPhaseCommit {
         measures::expected(self)
     }
 }
-
-/// The former location of the setting types, which are now in `two_phase_commit` itself.
-#[deprecated(note = "now in `two_phase_commit` itself")]
-pub mod params {
-    pub use super::{Mistake, Variant};
-}
-
-/// The former location of the experiments, which [`Lesson`] now provides.
-#[deprecated(note = "ask `Lesson::presets`")]
-pub mod presets {
-    use crate::lesson::Preset;
-
-    /// All experiments.
-    pub const ALL: &[Preset] = super::PRESETS;
-}
-
-/// The former name of `guarantees`, kept for compatibility with the first release.
-#[deprecated(note = "now called `guarantees`")]
-pub mod properties {
-    pub use super::guarantees::{
-        AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, PROGRESS, STABILITY, TERMINATION,
-        UNANIMITY, audited,
-    };
-}
-
-/// The former location of the items now in `nodes`, `coordinator`, `participant` and `termination`.
-#[deprecated(note = "now in `nodes`, `coordinator`, `participant` and `termination`")]
-pub mod protocol {
-    pub use super::TwoPhaseCommit;
-    pub use super::coordinator::{Deal, Desk, Phase};
-    pub use super::message::Why;
-    pub use super::nodes::{Boot, COORDINATOR, Node};
-    pub use super::participant::{Bank, Hold, Since, Stage, Waiting};
-    pub use super::termination::Tally;
-}
-
-/// An empty module, kept so that imports of it compile.
-#[deprecated(note = "it never exported anything; remove the import")]
-pub mod inspect {}

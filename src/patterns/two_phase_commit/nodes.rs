@@ -7,7 +7,7 @@
 //! and also any log records that were not on disk yet.
 
 use super::algorithm::{Line, switched_off};
-use super::coordinator::Desk;
+use super::coordinator::Coordinator;
 use super::history::History;
 use super::message::{Command, Message, Note, Timer};
 use super::participant::Bank;
@@ -17,7 +17,8 @@ use super::{TwoPhaseCommit, Variant, guarantees, symmetry, text, transit};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::SortedMap;
 use crate::sim::{
-    Context, Input, Lines, NodeId, Property, Protocol, Role, Routine, Span, Symmetry, Time, World,
+    Context, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Symmetry, Time,
+    World,
 };
 
 /// The id of the coordinator. The participants have the next ids, followed by the backups.
@@ -37,7 +38,7 @@ pub enum Boot {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
     /// The coordinator.
-    Desk(Desk),
+    Desk(Coordinator),
     /// A participant, which keeps an account.
     Bank(Bank),
     /// A backup coordinator, which replicates the coordinator's decisions.
@@ -48,7 +49,7 @@ impl Node {
     /// Returns the node's log.
     pub fn journal(&self) -> &Log {
         match self {
-            Node::Desk(desk) => &desk.log,
+            Node::Desk(coordinator) => &coordinator.log,
             Node::Bank(bank) => &bank.log,
             Node::Backup(backup) => &backup.log,
         }
@@ -63,9 +64,9 @@ impl Node {
     }
 
     /// Returns the coordinator's state, if this node is the coordinator.
-    pub fn desk(&self) -> Option<&Desk> {
+    pub fn desk(&self) -> Option<&Coordinator> {
         match self {
-            Node::Desk(desk) => Some(desk),
+            Node::Desk(coordinator) => Some(coordinator),
             Node::Bank(_) | Node::Backup(_) => None,
         }
     }
@@ -92,17 +93,17 @@ impl Protocol for TwoPhaseCommit {
 
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match (me, before) {
-            (COORDINATOR, None) => Node::Desk(Desk::default()),
+            (COORDINATOR, None) => Node::Desk(Coordinator::default()),
             (NodeId(at), None) if at > self.participants => Node::Backup(Backup::default()),
-            (_, None) => Node::Bank(self.recovered(Log::default())),
-            (_, Some(Node::Desk(desk))) => Node::Desk(Desk {
+            (_, None) => Node::Bank(self.replay_log(Log::default())),
+            (_, Some(Node::Desk(coordinator))) => Node::Desk(Coordinator {
                 boot: Boot::Again,
                 log: match self.reads_log() {
-                    true => desk.log.survivor(),
+                    true => coordinator.log.survivor(),
                     false => Log::default(),
                 },
-                numbered: desk.numbered,
-                before: desk.numbered,
+                numbered: coordinator.numbered,
+                before: coordinator.numbered,
                 deals: SortedMap::new(),
             }),
             (_, Some(Node::Backup(backup))) => Node::Backup(Backup {
@@ -124,9 +125,9 @@ impl Protocol for TwoPhaseCommit {
 
     fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
         match node {
-            Node::Desk(desk) => self.desk(desk, input, io),
-            Node::Bank(bank) => self.bank(bank, input, io),
-            Node::Backup(backup) => self.backup(backup, input, io),
+            Node::Desk(coordinator) => self.step_coordinator(coordinator, input, io),
+            Node::Bank(bank) => self.step_participant(bank, input, io),
+            Node::Backup(backup) => self.step_backup(backup, input, io),
         }
     }
 
@@ -159,10 +160,10 @@ impl Protocol for TwoPhaseCommit {
 
     /// Treats the messages and timers of retries as background traffic, which does not keep a run
     /// going. A node retries forever if its peer stays down.
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
-            Routine::Timer(timer) => matches!(timer, Timer::Ask(_) | Timer::Resend(_)),
-            Routine::Message(message) => {
+            PendingActivity::Timer(timer) => matches!(timer, Timer::Ask(_) | Timer::Resend(_)),
+            PendingActivity::Message(message) => {
                 use Message::{Abort, Ack, Ask, Commit, Move, Moved, Uncertain};
                 use Message::{Accept, Accepted, Ballot, Promise};
                 use Message::{Compensate, Compensated, Release, Released};

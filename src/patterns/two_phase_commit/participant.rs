@@ -13,9 +13,12 @@ use super::nodes::{Boot, COORDINATOR};
 use super::record::{Decision, Log, Record, Tx};
 use super::termination::Tally;
 use super::{TwoPhaseCommit, Variant};
-use crate::lesson::algorithm::SECOND_PLACE;
+use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, Input, NodeId};
+
+#[doc(hidden)]
+pub use super::compat::renamed::participant::*;
 
 /// The state of a participant, which holds one account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -29,11 +32,11 @@ pub struct Bank {
     /// The transaction that holds the account's lock.
     pub lock: Option<Tx>,
     /// The transactions that are prepared and undecided.
-    pub held: SortedMap<Tx, Hold>,
+    pub held: SortedMap<Tx, PreparedTx>,
     /// The outcome of each finished transaction, derived from the log.
     pub done: SortedMap<Tx, Decision>,
     /// The transactions waiting for the lock, which is granted in order of id.
-    pub queue: SortedMap<Tx, Waiting>,
+    pub queue: SortedMap<Tx, PrepareRequest>,
     /// Unanswered decision requests, as (transaction, peer that asked). A request waits here until
     /// the decision's record is on disk, so that no peer learns a decision that a crash could
     /// erase.
@@ -42,7 +45,7 @@ pub struct Bank {
 
 /// A participant's state for a prepared, undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Hold {
+pub struct PreparedTx {
     /// The balance change to apply on commit.
     pub change: i64,
     /// All participants of the transaction.
@@ -86,7 +89,7 @@ pub enum Since {
 
 /// A prepare request that is waiting for the lock. It is only in memory, so a crash loses it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Waiting {
+pub struct PrepareRequest {
     /// The balance change to apply on commit.
     pub change: i64,
     /// All participants of the transaction.
@@ -113,14 +116,14 @@ impl Bank {
 
     /// Whether the log has a durable record of `decision` for `tx`.
     pub fn decided_durably(&self, tx: Tx, decision: Decision) -> bool {
-        let mut mine = self.log.durable().filter(|record| record.tx() == tx);
-        mine.any(|record| record.decision() == Some(decision))
+        let mut own_records = self.log.durable().filter(|record| record.tx() == tx);
+        own_records.any(|record| record.decision() == Some(decision))
     }
 
     /// Whether the log has a durable PREPARED record for `tx`.
     pub fn prepared_durably(&self, tx: Tx) -> bool {
-        let mut mine = self.log.durable().filter(|record| record.tx() == tx);
-        mine.any(|record| matches!(record, Record::Prepared { .. }))
+        let mut own_records = self.log.durable().filter(|record| record.tx() == tx);
+        own_records.any(|record| matches!(record, Record::Prepared { .. }))
     }
 
     /// Whether the log has a durable PRECOMMIT record for `tx`.
@@ -139,10 +142,10 @@ impl Bank {
     }
 }
 
-impl Hold {
+impl PreparedTx {
     /// Creates the state of a transaction whose PREPARED record is being forced.
-    pub fn new(change: i64, peers: Vec<NodeId>, since: Since) -> Hold {
-        Hold {
+    pub fn new(change: i64, peers: Vec<NodeId>, since: Since) -> PreparedTx {
+        PreparedTx {
             change,
             peers,
             stage: Stage::Preparing,
@@ -157,7 +160,7 @@ impl Hold {
     /// Whether the participant has voted yes and cannot know the outcome. In three-phase commit, a
     /// precommitted participant expects a commit and is not in doubt. After a crash it is in doubt
     /// again, because the others may have decided without it.
-    pub(super) fn in_doubt(&self) -> bool {
+    pub(super) fn is_in_doubt(&self) -> bool {
         match self.stage {
             Stage::Preparing => false,
             Stage::Prepared => true,
@@ -168,14 +171,14 @@ impl Hold {
 
 impl TwoPhaseCommit {
     /// Rebuilds a participant's state by replaying its log.
-    pub(super) fn recovered(&self, log: Log) -> Bank {
+    pub(super) fn replay_log(&self, log: Log) -> Bank {
         let mut bank = Bank { balance: self.balance, ..Bank::default() };
         for record in log.records() {
             let tx = record.tx();
             match record {
                 Record::Prepared { change, peers, .. } => {
-                    let hold = Hold::new(*change, peers.clone(), Since::Recovery);
-                    bank.held.insert(tx, Hold { stage: Stage::Prepared, ..hold });
+                    let hold = PreparedTx::new(*change, peers.clone(), Since::Recovery);
+                    bank.held.insert(tx, PreparedTx { stage: Stage::Prepared, ..hold });
                 }
                 Record::Precommit { .. } => {
                     if let Some(hold) = bank.held.get_mut(&tx) {
@@ -215,14 +218,19 @@ impl TwoPhaseCommit {
     /// Returns a participant's state after a restart. With the lock-again rule disabled, it forgets
     /// its prepared transactions.
     pub(super) fn restarted(&self, log: Log) -> Bank {
-        let bank = Bank { boot: Boot::Again, ..self.recovered(log) };
+        let bank = Bank { boot: Boot::Again, ..self.replay_log(log) };
         match self.is_enabled(Line::LockAgain) {
             true => bank,
             false => Bank { lock: None, held: SortedMap::new(), ..bank },
         }
     }
 
-    pub(super) fn bank(&self, bank: &mut Bank, input: Input<Self>, io: &mut Context<'_, Self>) {
+    pub(super) fn step_participant(
+        &self,
+        bank: &mut Bank,
+        input: Input<Self>,
+        io: &mut Context<'_, Self>,
+    ) {
         match input {
             Input::Boot => self.recover_participant(bank, io),
             Input::Message { from, message } => self.participant_receive(bank, from, message, io),
@@ -245,7 +253,7 @@ impl TwoPhaseCommit {
             io.note(Note::Recovered { open: bank.held.len() as u32 });
         }
         if !bank.undecided().is_empty() {
-            io.line(SECOND_PLACE.with(Line::LockAgain.into()));
+            io.line(SECOND_OCCURRENCE.with(Line::LockAgain.into()));
         }
         let open: Vec<Tx> = bank.held.keys().copied().collect();
         for tx in open {
@@ -263,7 +271,7 @@ impl TwoPhaseCommit {
         match message {
             Message::Prepare { tx, change, peers } => {
                 io.line(Line::OnPrepare);
-                self.prepare(bank, tx, Waiting { change, peers }, io);
+                self.prepare(bank, tx, PrepareRequest { change, peers }, io);
             }
             Message::Commit { tx } => {
                 io.line(Line::OnDecision);
@@ -296,7 +304,13 @@ impl TwoPhaseCommit {
 
     /// Handles a prepare request. A duplicate gets the same vote as the original. The request is
     /// queued while another transaction holds the lock.
-    fn prepare(&self, bank: &mut Bank, tx: Tx, asked: Waiting, io: &mut Context<'_, Self>) {
+    fn prepare(
+        &self,
+        bank: &mut Bank,
+        tx: Tx,
+        request: PrepareRequest,
+        io: &mut Context<'_, Self>,
+    ) {
         if bank.done.contains_key(&tx) {
             let refused = Record::Refused { tx };
             if bank.log.durable().any(|record| *record == refused) {
@@ -312,11 +326,11 @@ impl TwoPhaseCommit {
             }
         } else if let Some(behind) = bank.lock {
             io.line(Line::WaitForLock);
-            if bank.queue.insert(tx, asked).is_none() {
+            if bank.queue.insert(tx, request).is_none() {
                 io.note(Note::Queued { tx, behind });
             }
         } else {
-            self.validate(bank, tx, asked, io);
+            self.validate(bank, tx, request, io);
         }
     }
 
@@ -327,15 +341,21 @@ impl TwoPhaseCommit {
     /// abort, where Mohan et al. do not force a participant's abort record. The reason is that here
     /// the network may redeliver an old PREPARE after a crash. A node that had forgotten its no
     /// vote could then vote yes, if it had received money in the meantime.
-    fn validate(&self, bank: &mut Bank, tx: Tx, asked: Waiting, io: &mut Context<'_, Self>) {
-        let Waiting { change, peers } = asked;
+    fn validate(
+        &self,
+        bank: &mut Bank,
+        tx: Tx,
+        request: PrepareRequest,
+        io: &mut Context<'_, Self>,
+    ) {
+        let PrepareRequest { change, peers } = request;
         if bank.balance + change < 0 && io.line(Line::CheckMoney) {
             return self.refuse(bank, tx, io);
         }
         let locks = io.line(Line::Lock);
         io.line(Line::WritePrepared);
         bank.log.force(Record::Prepared { tx, change, peers: peers.clone() }, io);
-        bank.held.insert(tx, Hold::new(change, peers, Since::Vote));
+        bank.held.insert(tx, PreparedTx::new(change, peers, Since::Vote));
         if locks {
             bank.lock = Some(tx);
         }
@@ -388,7 +408,7 @@ impl TwoPhaseCommit {
                 self.highlight(Line::LogThenVote, io);
                 self.vote_yes(bank, tx, io);
             }
-            Record::Refused { .. } if !self.votes() => {
+            Record::Refused { .. } if !self.has_voting_phase() => {
                 self.reply_to_move(bank, tx, Decision::Abort, io);
             }
             Record::Refused { .. } => {

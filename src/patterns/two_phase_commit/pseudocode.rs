@@ -15,7 +15,7 @@ pub(super) fn listing(lesson: &TwoPhaseCommit) -> Algorithm {
         Variant::Saga => SAGA,
         _ => TWO_PHASE,
     };
-    let mut code = Pseudocode::read(text, &RULES, switched_off(lesson));
+    let mut code = Pseudocode::parse(text, &RULES, switched_off(lesson));
     match lesson.variant {
         Variant::None | Variant::Basic | Variant::Saga => {}
         Variant::PresumedAbort => presume_abort(&mut code),

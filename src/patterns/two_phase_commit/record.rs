@@ -21,6 +21,9 @@ use std::fmt;
 pub use super::text::{account, node, signed};
 pub use crate::patterns::kit::words::dollars as money;
 
+#[doc(hidden)]
+pub use super::compat::renamed::record::*;
+
 /// A transaction id.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tx(pub u32);
@@ -161,7 +164,7 @@ impl fmt::Display for Record {
 
 /// The write mode of a record.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Writing {
+pub enum WriteMode {
     /// The node waits until the record is durable (fsync).
     Forced,
     /// The node continues, and the record becomes durable with the next forced write.
@@ -174,7 +177,7 @@ pub struct Line {
     /// The record.
     pub record: Record,
     /// The write mode.
-    pub writing: Writing,
+    pub writing: WriteMode,
 }
 
 /// A log: a durable part, and a tail in memory.
@@ -191,7 +194,7 @@ pub struct Log {
 }
 
 impl Log {
-    fn append(&mut self, record: Record, writing: Writing) -> u32 {
+    fn append(&mut self, record: Record, writing: WriteMode) -> u32 {
         let last = self.lines.last().map_or(0, |(number, _)| *number);
         let number = last.max(self.durable) + 1;
         self.lines.push((number, Line { record, writing }));
@@ -200,13 +203,13 @@ impl Log {
 
     /// Appends `record`; a crash may lose it until a later forced write.
     pub fn write(&mut self, record: Record) {
-        self.append(record, Writing::Lazy);
+        self.append(record, WriteMode::Lazy);
     }
 
     /// Appends `record` and starts an fsync, which also covers all earlier records. The record's
     /// number, which is unique, is the token that identifies the write when it completes.
     pub fn force<P: Protocol>(&mut self, record: Record, io: &mut Context<'_, P>) {
-        let number = self.append(record, Writing::Forced);
+        let number = self.append(record, WriteMode::Forced);
         io.force(u64::from(number));
     }
 
@@ -217,7 +220,7 @@ impl Log {
         let before = self.durable;
         self.durable = before.max(upto);
         let fresh = self.lines.iter().filter(|(number, _)| (before + 1..=upto).contains(number));
-        let waited = fresh.filter(|(_, line)| line.writing == Writing::Forced);
+        let waited = fresh.filter(|(_, line)| line.writing == WriteMode::Forced);
         waited.map(|(_, line)| line.record.clone()).collect()
     }
 
@@ -252,7 +255,7 @@ impl Log {
         while let Some((number, line)) = all.pop() {
             // Stop at the previous forced record, or at a gap in the numbers. A gap is a record
             // that was removed earlier, so it was already durable before this write.
-            if line.writing == Writing::Forced || number + 1 != first {
+            if line.writing == WriteMode::Forced || number + 1 != first {
                 break;
             }
             written.push(line.record.clone());

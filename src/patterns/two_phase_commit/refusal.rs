@@ -6,7 +6,7 @@ use super::TwoPhaseCommit;
 use super::message::Message;
 use super::record::{Log, Record, Tx};
 use super::story::Now;
-use crate::sim::simulation::Journey;
+use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Event, NodeId};
 
 /// The reason why a participant wrote REFUSED.
@@ -26,7 +26,7 @@ pub(super) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
     let asked_at = |at: &dyn Fn(u32) -> bool| {
         now.flights.iter().any(|flight| {
             (flight.name.to, &flight.message) == (who, &Message::Ask { tx })
-                && matches!(flight.journey, Journey::Arrived(step) if at(step))
+                && matches!(flight.journey, DeliveryStatus::Arrived(step) if at(step))
         })
     };
     match now.step.event {
@@ -53,7 +53,7 @@ fn shortfall(lesson: &TwoPhaseCommit, log: &Log, tx: Tx, change: i64) -> Option<
     let position = log.records().position(|record| *record == Record::Refused { tx })?;
     let mut earlier = Log::default();
     log.records().take(position).for_each(|record| earlier.write(record.clone()));
-    let bank = lesson.recovered(earlier);
+    let bank = lesson.replay_log(earlier);
     let spendable = lesson.spendable_balance(&bank);
     if bank.balance + change < 0 {
         Some(Refusal::Balance)

@@ -6,18 +6,18 @@
 //! step, and `None` if it does not. Parts depend only on the events of the run, so they can narrate
 //! any run. Their wording is in the `text` module.
 
-use super::algorithm::{Line, missed, switched_off};
-use super::guarantees::{is_committed, opening, view};
-use super::history::Deed;
+use super::algorithm::{Line, first_skipped_line, switched_off};
+use super::guarantees::{bank_state, initial_total, is_committed};
+use super::history::TxHistory;
 use super::message::{Command, Message, Note, Vote, Why};
 use super::nodes::COORDINATOR;
-use super::participant::Hold;
+use super::participant::PreparedTx;
 use super::record::{Decision, Record, Task, Tx};
 use super::replicas::{is_chosen, story as replicas};
 use super::saga::story as saga;
-use super::text::{self, Begins, Can, Commits, Ends, Point, Waits};
+use super::text::{self, AccountRole, AfterVote, CommittedAt, Ending, Finality, FirstAction};
 use super::{TwoPhaseCommit, Variant, refusal, transit};
-use crate::lesson::{Beat, Cue, Elsewhere, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
@@ -43,7 +43,7 @@ pub(super) fn script(lesson: &TwoPhaseCommit) -> Vec<Cue<TwoPhaseCommit>> {
 
 /// Returns the story parts that can occur under these settings.
 pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
-    let votes = lesson.votes();
+    let votes = lesson.has_voting_phase();
     let is_saga = lesson.variant == Variant::Saga;
     let has_rules = votes || is_saga;
     let asks_majority = lesson.is_replicated() && lesson.is_enabled(Line::AskMajority);
@@ -53,26 +53,50 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
     let is_three_phase = lesson.variant == Variant::ThreePhase;
     let all = [
         (true, part("accounts", accounts)),
-        (true, part("order", order).asking(text::WHAT_FIRST, some_are_up, done_first)),
+        (
+            true,
+            part("order", order).asking(
+                text::FIRST_RECORD_QUESTION,
+                some_are_up,
+                first_record_answer,
+            ),
+        ),
         (lesson.variant == Variant::None, part("debit", debit)),
         (is_saga, part("step", saga::step)),
         (is_saga && lesson.is_enabled(Line::Pending), part("pending", saga::pending)),
         (is_saga, part("complete", saga::complete)),
         (votes, part("prepare", prepare)),
-        (votes, part("yes", yes).asking(text::HOW_WILL_THE_VOTE_END, vote_is_open, vote_ended)),
+        (
+            votes,
+            part("yes", yes).asking(text::VOTE_OUTCOME_QUESTION, vote_is_open, vote_outcome_answer),
+        ),
         (true, part("no", no)),
-        (is_saga && lesson.is_enabled(Line::TurnBack), part("turn-back", saga::turn_back)),
+        (is_saga && lesson.is_enabled(Line::TurnBack), part("turn-back", saga::rollback)),
         (is_saga && undoes, part("undone", saga::undone)),
-        (votes, part("votes", votes_are_in).asking(text::WHEN_COMMITTED, waits_for_disk, decided)),
+        (
+            votes,
+            part("votes", votes_are_in).asking(
+                text::COMMIT_MOMENT_QUESTION,
+                waits_for_disk,
+                commit_moment_answer,
+            ),
+        ),
         (lesson.is_replicated(), part("proposal", replicas::proposal)),
         (lesson.is_replicated(), part("commit-point", replicas::commit_point)),
         (votes && !lesson.is_replicated(), part("commit-point", commit_point)),
         (votes, part("abort", abort)),
         (has_rules && !switched_off(lesson).is_empty(), part("broken-rule", broken_rule)),
-        (true, part("crash", crash).asking(text::WHAT_IN_DOUBT, leaves_doubt, done_in_doubt)),
-        (votes, part("doubt", doubt).asking(text::WHO_WILL_RESPOND, can_be_answered, responded)),
+        (true, part("crash", crash).asking(text::IN_DOUBT_QUESTION, leaves_doubt, in_doubt_answer)),
+        (
+            votes,
+            part("doubt", doubt).asking(
+                text::RESPONDER_QUESTION,
+                can_be_answered,
+                responder_answer,
+            ),
+        ),
         (asks_majority, part("new-coordinator", replicas::takes_over)),
-        (asks_majority, part("found-out", replicas::found_out)),
+        (asks_majority, part("found-out", replicas::backup_decides)),
         (lesson.variant == Variant::Cooperative, part("all-in-doubt", all_in_doubt)),
         (is_three_phase, part("back-in-doubt", back_in_doubt)),
         (asks_peers, part("peer-knows", peer_knows)),
@@ -80,16 +104,16 @@ pub(super) fn parts(lesson: &TwoPhaseCommit) -> Vec<Beat<TwoPhaseCommit>> {
         (locks, part("waits", waits)),
         (locks, part("lock-free", lock_free)),
         (true, part("restart", restart)),
-        (votes, part("carried-out", carried_out)),
+        (votes, part("carried-out", decision_applied)),
         (true, part("end", end)),
         (true, part("audit", audit)),
     ];
-    all.into_iter().filter_map(|(can_come, part)| can_come.then_some(part)).collect()
+    all.into_iter().filter_map(|(can_occur, part)| can_occur.then_some(part)).collect()
 }
 
 /// Runs in which a question has a different correct answer than in the story. Each gives the story
 /// part that asks, the index of the correct option, and a link that opens at the question.
-pub(super) const ELSEWHERE: &[Elsewhere] = &[
+pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
     when("order", 1, "protocol=none&at=1"),
     when("order", 2, "protocol=none&amount=3000&at=1"),
     when("yes", 1, "latency=constant&amount=3000&do=0.delay.C-N1.1.30ms&at=4"),
@@ -104,7 +128,7 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
 ];
 
 /// The rules without which a node could end up contradicting the coordinator's decision.
-const BINDING: [Line; 6] = [
+const FINALITY_RULES: [Line; 6] = [
     Line::AllVotes,
     Line::ReadLog,
     Line::LogThenVote,
@@ -114,12 +138,12 @@ const BINDING: [Line; 6] = [
 ];
 
 /// Whether all rules that make a decision final are enabled under these settings.
-pub(super) fn binds(lesson: &TwoPhaseCommit) -> bool {
+pub(super) fn is_decision_final(lesson: &TwoPhaseCommit) -> bool {
     let deciding: &[Line] = match lesson.is_replicated() {
         true => &[Line::ByMajority, Line::AskMajority],
         false => &[Line::CommitPoint],
     };
-    BINDING.iter().chain(deciding).all(|line| lesson.is_enabled(*line))
+    FINALITY_RULES.iter().chain(deciding).all(|line| lesson.is_enabled(*line))
 }
 
 // Queries about the current step.
@@ -127,9 +151,9 @@ pub(super) fn binds(lesson: &TwoPhaseCommit) -> bool {
 /// Returns the first result of `pick` that is not `None`, over the notes of this step.
 pub(super) fn find_note<'m, T>(
     now: &Now<'m>,
-    say: impl Fn(NodeId, &'m Note) -> Option<T>,
+    pick: impl Fn(NodeId, &'m Note) -> Option<T>,
 ) -> Option<T> {
-    now.notes().find_map(|(who, note)| say(who, note))
+    now.notes().find_map(|(who, note)| pick(who, note))
 }
 
 /// Returns the node whose forced write completed in this step, and the records that became durable.
@@ -143,16 +167,18 @@ fn forced(now: &Now) -> Option<(NodeId, Vec<Record>)> {
 
 /// Returns the name of `tx` inside a sentence.
 pub(super) fn name(now: &Now, tx: Tx) -> String {
-    text::named(now.protocol, now.world, tx)
+    text::tx_name(now.protocol, now.world, tx)
 }
 
-fn deed<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m Deed> {
+fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
     now.world.history().deed(tx)
 }
 
 /// Returns the participants that have voted yes and do not know the decision.
 fn in_doubt(now: &Now) -> Vec<NodeId> {
-    let is_it = |id: &NodeId| view(now.protocol, now.world, *id).held.values().any(Hold::in_doubt);
+    let is_it = |id: &NodeId| {
+        bank_state(now.protocol, now.world, *id).held.values().any(PreparedTx::is_in_doubt)
+    };
     now.protocol.banks().filter(is_it).collect()
 }
 
@@ -170,21 +196,21 @@ fn order(now: &Now) -> Option<String> {
         _ => None,
     })?;
     let sent = now.step.sent.iter().filter(|id| now.flights[**id as usize].copy_of.is_none());
-    let begins = match now.protocol.variant {
-        _ if now.step.applied.crashed.is_some() && sent.count() < concerned => Begins::Crashes,
-        Variant::None => Begins::Debits,
-        Variant::Saga if now.protocol.is_enabled(Line::LogThenStep) => Begins::Plans,
-        Variant::Saga => Begins::Hurries,
-        _ => Begins::Asks,
+    let first_action = match now.protocol.variant {
+        _ if now.step.applied.crashed.is_some() && sent.count() < concerned => FirstAction::Crashes,
+        Variant::None => FirstAction::Debits,
+        Variant::Saga if now.protocol.is_enabled(Line::LogThenStep) => FirstAction::Plans,
+        Variant::Saga => FirstAction::SkipsFsync,
+        _ => FirstAction::Asks,
     };
-    Some(text::order(command, begins))
+    Some(text::order(command, first_action))
 }
 
 fn some_are_up(now: &Now) -> bool {
     now.protocol.banks().any(|id| now.world.is_up(id))
 }
 
-fn done_first(now: &Now) -> Option<usize> {
+fn first_record_answer(now: &Now) -> Option<usize> {
     const PROMISES: usize = 0;
     const CHANGES: usize = 1;
     const REFUSES: usize = 2;
@@ -200,10 +226,10 @@ fn done_first(now: &Now) -> Option<usize> {
 
 fn debit(now: &Now) -> Option<String> {
     let coordinator = now.world.slot(COORDINATOR);
-    let desk = coordinator.node.desk().filter(|_| coordinator.status != Status::Down);
+    let state = coordinator.node.desk().filter(|_| coordinator.status != Status::Down);
     find_note(now, |who, note| match note {
         Note::Moved { tx, change, .. } if *change < 0 => {
-            let is_known = desk.is_some_and(|desk| desk.deals.contains_key(tx));
+            let is_known = state.is_some_and(|state| state.deals.contains_key(tx));
             Some(text::debit(who, &name(now, *tx), -change, is_known))
         }
         _ => None,
@@ -214,16 +240,16 @@ fn prepare(now: &Now) -> Option<String> {
     find_note(now, |who, note| {
         let Note::Preparing { tx, locks } = note else { return None };
         let bank = now.world.node(who).bank()?;
-        let can = match bank.held.get(tx)?.change {
-            0 => Can::Read,
-            1.. => Can::Receive,
-            change if bank.balance + change < 0 => Can::Overdraw,
-            _ => Can::Pay,
+        let role = match bank.held.get(tx)?.change {
+            0 => AccountRole::Read,
+            1.. => AccountRole::Receive,
+            change if bank.balance + change < 0 => AccountRole::Overdraw,
+            _ => AccountRole::Pay,
         };
         Some(text::prepare(
             who,
             &name(now, *tx),
-            can,
+            role,
             *locks,
             now.protocol.is_enabled(Line::LogThenVote),
         ))
@@ -231,14 +257,16 @@ fn prepare(now: &Now) -> Option<String> {
 }
 
 fn yes(now: &Now) -> Option<String> {
-    let waits = match now.protocol.variant {
-        Variant::ThreePhase if now.protocol.is_enabled(Line::NonePrecommitted) => Waits::ForOthers,
-        Variant::ThreePhase => Waits::InDoubt,
-        _ if !now.protocol.is_enabled(Line::NeverGuess) => Waits::NotForLong,
-        _ => Waits::ForDecision,
+    let behavior = match now.protocol.variant {
+        Variant::ThreePhase if now.protocol.is_enabled(Line::NonePrecommitted) => {
+            AfterVote::DecidesWithPeers
+        }
+        Variant::ThreePhase => AfterVote::InDoubt,
+        _ if !now.protocol.is_enabled(Line::NeverGuess) => AfterVote::GivesUp,
+        _ => AfterVote::WaitsForDecision,
     };
     find_note(now, |who, note| match note {
-        Note::Voted { tx, vote: Vote::Yes } => Some(text::yes(who, &name(now, *tx), waits)),
+        Note::Voted { tx, vote: Vote::Yes } => Some(text::yes(who, &name(now, *tx), behavior)),
         _ => None,
     })
 }
@@ -252,12 +280,12 @@ fn first_yes(now: &Now) -> Option<(NodeId, Tx)> {
 }
 
 fn vote_is_open(now: &Now) -> bool {
-    first_yes(now).and_then(|(_, tx)| deed(now, tx)).is_some_and(|deed| {
-        deed.verdict.is_none() && deed.votes.values().all(|vote| *vote == Vote::Yes)
+    first_yes(now).and_then(|(_, tx)| tx_history(now, tx)).is_some_and(|tx_history| {
+        tx_history.verdict.is_none() && tx_history.votes.values().all(|vote| *vote == Vote::Yes)
     })
 }
 
-fn vote_ended(now: &Now) -> Option<usize> {
+fn vote_outcome_answer(now: &Now) -> Option<usize> {
     const ALL_YES: usize = 0;
     const A_NO: usize = 1;
     const TIMED_OUT: usize = 2;
@@ -288,28 +316,29 @@ fn waits_for_disk(now: &Now) -> bool {
     now.protocol.is_enabled(Line::CommitPoint) && !now.protocol.is_replicated()
 }
 
-fn decided(now: &Now) -> Option<usize> {
+fn commit_moment_answer(now: &Now) -> Option<usize> {
     const ON_DISK: usize = 0;
     let by_disk = |tx: Tx| {
-        let mut others = deed(now, tx)?.decisions.iter().filter(|(who, _)| **who != COORDINATOR);
+        let mut others =
+            tx_history(now, tx)?.decisions.iter().filter(|(who, _)| **who != COORDINATOR);
         others.all(|(_, decision)| *decision != Decision::Commit).then_some(ON_DISK)
     };
     let narrated = find_note(now, |_, note| match note {
         Note::Verdict { tx, decision: Decision::Commit, .. } => forced(now).and(by_disk(*tx)),
         _ => None,
     });
-    narrated.or_else(|| by_disk(finished_in_crash(now)?))
+    narrated.or_else(|| by_disk(committed_during_crash(now)?))
 }
 
 fn commit_point(now: &Now) -> Option<String> {
     let narrated = find_note(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Commit, .. } => {
-            let desk = now.world.node(COORDINATOR).desk()?;
+            let coordinator = now.world.node(COORDINATOR).desk()?;
             let point = match now.protocol.variant {
-                _ if desk.decision(*tx).is_none() => Point::TooEarly,
-                Variant::ThreePhase => Point::PerhapsSplit,
-                _ if binds(now.protocol) => Point::Final,
-                _ => Point::RuleOff,
+                _ if coordinator.decision(*tx).is_none() => Finality::TooEarly,
+                Variant::ThreePhase => Finality::PerhapsSplit,
+                _ if is_decision_final(now.protocol) => Finality::Final,
+                _ => Finality::RuleOff,
             };
             Some(text::commit_point(&name(now, *tx), point))
         }
@@ -318,50 +347,54 @@ fn commit_point(now: &Now) -> Option<String> {
             let has_not = |verdict: Option<(Time, Decision)>| {
                 verdict.is_none_or(|(_, decision)| decision == Decision::Abort)
             };
-            let deed = deed(now, *tx).filter(|deed| has_not(deed.verdict))?;
-            let votes = |id| deed.votes.get(id) == Some(&Vote::Yes);
-            Some(text::commits_alone(who, &name(now, *tx), deed.changes.keys().all(votes)))
+            let tx_history =
+                tx_history(now, *tx).filter(|tx_history| has_not(tx_history.verdict))?;
+            let votes = |id| tx_history.votes.get(id) == Some(&Vote::Yes);
+            Some(text::commits_alone(who, &name(now, *tx), tx_history.changes.keys().all(votes)))
         }
         _ => None,
     });
-    narrated.or_else(|| finished_in_crash(now).map(|tx| text::commits_in_crash(&name(now, tx))))
+    narrated
+        .or_else(|| committed_during_crash(now).map(|tx| text::commits_in_crash(&name(now, tx))))
 }
 
 /// If the coordinator crashed in this step and its disk still finished writing COMMIT, returns the
 /// transaction that is thereby committed.
-fn finished_in_crash(now: &Now) -> Option<Tx> {
+fn committed_during_crash(now: &Now) -> Option<Tx> {
     crashed(now).filter(|who| *who == COORDINATOR)?;
     let mut all = now.world.history().deeds();
-    let is_it = |(tx, deed): &(Tx, &Deed)| {
-        deed.verdict.is_none() && !deed.is_committed() && is_committed(now.world, *tx, deed)
+    let is_it = |(tx, tx_history): &(Tx, &TxHistory)| {
+        tx_history.verdict.is_none()
+            && !tx_history.is_committed()
+            && is_committed(now.world, *tx, tx_history)
     };
     all.find(is_it).map(|(tx, _)| tx)
 }
 
 /// Returns the place, if any, where `tx` is already committed. The narration of an abort uses it to
 /// point out a conflicting commit.
-pub(super) fn commits(now: &Now, tx: Tx) -> Commits {
-    let Some(deed) = deed(now, tx) else { return Commits::None };
-    let mut all = deed.decisions.iter();
+pub(super) fn committed_at(now: &Now, tx: Tx) -> CommittedAt {
+    let Some(tx_history) = tx_history(now, tx) else { return CommittedAt::None };
+    let mut all = tx_history.decisions.iter();
     match all.find(|(_, decision)| **decision == Decision::Commit) {
-        Some((who, _)) => Commits::Node(*who),
-        None if is_chosen(now.world, tx) => Commits::Majority,
-        None if is_committed(now.world, tx, deed) => Commits::Disk,
-        None => Commits::None,
+        Some((who, _)) => CommittedAt::Node(*who),
+        None if is_chosen(now.world, tx) => CommittedAt::Majority,
+        None if is_committed(now.world, tx, tx_history) => CommittedAt::Disk,
+        None => CommittedAt::None,
     }
 }
 
 fn abort(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
-            Some(text::aborted(&name(now, *tx), *why, commits(now, *tx)))
+            Some(text::aborted(&name(now, *tx), *why, committed_at(now, *tx)))
         }
         // A restarted coordinator emits no `Verdict` note for a presumed abort, so narrate the
         // abort when a participant applies it.
         Note::Applied { tx, decision: Decision::Abort, why, .. } if *why != Why::OwnWill => {
             let silent = now.world.node(COORDINATOR).desk()?.decision(*tx).is_none();
             let presumed = *why == Why::Told(COORDINATOR) && silent;
-            Some(text::aborts(who, &name(now, *tx), *why, presumed, commits(now, *tx)))
+            Some(text::aborts(who, &name(now, *tx), *why, presumed, committed_at(now, *tx)))
         }
         _ => None,
     })
@@ -370,7 +403,7 @@ fn abort(now: &Now) -> Option<String> {
 fn no(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Voted { tx, vote: Vote::No } => {
-            let has_promised = deed(now, *tx)?.votes.get(&who) == Some(&Vote::Yes);
+            let has_promised = tx_history(now, *tx)?.votes.get(&who) == Some(&Vote::Yes);
             Some(text::no(who, &name(now, *tx), refusal::reason(now, who, *tx), has_promised))
         }
         Note::Denied { tx } => Some(text::debit_rejected(&name(now, *tx))),
@@ -379,7 +412,7 @@ fn no(now: &Now) -> Option<String> {
     })
 }
 
-fn carried_out(now: &Now) -> Option<String> {
+fn decision_applied(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Applied { tx, decision, why, balance } if *why != Why::OwnWill => {
             // The node held the lock if it had prepared the transaction, unless a locking rule is
@@ -387,11 +420,18 @@ fn carried_out(now: &Now) -> Option<String> {
             let keeps =
                 [Line::Lock, Line::LockAgain].into_iter().all(|it| now.protocol.is_enabled(it));
             let unlocks = keeps && now.world.node(who).journal().prepared(*tx).is_some();
-            let hides = match decision {
+            let still_locked = match decision {
                 Decision::Commit => locked_until_applied(now, *tx),
                 Decision::Abort => Vec::new(),
             };
-            Some(text::carried_out(who, &name(now, *tx), *decision, unlocks, *balance, &hides))
+            Some(text::decision_applied(
+                who,
+                &name(now, *tx),
+                *decision,
+                unlocks,
+                *balance,
+                &still_locked,
+            ))
         }
         _ => None,
     })
@@ -403,10 +443,11 @@ fn carried_out(now: &Now) -> Option<String> {
 /// The result is empty if one of them does not hold the lock for `tx`, or could still abort. The
 /// story cannot promise that protection then.
 fn locked_until_applied(now: &Now, tx: Tx) -> Vec<NodeId> {
-    let is_final = now.protocol.variant != Variant::ThreePhase && binds(now.protocol);
-    let transfer = deed(now, tx).filter(|deed| is_final && deed.task == Task::Transfer);
-    let all = transfer.into_iter().flat_map(|deed| deed.changes.keys());
-    let banks: Vec<_> = all.map(|id| (*id, view(now.protocol, now.world, *id))).collect();
+    let is_final = now.protocol.variant != Variant::ThreePhase && is_decision_final(now.protocol);
+    let transfer =
+        tx_history(now, tx).filter(|tx_history| is_final && tx_history.task == Task::Transfer);
+    let all = transfer.into_iter().flat_map(|tx_history| tx_history.changes.keys());
+    let banks: Vec<_> = all.map(|id| (*id, bank_state(now.protocol, now.world, *id))).collect();
     let open = || banks.iter().filter(|(_, bank)| !bank.done.contains_key(&tx));
     match open().all(|(_, bank)| bank.lock == Some(tx)) {
         true => open().map(|(id, _)| *id).collect(),
@@ -416,26 +457,27 @@ fn locked_until_applied(now: &Now, tx: Tx) -> Vec<NodeId> {
 
 /// Narrates the end of a transfer. Audits are skipped, because they move no money.
 fn end(now: &Now) -> Option<String> {
-    let is_transfer = |tx: &Tx| deed(now, *tx).is_some_and(|deed| deed.task == Task::Transfer);
+    let is_transfer =
+        |tx: &Tx| tx_history(now, *tx).is_some_and(|tx_history| tx_history.task == Task::Transfer);
     let ended = find_note(now, |_, note| match note {
         Note::Ended { tx, .. } if is_transfer(tx) => Some(*tx),
         _ => None,
     })?;
     let lesson = now.protocol;
-    let ends = match lesson.variant {
+    let ending = match lesson.variant {
         Variant::Saga => return Some(saga::end(now, ended)),
-        Variant::None => Ends::Answered,
-        _ if lesson.is_replicated() => Ends::Kept,
-        _ if binds(lesson) => Ends::Final,
-        _ => Ends::RuleOff,
+        Variant::None => Ending::Answered,
+        _ if lesson.is_replicated() => Ending::Kept,
+        _ if is_decision_final(lesson) => Ending::Final,
+        _ => Ending::RuleOff,
     };
     let sum = transit::total(lesson, now.world, now.flights);
-    Some(text::end(&name(now, ended), ends, (sum, opening(lesson))))
+    Some(text::end(&name(now, ended), ending, (sum, initial_total(lesson))))
 }
 
 fn audit(now: &Now) -> Option<String> {
     find_note(now, |_, note| match note {
-        Note::Audited { sum, .. } => Some(text::audit(*sum, opening(now.protocol))),
+        Note::Audited { sum, .. } => Some(text::audit(*sum, initial_total(now.protocol))),
         _ => None,
     })
 }
@@ -444,14 +486,14 @@ fn audit(now: &Now) -> Option<String> {
 
 /// Narrates a step in which a node skips a line of the algorithm because that line is disabled.
 fn broken_rule(now: &Now) -> Option<String> {
-    let line = missed(now.protocol, now.step.applied.lines)?;
+    let line = first_skipped_line(now.protocol, now.step.applied.lines)?;
     let who = match &now.step.event {
         Some(Event::Deliver { to, .. }) => *to,
         Some(Event::Timer { node, .. } | Event::Forced { node, .. }) => *node,
         Some(Event::Fault(Fault::Restart(node))) => *node,
         _ => COORDINATOR,
     };
-    Some(text::without(line, who))
+    Some(text::skipped_rule(line, who))
 }
 
 fn crash(now: &Now) -> Option<String> {
@@ -470,7 +512,7 @@ fn leaves_doubt(now: &Now) -> bool {
     crashed(now) == Some(COORDINATOR) && !is_told && !in_doubt(now).is_empty()
 }
 
-fn done_in_doubt(now: &Now) -> Option<usize> {
+fn in_doubt_answer(now: &Now) -> Option<usize> {
     const ASK: usize = 0;
     const ABORT: usize = 1;
     const COMMIT: usize = 2;
@@ -491,7 +533,7 @@ fn doubt(now: &Now) -> Option<String> {
         Note::InDoubt { tx, peers } => {
             // A node can be in doubt without having voted: it may have crashed after PREPARED
             // reached the disk but before it sent its vote.
-            let has_voted = deed(now, *tx)?.votes.contains_key(&who);
+            let has_voted = tx_history(now, *tx)?.votes.contains_key(&who);
             let is_locked = now.world.node(who).bank()?.lock.is_some();
             Some(text::doubt(who, &name(now, *tx), has_voted, *peers, is_locked))
         }
@@ -515,7 +557,7 @@ fn can_be_answered(now: &Now) -> bool {
     first_ask(now).is_some() && (asks_others || now.world.is_up(COORDINATOR))
 }
 
-fn responded(now: &Now) -> Option<usize> {
+fn responder_answer(now: &Now) -> Option<usize> {
     const THE_COORDINATOR: usize = 0;
     const ANOTHER_NODE: usize = 1;
     const TAKES_OVER: usize = 2;
@@ -573,7 +615,7 @@ fn waits(now: &Now) -> Option<String> {
 fn lock_free(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Preparing { tx, .. } => {
-            let waited = deed(now, *tx)?.queued.get(&who)?.until(now.step.time);
+            let waited = tx_history(now, *tx)?.queued.get(&who)?.until(now.step.time);
             Some(text::lock_free(who, &name(now, *tx), waited))
         }
         _ => None,
@@ -588,8 +630,8 @@ fn restart(now: &Now) -> Option<String> {
         Note::Recovered { .. } => {
             let log = now.world.node(who).journal();
             let names = text::Names::Words(now.protocol, now.world.history());
-            let says: Vec<String> = log.durable().map(|record| names.record(record)).collect();
-            Some(text::restart(who, &says))
+            let records: Vec<String> = log.durable().map(|record| names.record(record)).collect();
+            Some(text::restart(who, &records))
         }
         _ => None,
     })
@@ -600,7 +642,8 @@ fn restart(now: &Now) -> Option<String> {
 /// records. Returns `None` for other steps.
 pub(super) fn tell(now: &Now) -> Option<String> {
     if let Some((_, command)) = now.command() {
-        return (now.step.applied.outcome == Outcome::Done).then(|| text::asked(command));
+        return (now.step.applied.outcome == Outcome::Done)
+            .then(|| text::describe_command(command));
     }
     let names = text::Names::Words(now.protocol, now.world.history());
     if let Some(Event::Timer { node, timer }) = now.step.event {

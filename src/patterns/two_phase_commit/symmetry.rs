@@ -5,9 +5,9 @@
 //! Log records and messages need no renaming. They mention nodes only in a transaction's lists of
 //! changes and peers, and swapping two interchangeable participants leaves those lists the same.
 
-use super::coordinator::Deal;
-use super::grounds::{Groundless, Lack};
-use super::history::{Deed, History};
+use super::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
+use super::coordinator::Transaction;
+use super::history::{History, TxHistory};
 use super::message::{Command, Why};
 use super::nodes::Node;
 use super::record::Changes;
@@ -41,8 +41,8 @@ pub(super) fn of(
 
 fn rename_node(node: &mut Node, names: &Renaming) {
     match node {
-        Node::Desk(desk) => {
-            for Deal { yes, no, answered, why, .. } in desk.deals.values_mut() {
+        Node::Desk(coordinator) => {
+            for Transaction { yes, no, answered, why, .. } in coordinator.deals.values_mut() {
                 names.keys(yes);
                 names.set(no);
                 names.set(answered);
@@ -60,7 +60,7 @@ fn rename_node(node: &mut Node, names: &Renaming) {
     }
 }
 
-impl Deed {
+impl TxHistory {
     pub(super) fn rename(&mut self, names: &Renaming) {
         names.keys(&mut self.votes);
         names.keys(&mut self.decisions);
@@ -70,11 +70,12 @@ impl Deed {
     }
 }
 
-impl Groundless {
+impl UnjustifiedAbort {
     pub(super) fn rename(&mut self, names: &Renaming) {
         names.node(&mut self.who);
-        if let Lack::NoRefusal(id) | Lack::HasCommitted(id) | Lack::HasNotAborted(id) =
-            &mut self.lack
+        if let ReasonFlaw::NoRefusal(id)
+        | ReasonFlaw::HasCommitted(id)
+        | ReasonFlaw::HasNotAborted(id) = &mut self.lack
         {
             names.node(id);
         }

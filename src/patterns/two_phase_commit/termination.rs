@@ -19,7 +19,7 @@
 use super::algorithm::Line;
 use super::message::{Message, Note, Timer, Why};
 use super::nodes::COORDINATOR;
-use super::participant::{Bank, Hold, Since, Stage};
+use super::participant::{Bank, PreparedTx, Since, Stage};
 use super::record::{Decision, Record, Tx};
 use super::{TwoPhaseCommit, Variant};
 use crate::sim::sorted::{SortedMap, SortedSet};
@@ -35,7 +35,7 @@ pub struct Tally {
     pub readying: Option<SortedSet<NodeId>>,
 }
 
-impl Hold {
+impl PreparedTx {
     /// Returns the other participants.
     fn others(&self, me: NodeId) -> Vec<NodeId> {
         self.peers.iter().copied().filter(|peer| *peer != me).collect()
@@ -100,7 +100,7 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::AnswerPeers);
-        let three = self.variant == Variant::ThreePhase;
+        let is_three_phase = self.variant == Variant::ThreePhase;
         let ready = bank.ready_durably(tx);
         if let Some(hold) = bank.held.get_mut(&tx) {
             match hold.stage {
@@ -112,7 +112,7 @@ impl TwoPhaseCommit {
                 // The vote is about to be sent. The peer will retry.
                 Stage::Preparing => return,
             }
-            if three && from != COORDINATOR {
+            if is_three_phase && from != COORDINATOR {
                 hold.backup = Some(from);
                 if hold.since == Since::Vote && hold.tally.is_none() {
                     self.arm_silence_timer(bank, tx, io);
@@ -221,7 +221,7 @@ impl TwoPhaseCommit {
     }
 
     /// Three-phase: arms the timer after which this participant takes over from a silent
-    /// coordinator. Each participant waits longer than the one before it in `Hold::peers`, so they
+    /// coordinator. Each participant waits longer than the one before it in `PreparedTx::peers`, so they
     /// take over one at a time.
     pub(super) fn arm_silence_timer(&self, bank: &Bank, tx: Tx, io: &mut Context<'_, Self>) {
         let Some(hold) = bank.held.get(&tx) else { return };
@@ -262,9 +262,10 @@ impl TwoPhaseCommit {
             io.line(Line::OnePrecommitted);
             return self.decide_and_broadcast(bank, tx, Decision::Commit, io);
         }
-        let mine = hold.stage == Stage::Precommitted;
-        let is_one = mine || tally.heard.values().any(|stage| *stage == Stage::Precommitted);
-        if !is_one || !io.line(Line::OnePrecommitted) {
+        let is_precommitted = hold.stage == Stage::Precommitted;
+        let any_precommitted =
+            is_precommitted || tally.heard.values().any(|stage| *stage == Stage::Precommitted);
+        if !any_precommitted || !io.line(Line::OnePrecommitted) {
             if io.line(Line::NonePrecommitted) {
                 self.decide_and_broadcast(bank, tx, Decision::Abort, io);
             }
@@ -279,7 +280,7 @@ impl TwoPhaseCommit {
             io.send(*who, Message::Precommit { tx });
         }
         tally.readying = Some(behind);
-        if !mine {
+        if !is_precommitted {
             hold.stage = Stage::Precommitted;
             bank.log.force(Record::Precommit { tx }, io);
             io.note(Note::Precommitted { tx });

@@ -2,7 +2,7 @@
 //! counts toward the bank's total, even if the coordinator has forgotten the transfer. The money
 //! goes missing only if the message is lost.
 
-use super::guarantees::{audited, open_sagas, opening, view};
+use super::guarantees::{bank_state, initial_total, open_sagas, total_money};
 use super::message::Message;
 use super::nodes::COORDINATOR;
 use super::record::{Decision, Tx};
@@ -26,7 +26,7 @@ fn payload(
     to: NodeId,
     message: &Message,
 ) -> Option<(Tx, i64)> {
-    let done = |id: NodeId, tx: &Tx| view(lesson, world, id).done.get(tx).copied();
+    let done = |id: NodeId, tx: &Tx| bank_state(lesson, world, id).done.get(tx).copied();
     match message {
         Message::Move { tx, change: change @ 0.. } if done(to, tx).is_none() => {
             Some((*tx, *change))
@@ -36,7 +36,7 @@ fn payload(
         }
         // A coordinator that does not wait for every vote can commit before PREPARE arrives.
         Message::Prepare { tx, change, .. } => {
-            let bank = view(lesson, world, to);
+            let bank = bank_state(lesson, world, to);
             let is_known = bank.held.contains_key(tx) || bank.queue.contains_key(tx);
             let is_committed = lesson.banks().any(|id| done(id, tx) == Some(Decision::Commit));
             (is_committed && !is_known && done(to, tx).is_none()).then_some((*tx, *change))
@@ -46,14 +46,15 @@ fn payload(
 }
 
 /// Whether the coordinator still knows the outstanding changes of `tx`, from its log in a saga or
-/// from its memory with `protocol=none`. If so, [`audited`] already counts them, and the messages
+/// from its memory with `protocol=none`. If so, [`total_money`] already counts them, and the messages
 /// that carry them must not be counted again.
 fn is_tracked(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
     let slot = world.slot(COORDINATOR);
     match lesson.variant {
         Variant::Saga => open_sagas(world).iter().any(|(open, _)| *open == tx),
         Variant::None => {
-            let knows = slot.node.desk().is_some_and(|desk| desk.deals.contains_key(&tx));
+            let knows =
+                slot.node.desk().is_some_and(|coordinator| coordinator.deals.contains_key(&tx));
             knows && slot.status != Status::Down
         }
         _ => false,
@@ -121,8 +122,8 @@ pub(super) fn total_with(
     world: &World<TwoPhaseCommit>,
     messages: &[(NodeId, &Message)],
 ) -> i64 {
-    let sum = audited(lesson, world);
-    if sum == opening(lesson) {
+    let sum = total_money(lesson, world);
+    if sum == initial_total(lesson) {
         return sum;
     }
     let all = carried_by(lesson, world, messages);

@@ -4,7 +4,7 @@
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
 use super::text;
 use super::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
-use crate::lesson::algorithm::{Pseudocode, words};
+use crate::lesson::algorithm::{Pseudocode, rule_options};
 use crate::lesson::{Algorithm, Bounds, Rule, lines};
 use crate::patterns::kit::tables::{CRASH, Rules, shortest};
 use crate::sim::Lines;
@@ -119,7 +119,7 @@ on Restart:  // the disk is lost            # +new-entry
 
 /// The pseudocode for the like count under a merge rule other than `per-slot-max`. It replaces the
 /// PN-Counter lines of the default listing.
-struct Likes {
+struct LikesPseudocode {
     state: &'static str,
     like: &'static str,
     unlike: &'static str,
@@ -127,25 +127,25 @@ struct Likes {
     merge: &'static str,
 }
 
-impl Likes {
-    fn of(merge: Merge) -> Option<Likes> {
+impl LikesPseudocode {
+    fn of(merge: Merge) -> Option<LikesPseudocode> {
         match merge {
             Merge::PerSlotMax => None,
-            Merge::SetOfUsers => Some(Likes {
+            Merge::SetOfUsers => Some(LikesPseudocode {
                 state: "likes = empty set  // OR-Set",
                 like: "likes.add(user, new tag)",
                 unlike: "remove the user's tags",
                 show: "show likes.size",
                 merge: "likes = union, less removed tags",
             }),
-            Merge::LastWriterWins => Some(Likes {
+            Merge::LastWriterWins => Some(LikesPseudocode {
                 state: "likes = (0, no time)  // LWW",
                 like: "write (count + 1, now)",
                 unlike: "write (count - 1, now)",
                 show: "show the latest count",
                 merge: "likes = the later of the two",
             }),
-            Merge::Add => Some(Likes {
+            Merge::Add => Some(LikesPseudocode {
                 state: "likes = 0",
                 like: "likes += 1",
                 unlike: "likes -= 1",
@@ -156,7 +156,7 @@ impl Likes {
     }
 
     fn apply(&self, code: &mut Pseudocode<Line>) {
-        let Likes { like, unlike, show, merge, .. } = self;
+        let LikesPseudocode { like, unlike, show, merge, .. } = self;
         let click = [
             "  clock[i] += 1 # add-one",
             &format!("  if Like: {like} # +add-one"),
@@ -178,8 +178,8 @@ impl Likes {
 /// Builds the listing for the given settings.
 pub(super) fn algorithm(lesson: &VectorClocks) -> Algorithm {
     let state = "## Server: likes\nstate:\n  // one entry for each server";
-    let mut code = Pseudocode::read(state, &RULES, switched_off(lesson));
-    if let Some(likes) = Likes::of(lesson.merge) {
+    let mut code = Pseudocode::parse(state, &RULES, switched_off(lesson));
+    if let Some(likes) = LikesPseudocode::of(lesson.merge) {
         code.append(&format!("  clock = [0, ..., 0]\n  {}{HANDLERS}", likes.state));
         likes.apply(&mut code);
     } else {
@@ -219,7 +219,7 @@ pub(super) fn switched_off(lesson: &VectorClocks) -> Lines {
 }
 
 /// The values that the `off` parameter accepts in links.
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 const TWO_LIKES: &str = "skip=all&do=10ms.like.S1.B~12ms.like.S2.C";
 const LIKES: &[&str] = &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S1"];

@@ -18,9 +18,9 @@ use crate::sim::{NodeId, Status, VectorClock, World};
 /// unlike. After that, it is `Good` for a right count and `Bad` for a wrong one.
 fn tone(lesson: &VectorClocks, world: &World<VectorClocks>, node: NodeId) -> Tone {
     let post = &world.node(node).feed.post;
-    let heard = post.clock.counts().covers(world.history().given());
-    let right = post.likes.count() == expected_likes(lesson, world);
-    match (heard, right) {
+    let has_seen_all = post.clock.counts().covers(world.history().given());
+    let is_correct = post.likes.count() == expected_likes(lesson, world);
+    match (has_seen_all, is_correct) {
         (true, true) => Tone::Good,
         (true, false) => Tone::Bad,
         (false, _) => Tone::Warn,
@@ -49,7 +49,7 @@ pub(super) fn badge(
 }
 
 /// Returns the entries of the version vector as cells, with the server's own entry marked.
-fn entries(version: &PostClock, own: Slot, keep: Durability) -> Vec<Cell> {
+fn entries(version: &PostClock, own: Slot, durability: Durability) -> Vec<Cell> {
     let about =
         |slot: Slot, count: u64| words::entry(slot, count, slot == own, slot.server == own.server);
     let mut slots = version.slots();
@@ -58,7 +58,7 @@ fn entries(version: &PostClock, own: Slot, keep: Durability) -> Vec<Cell> {
         slots.push((own, 0));
         sort_by_key(&mut slots, |slot| *slot);
     }
-    clock_cells(slots, own, keep, |slot| slot.to_string(), about)
+    clock_cells(slots, own, durability, |slot| slot.to_string(), about)
 }
 
 fn list<T: ToString>(all: impl IntoIterator<Item = T>) -> String {
@@ -97,16 +97,16 @@ fn likes_detail(likes: &Likes, version: &PostClock, disk: DiskRow) -> Option<Row
 
 /// Returns the server's card for the inspector.
 pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: NodeId) -> Card {
-    let seat = world.slot(node);
-    let Server { feed, liked_here, events, held, known, slot, .. } = &seat.node;
+    let node_slot = world.slot(node);
+    let Server { feed, liked_here, events, held, known, slot, .. } = &node_slot.node;
     let count = feed.post.likes.count();
     let count_tone = tone(lesson, world, node);
-    let (keep, disk): (Durability, DiskRow) = match lesson.disk {
+    let (durability, disk): (Durability, DiskRow) = match lesson.disk {
         Disk::Kept => (Durability::Durable, |name, text| Row::durable(name, text)),
         Disk::Lost => (Durability::Volatile, |name, text| Row::volatile(name, text)),
     };
     let lost = has_lost_disk(lesson, world, node);
-    let entries = if lost { Vec::new() } else { entries(&feed.post.clock, *slot, keep) };
+    let entries = if lost { Vec::new() } else { entries(&feed.post.clock, *slot, durability) };
     let mut rows = vec![
         Row::durable(words::POST, words::THE_POST),
         disk(words::LIKES, count.to_string()).tone(count_tone),
@@ -130,15 +130,16 @@ pub(super) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
     let counted = row(lesson.ids().map(|id| events.get(id)));
     rows.push(Row::durable(words::CLOCK, counted).cells(clock.clone()));
     if lesson.gossip_period().is_some() {
-        let now = seat.node.revision();
-        let has = lesson.neighbours(node).into_iter().filter(|id| known.get(id) == Some(&now));
-        rows.push(Row::volatile(words::KNOWN, list(has.map(code))));
+        let now = node_slot.node.revision();
+        let up_to_date =
+            lesson.neighbours(node).into_iter().filter(|id| known.get(id) == Some(&now));
+        rows.push(Row::volatile(words::KNOWN, list(up_to_date.map(code))));
     }
-    if seat.status == Status::Down {
+    if node_slot.status == Status::Down {
         // Only durable state survives a crash.
         rows.retain(|row| row.keep == Durability::Durable);
     }
-    let tone = match seat.status {
+    let tone = match node_slot.status {
         Status::Down => Tone::Bad,
         _ if count_tone == Tone::Good => Tone::Plain,
         _ => count_tone,

@@ -52,7 +52,7 @@ const PROBLEM: Chapter = Chapter {
             "User A posts an update. [[Server 1]] and [[Server 2]] each keep a copy, so every user \
              gets a fast answer from a server nearby.",
         )
-        .about(SERVERS),
+        .with_focus(SERVERS),
         Part::new(
             "two-likes",
             2,
@@ -60,8 +60,8 @@ const PROBLEM: Chapter = Chapter {
             "[[User B]] likes the post on [[Server 1]]. Two milliseconds later, [[User C]] likes \
              it on [[Server 2]]. Each server counts 1.",
         )
-        .about(SERVERS)
-        .asking(Quiz {
+        .with_focus(SERVERS)
+        .with_quiz(Quiz {
             question: "The servers exchange counts and keep the one written last. What will the \
                        phones show?",
             options: &["2 likes on both", "A different count on each", "1 like on both"],
@@ -77,7 +77,7 @@ const PROBLEM: Chapter = Chapter {
              count at 12\u{a0}ms. The later write wins, so Server 2 ignores the count from Server \
              1.",
         )
-        .about(&["server-2"]),
+        .with_focus(&["server-2"]),
         Part::new(
             "lost-like",
             6,
@@ -85,12 +85,12 @@ const PROBLEM: Chapter = Chapter {
             "[[Server 1]] replaces its count with the later one, so the like from [[User B]] is \
              [[overwritten]]. Two people liked the post, but both phones show 1.",
         )
-        .detailed(
+        .with_detail(
             "A timestamp says only when a count was written, not which likes it includes. \
              Timestamps can also be wrong. If one server’s time is an hour ahead, its old count \
              replaces every newer count for an hour.",
         )
-        .about(INSET),
+        .with_focus(INSET),
     ],
 };
 
@@ -109,7 +109,7 @@ const PATTERN: Chapter = Chapter {
              server. The entry [[S1]] counts likes made on [[Server 1]], and [[S2]] those made on \
              [[Server 2]].",
         )
-        .about(SERVERS),
+        .with_focus(SERVERS),
         Part::new(
             "own-entry",
             1,
@@ -117,7 +117,7 @@ const PATTERN: Chapter = Chapter {
             "[[User B]] likes the post. [[Server 1]] adds one to its own entry and answers right \
              away. Its clock is now [1,\u{a0}0].",
         )
-        .about(&["server-1"]),
+        .with_focus(&["server-1"]),
         Part::new(
             "other-entry",
             2,
@@ -125,7 +125,7 @@ const PATTERN: Chapter = Chapter {
             "[[User C]] likes the post on [[Server 2]], whose clock becomes [0,\u{a0}1]. Both \
              phones show 1 like, but the clocks show that these are different likes.",
         )
-        .about(INSET),
+        .with_focus(INSET),
         Part::new(
             "travels",
             3,
@@ -133,8 +133,8 @@ const PATTERN: Chapter = Chapter {
             "[[Server 1]] sends its count with the clock [1,\u{a0}0]. The clock says: this copy \
              has one like from [[S1]] and none from [[S2]].",
         )
-        .about(&["server-1"])
-        .asking(Quiz {
+        .with_focus(&["server-1"])
+        .with_quiz(Quiz {
             question: "Server 2 has [0,\u{a0}1] and receives [1,\u{a0}0]. Which copy is newer?",
             options: &["Neither of them", "The one from Server 1", "The one at Server 2"],
             answer: 0,
@@ -148,9 +148,9 @@ const PATTERN: Chapter = Chapter {
             "[[Server 2]] compares the clocks entry by entry. Only [[Server 1]] has B’s like, and \
              only Server 2 has C’s. Neither copy is newer, so they are called [[concurrent]].",
         )
-        .about(INSET)
-        .cued(&[COMPARE])
-        .detailed(
+        .with_focus(INSET)
+        .with_cues(&[COMPARE])
+        .with_detail(
             "This clock counts only changes to the post, so it is also called a version vector. A \
              classic vector clock counts every event, including each send and receive. A receiver \
              of such a clock keeps the larger number in each entry. It then adds one to its own \
@@ -165,7 +165,7 @@ const PATTERN: Chapter = Chapter {
              [1,\u{a0}1]. One like from each server makes [[2 likes]]. An acknowledgment (ACK) \
              tells [[Server 1]] that its copy arrived.",
         )
-        .about(INSET),
+        .with_focus(INSET),
         Part::new(
             "catch-up",
             7,
@@ -174,8 +174,8 @@ const PATTERN: Chapter = Chapter {
              everything that its own has, plus one more like. So that copy is [[newer]], and \
              Server 1 takes it.",
         )
-        .about(INSET)
-        .detailed(
+        .with_focus(INSET)
+        .with_detail(
             "A clock is newer if it is larger in some entry and smaller in none. This rule uses no \
              timestamps, so it works even when servers disagree about the time.",
         ),
@@ -187,14 +187,14 @@ const PATTERN: Chapter = Chapter {
              nothing is counted twice. Both phones show [[2 likes]], and no user had to wait for \
              the other server.",
         )
-        .detailed(
+        .with_detail(
             "The price of vector clocks is size: every message carries one entry for each server. \
              An entry must never go down, because the next merge would bring the larger number \
              back. So removed likes are counted in a second list and subtracted. A server that \
              loses its disk counts from 0 again. Other servers still hold its old, higher count, \
              which would hide its new likes. So it gets a new entry.",
         )
-        .about(INSET),
+        .with_focus(INSET),
     ],
 };
 
@@ -213,8 +213,8 @@ const LIMIT: Chapter = Chapter {
             "Three users are about to like the post. The servers still compare vector clocks, but \
              this time they merge two copies by adding their totals.",
         )
-        .about(INSET)
-        .cued(&[SETUP]),
+        .with_focus(INSET)
+        .with_cues(&[SETUP]),
         Part::new(
             "shared-like",
             3,
@@ -222,8 +222,8 @@ const LIMIT: Chapter = Chapter {
             "[[User D]] likes the post, and [[Server 1]] tells [[Server 2]]. Both servers have now \
              seen this like, and both show 1.",
         )
-        .about(INSET)
-        .cued(&[SEEN]),
+        .with_focus(INSET)
+        .with_cues(&[SEEN]),
         Part::new(
             "two-more",
             5,
@@ -231,8 +231,8 @@ const LIMIT: Chapter = Chapter {
             "[[User B]] and [[User C]] like the post on different servers. Each server now shows \
              2 likes. In all, three people have liked the post.",
         )
-        .about(INSET)
-        .asking(Quiz {
+        .with_focus(INSET)
+        .with_quiz(Quiz {
             question: "Server 2 receives the copy from Server 1 and adds the totals. What will it \
                        show?",
             options: &["3 likes", "4 likes", "Still 2 likes"],
@@ -247,7 +247,7 @@ const LIMIT: Chapter = Chapter {
             "The clocks correctly say [[concurrent]]. But both totals include the like from \
              [[User D]], so adding them [[counts it twice]].",
         )
-        .about(INSET),
+        .with_focus(INSET),
         Part::new(
             "safe-merge",
             7,
@@ -256,14 +256,14 @@ const LIMIT: Chapter = Chapter {
              the maximum of each entry would count D’s like only once. That would give [[3 \
              likes]] instead of 4.",
         )
-        .detailed(
+        .with_detail(
             "Concurrent copies of the same data are also called a conflict. Some data can be \
              merged in any order, even twice, with the same result. Such data is called a CRDT \
              (conflict-free replicated data type). This like count, merged by maximum, is one.",
         )
-        .about(INSET)
-        .cued(&[SAFE_MERGE])
-        .offering(&[(
+        .with_focus(INSET)
+        .with_cues(&[SAFE_MERGE])
+        .with_runs(&[(
             "Play it with the safe merge",
             "users=4&gossip=off&skip=all&do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~\
              42ms.like.S2.C~60ms.sync.S1~80ms.sync.S2",

@@ -20,16 +20,16 @@
 
 pub use crate::sim::Dot;
 use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::sim::{Listed, VectorClock};
+use crate::sim::{OrderedClock, VectorClock};
 
 /// A grow-only counter: one slot per replica, which only that replica increments.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct GCounter<K: Ord>(pub(super) Listed<K>);
+pub struct GCounter<K: Ord>(pub(super) OrderedClock<K>);
 
 impl<K: Ord + Copy> GCounter<K> {
     /// Creates a counter with the value 0.
     pub fn new() -> Self {
-        GCounter(Listed::default())
+        GCounter(OrderedClock::default())
     }
 
     /// Adds 1 to the slot of replica `who`.
@@ -48,7 +48,7 @@ impl<K: Ord + Copy> GCounter<K> {
     }
 
     /// Subtracts 1 from the slot of replica `who`, which violates the grow-only invariant.
-    fn lower(&mut self, who: K) {
+    fn decrement_slot(&mut self, who: K) {
         let count = self.get(who).saturating_sub(1);
         self.0.0.set(who, count);
     }
@@ -83,7 +83,7 @@ impl<K: Ord + Copy> Default for GCounter<K> {
 impl<K: Ord + Copy> FromIterator<(K, u64)> for GCounter<K> {
     /// If a replica occurs more than once, its last count wins.
     fn from_iter<I: IntoIterator<Item = (K, u64)>>(slots: I) -> Self {
-        GCounter(Listed(slots.into_iter().collect()))
+        GCounter(OrderedClock(slots.into_iter().collect()))
     }
 }
 
@@ -117,8 +117,8 @@ impl<K: Ord + Copy> PNCounter<K> {
 
     /// Subtracts 1 from the increments of replica `who`. This is a deliberately wrong way to
     /// decrement: a merge with an older copy takes the maximum, which restores the higher count.
-    pub(super) fn lower(&mut self, who: K) {
-        self.up.lower(who);
+    pub(super) fn decrement_in_place(&mut self, who: K) {
+        self.up.decrement_slot(who);
     }
 
     /// Adds `amount` at replica `who`.
@@ -176,13 +176,13 @@ impl<K: Ord + Copy> Default for PNCounter<K> {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OrSet<T: Ord, K: Ord> {
     pub(super) dots: SortedMap<T, SortedSet<Dot<K>>>,
-    pub(super) seen: Listed<K>,
+    pub(super) seen: OrderedClock<K>,
 }
 
 impl<T: Ord + Clone, K: Ord + Copy> OrSet<T, K> {
     /// Creates an empty set.
     pub fn new() -> Self {
-        OrSet { dots: SortedMap::new(), seen: Listed::default() }
+        OrSet { dots: SortedMap::new(), seen: OrderedClock::default() }
     }
 
     /// Adds `element` at replica `who` and returns the new dot, which replaces all earlier dots of

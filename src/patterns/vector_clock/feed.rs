@@ -7,8 +7,11 @@ use super::crdt::Dot;
 use super::likes::Likes;
 use super::slot::{PostClock, Slot};
 use crate::sim::sorted::SortedMap;
-use crate::sim::{Lines, Listed, VectorClock};
+use crate::sim::{Lines, OrderedClock, VectorClock};
 use std::cmp::Ordering;
+
+#[doc(hidden)]
+pub use super::compat::renamed::feed::*;
 
 /// The likes of the post, with their version vector.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -21,7 +24,7 @@ pub struct Post {
 
 /// The result of comparing a received version with the local one.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Found {
+pub enum VersionOrder {
     /// The versions are equal.
     Same,
     /// The received version is older.
@@ -32,14 +35,14 @@ pub enum Found {
     Concurrent,
 }
 
-impl Found {
+impl VersionOrder {
     /// Returns the name of this result in exports and tests.
     pub(super) fn fact(self) -> &'static str {
         match self {
-            Found::Same => "finds-same",
-            Found::Older => "finds-older",
-            Found::Newer => "finds-newer",
-            Found::Concurrent => "finds-concurrent",
+            VersionOrder::Same => "finds-same",
+            VersionOrder::Older => "finds-older",
+            VersionOrder::Newer => "finds-newer",
+            VersionOrder::Concurrent => "finds-concurrent",
         }
     }
 }
@@ -51,34 +54,36 @@ impl Post {
     }
 
     /// Compares the version of `other` with this post's version, with the rules in `off` disabled.
-    pub fn compare(&self, other: &Post, off: Lines) -> Found {
+    pub fn compare(&self, other: &Post, off: Lines) -> VersionOrder {
         let relation = match off.meets(Line::ByEntry.into()) {
             true => Some(other.clock.sum().cmp(&self.clock.sum())),
             false => other.clock.relation(&self.clock),
         };
         match relation {
-            Some(Ordering::Equal) => Found::Same,
-            Some(Ordering::Less) => Found::Older,
-            Some(Ordering::Greater) => Found::Newer,
-            None => Found::Concurrent,
+            Some(Ordering::Equal) => VersionOrder::Same,
+            Some(Ordering::Less) => VersionOrder::Older,
+            Some(Ordering::Greater) => VersionOrder::Newer,
+            None => VersionOrder::Concurrent,
         }
     }
 
     /// Merges `other` if its version is newer or concurrent, and returns the result of the
     /// comparison.
-    pub fn absorb(&mut self, other: &Post, off: Lines) -> Found {
-        let found = self.compare(other, off);
-        match found {
-            Found::Same | Found::Older => {}
-            Found::Newer | Found::Concurrent if off.meets(Line::KeepLarger.into()) => {
+    pub fn absorb(&mut self, other: &Post, off: Lines) -> VersionOrder {
+        let order = self.compare(other, off);
+        match order {
+            VersionOrder::Same | VersionOrder::Older => {}
+            VersionOrder::Newer | VersionOrder::Concurrent
+                if off.meets(Line::KeepLarger.into()) =>
+            {
                 *self = other.clone();
             }
-            Found::Newer | Found::Concurrent => {
+            VersionOrder::Newer | VersionOrder::Concurrent => {
                 self.likes.merge(&other.likes);
                 self.clock.merge(&other.clock);
             }
         }
-        found
+        order
     }
 }
 
@@ -95,7 +100,7 @@ pub struct Comment {
     pub answers: Option<Dot<Slot>>,
     /// The causal dependencies: all comments that the origin server showed when this one was
     /// written.
-    pub after: Listed<Slot>,
+    pub after: OrderedClock<Slot>,
 }
 
 impl Comment {
@@ -150,10 +155,13 @@ impl Thread {
     /// and the highest dot breaks a tie.
     pub fn newest(&self) -> Option<&Comment> {
         let follows = |dot: &Dot<Slot>, other: &Comment| other.after.0.get(dot.who) >= dot.count;
-        let last = |comment: &&Comment| !self.comments().any(|other| follows(&comment.dot, other));
-        let past =
+        let is_leaf =
+            |comment: &&Comment| !self.comments().any(|other| follows(&comment.dot, other));
+        let dependency_count =
             |comment: &Comment| -> u64 { comment.after.0.entries().map(|(_, count)| count).sum() };
-        self.comments().filter(last).max_by_key(|comment| (past(comment), comment.dot))
+        self.comments()
+            .filter(is_leaf)
+            .max_by_key(|comment| (dependency_count(comment), comment.dot))
     }
 
     /// Whether all causal dependencies of `comment` are shown here.
@@ -204,7 +212,8 @@ impl Feed {
 
     /// Whether this copy already includes everything in `other`, judging by the versions.
     pub fn covers(&self, other: &Feed, off: Lines) -> bool {
-        let found = self.post.compare(&other.post, off);
-        matches!(found, Found::Same | Found::Older) && self.thread.covers(&other.thread)
+        let order = self.post.compare(&other.post, off);
+        matches!(order, VersionOrder::Same | VersionOrder::Older)
+            && self.thread.covers(&other.thread)
     }
 }

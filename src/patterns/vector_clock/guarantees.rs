@@ -38,15 +38,15 @@ pub const EXACT: &str = "exact";
 
 pub(super) fn all() -> Vec<Property<VectorClocks>> {
     vec![
-        guarantee(GROWS, Always, grows),
-        guarantee(OWNER, Always, owned),
-        guarantee(NO_MORE, Always, no_more).given(no_sums),
-        guarantee(SAME, Always, same).given(no_sums),
-        guarantee(COMPLETE, Always, complete).given(nothing_lost),
+        guarantee(GROWS, Always, never_decreases),
+        guarantee(OWNER, Always, owner_is_ahead),
+        guarantee(NO_MORE, Always, no_overcount).given(merge_is_idempotent),
+        guarantee(SAME, Always, equal_versions_agree).given(merge_is_idempotent),
+        guarantee(COMPLETE, Always, complete).given(merge_is_lossless),
         // This check reads the servers' posts, but `of_history` runs it only when the history
         // changes. That suffices, because every step that changes a post emits a note.
-        guarantee(LAWS, Always, laws::check_merge_laws).of_history().given(no_sums),
-        guarantee(CAUSAL, Always, causal_order).given(causal),
+        guarantee(LAWS, Always, laws::check_merge_laws).of_history().given(merge_is_idempotent),
+        guarantee(CAUSAL, Always, causal_order).given(has_causal_delivery),
         guarantee(ORDERED, Always, ordered).of_history(),
         guarantee(MET, Sometimes, agreement_reached).given(can_converge),
         guarantee(CONVERGED, Finally, converged).given(can_converge),
@@ -54,21 +54,21 @@ pub(super) fn all() -> Vec<Property<VectorClocks>> {
     ]
 }
 
-fn no_sums(lesson: &VectorClocks) -> Result<(), String> {
+fn merge_is_idempotent(lesson: &VectorClocks) -> Result<(), String> {
     match lesson.merge {
         Merge::Add => Err(unless::ADDED.to_string()),
         _ => Ok(()),
     }
 }
 
-fn nothing_lost(lesson: &VectorClocks) -> Result<(), String> {
+fn merge_is_lossless(lesson: &VectorClocks) -> Result<(), String> {
     match lesson.merge {
         Merge::LastWriterWins => Err(unless::ONE_NUMBER.to_string()),
-        _ => no_sums(lesson),
+        _ => merge_is_idempotent(lesson),
     }
 }
 
-fn causal(lesson: &VectorClocks) -> Result<(), String> {
+fn has_causal_delivery(lesson: &VectorClocks) -> Result<(), String> {
     match lesson.delivery {
         Delivery::Causal => Ok(()),
         Delivery::AsItComes => Err(unless::NOT_CAUSAL.to_string()),
@@ -78,13 +78,13 @@ fn causal(lesson: &VectorClocks) -> Result<(), String> {
 fn can_converge(lesson: &VectorClocks) -> Result<(), String> {
     match lesson.gossip {
         None => Err(unless::NO_GOSSIP.to_string()),
-        Some(_) => no_sums(lesson),
+        Some(_) => merge_is_idempotent(lesson),
     }
 }
 
 fn can_be_exact(lesson: &VectorClocks) -> Result<(), String> {
     can_converge(lesson)?;
-    nothing_lost(lesson)?;
+    merge_is_lossless(lesson)?;
     match lesson.disk {
         Disk::Kept => Ok(()),
         Disk::Lost => Err(unless::DISK_LOST.to_string()),
@@ -100,18 +100,18 @@ pub(super) fn expected_likes(lesson: &VectorClocks, world: &World<VectorClocks>)
     }
 }
 
-fn shown(world: &World<VectorClocks>, id: NodeId) -> i128 {
+fn like_count(world: &World<VectorClocks>, id: NodeId) -> i128 {
     world.node(id).feed.post.likes.count()
 }
 
-fn grows(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn never_decreases(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     match world.history().fallen() {
         None => Ok(()),
-        Some((who, before, after)) => Err(broken::grows(*who, before, after)),
+        Some((node, before, after)) => Err(broken::grows(*node, before, after)),
     }
 }
 
-fn owned(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn owner_is_ahead(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     let counted = world.history().given();
     for (owner, own) in world.nodes() {
         for (slot, known) in own.feed.post.clock.counts().entries() {
@@ -131,15 +131,15 @@ fn owned(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     Ok(())
 }
 
-fn no_more(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn no_overcount(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     let given = i128::from(world.history().likes());
-    match world.nodes().map(|(id, _)| id).find(|id| shown(world, *id) > given) {
+    match world.nodes().map(|(id, _)| id).find(|id| like_count(world, *id) > given) {
         None => Ok(()),
-        Some(id) => Err(broken::no_more(id, shown(world, id), given)),
+        Some(id) => Err(broken::overcount(id, like_count(world, id), given)),
     }
 }
 
-fn same(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
+fn equal_versions_agree(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
     for (a, one) in world.nodes() {
         for (b, other) in world.nodes() {
             let (one, other) = (&one.feed.post, &other.feed.post);
@@ -152,12 +152,12 @@ fn same(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
 }
 
 fn complete(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
-    let due = expected_likes(lesson, world);
+    let expected = expected_likes(lesson, world);
     let knows_all = |post: &Post| post.clock.counts().covers(world.history().given());
     for (id, node) in world.nodes() {
         let post = &node.feed.post;
-        if knows_all(post) && post.likes.count() != due {
-            return Err(broken::complete(id, post, due));
+        if knows_all(post) && post.likes.count() != expected {
+            return Err(broken::complete(id, post, expected));
         }
     }
     Ok(())
@@ -177,9 +177,9 @@ fn causal_order(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), Str
 }
 
 fn ordered(_: &VectorClocks, world: &World<VectorClocks>) -> Result<(), String> {
-    match world.history().disorder() {
+    match world.history().order_violation() {
         None => Ok(()),
-        Some((who, clock, cause)) => Err(broken::ordered(*who, clock, cause)),
+        Some((node, clock, cause)) => Err(broken::ordered(*node, clock, cause)),
     }
 }
 
@@ -214,10 +214,10 @@ fn exact(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(), Strin
     if all_connected(lesson, world).is_err() {
         return Ok(());
     }
-    let due = expected_likes(lesson, world);
-    match lesson.ids().find(|id| shown(world, *id) != due) {
+    let expected = expected_likes(lesson, world);
+    match lesson.ids().find(|id| like_count(world, *id) != expected) {
         None => Ok(()),
-        Some(id) => Err(broken::exact(id, shown(world, id), due)),
+        Some(id) => Err(broken::exact(id, like_count(world, id), expected)),
     }
 }
 
@@ -228,11 +228,13 @@ fn all_connected(lesson: &VectorClocks, world: &World<VectorClocks>) -> Result<(
     }
 }
 
-const BOTH: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
+const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
 
 const LIKES: &[&str] = &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S1"];
-const THREE: &[&str] = &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S3", "sync.S1"];
-const BETWEEN: &[&str] = &["like.S1.B", "sync.S1", "like.S2.C", "like.S1.D", "sync.S2", "sync.S1"];
+const THREE_SERVERS: &[&str] =
+    &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S3", "sync.S1"];
+const SYNC_BETWEEN_LIKES: &[&str] =
+    &["like.S1.B", "sync.S1", "like.S2.C", "like.S1.D", "sync.S2", "sync.S1"];
 const UNLIKE: &[&str] = &["like.S1.B", "sync.S1", "unlike.S2.B", "sync.S2", "like.S1.B", "sync.S1"];
 const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "sync.S2"];
 
@@ -243,22 +245,36 @@ const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "s
 /// Gossip is off so that runs terminate. Commands keep their order, but each may happen at any
 /// moment. The messages of a sync may arrive in any order, before or after later commands.
 pub(super) const CHECKS: &[Check] = &[
-    holds(check("complete"), "gossip=off", LIKES, BOTH, COMPLETE, 245),
-    holds(check("complete-between"), "gossip=off&users=4", BETWEEN, BOTH, COMPLETE, 376),
-    holds(check("unlikes"), "gossip=off", UNLIKE, BOTH, COMPLETE, 454),
-    holds(check("unlikes-set"), "gossip=off&merge=set-of-users", UNLIKE, BOTH, COMPLETE, 454),
+    holds(check("complete"), "gossip=off", LIKES, LOSS_AND_DUPLICATE, COMPLETE, 245),
+    holds(
+        check("complete-between"),
+        "gossip=off&users=4",
+        SYNC_BETWEEN_LIKES,
+        LOSS_AND_DUPLICATE,
+        COMPLETE,
+        376,
+    ),
+    holds(check("unlikes"), "gossip=off", UNLIKE, LOSS_AND_DUPLICATE, COMPLETE, 454),
+    holds(
+        check("unlikes-set"),
+        "gossip=off&merge=set-of-users",
+        UNLIKE,
+        LOSS_AND_DUPLICATE,
+        COMPLETE,
+        454,
+    ),
     holds(check("converged"), "gossip=off", LIKES, Bounds::CALM, CONVERGED, 29),
-    holds(check("same-loss"), "servers=3&gossip=off", THREE, LOSS, SAME, 9_508),
-    holds(check("no-more-twice"), "servers=3&gossip=off", THREE, TWICE, NO_MORE, 29_411),
+    holds(check("same-loss"), "servers=3&gossip=off", THREE_SERVERS, LOSS, SAME, 9_508),
+    holds(check("no-more-twice"), "servers=3&gossip=off", THREE_SERVERS, TWICE, NO_MORE, 29_411),
     holds(
         check("set-loss"),
         "servers=3&gossip=off&merge=set-of-users",
-        THREE,
+        THREE_SERVERS,
         LOSS,
         COMPLETE,
         9_508,
     ),
-    holds(check("causal"), "servers=3&gossip=off", REPLY, BOTH, CAUSAL, 5_561),
+    holds(check("causal"), "servers=3&gossip=off", REPLY, LOSS_AND_DUPLICATE, CAUSAL, 5_561),
     holds(check("new-entry"), "disk=lost&gossip=off", LIKES, CRASH, OWNER, 396),
     breaks(check("add"), "gossip=off&merge=add", LIKES, Bounds::CALM, NO_MORE, 6),
     breaks(

@@ -4,9 +4,9 @@
 
 use super::Disk;
 use super::crdt::Dot;
-use super::message::{Comparison, Counted, Early, Note};
+use super::message::{Comparison, CountedClick, Early, Note};
 use super::slot::{PostClock, Slot};
-use crate::patterns::kit::history::Shown;
+use crate::patterns::kit::history::DisplayOnly;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{NodeId, Time, VectorClock};
 use std::cmp::Ordering;
@@ -20,51 +20,51 @@ type OrderViolation = (NodeId, VectorClock, VectorClock);
 pub struct History {
     likes: u64,
     unlikes: u64,
-    live: SortedMap<String, SortedSet<Dot<Slot>>>,
+    live_likes: SortedMap<String, SortedSet<Dot<Slot>>>,
     given: VectorClock<Slot>,
-    views: SortedMap<NodeId, PostClock>,
-    fallen: Option<(NodeId, PostClock, PostClock)>,
-    apart: Option<[(NodeId, PostClock); 2]>,
-    early: u64,
+    versions: SortedMap<NodeId, PostClock>,
+    first_regression: Option<(NodeId, PostClock, PostClock)>,
+    first_concurrent: Option<[(NodeId, PostClock); 2]>,
+    early_replies: u64,
     held_back: u64,
-    liked: Option<Time>,
-    changed: Option<Time>,
+    liked_at: Option<Time>,
+    changed_at: Option<Time>,
     /// The time and the event clock of each server's last reported event. The server holds the same
     /// clock, so `Shown` leaves this copy out when histories are compared.
-    clocks: Shown<SortedMap<NodeId, (Time, VectorClock)>>,
-    disorder: Option<OrderViolation>,
+    clocks: DisplayOnly<SortedMap<NodeId, (Time, VectorClock)>>,
+    order_violation: Option<OrderViolation>,
 }
 
 impl History {
     /// Records a note that `node` emitted at `now`.
-    pub(super) fn record(&mut self, now: Time, who: NodeId, note: &Note) {
+    pub(super) fn record(&mut self, now: Time, node: NodeId, note: &Note) {
         match note {
-            Note::Liked(Counted { user, slot, clock, change, events, .. }) => {
-                self.check_clock_order(now, who, None, events);
+            Note::Liked(CountedClick { user, slot, clock, change, events, .. }) => {
+                self.check_clock_order(now, node, None, events);
                 self.likes += 1;
-                let dots = self.live.entry(user.clone()).or_default();
+                let dots = self.live_likes.entry(user.clone()).or_default();
                 dots.retain(|dot| !change.gone.contains(dot));
                 dots.extend(change.new);
-                self.count(now, who, *slot, clock);
+                self.record_click(now, node, *slot, clock);
             }
-            Note::Unliked(Counted { user, slot, clock, change, events, .. }) => {
-                self.check_clock_order(now, who, None, events);
+            Note::Unliked(CountedClick { user, slot, clock, change, events, .. }) => {
+                self.check_clock_order(now, node, None, events);
                 self.unlikes += 1;
-                if let Some(dots) = self.live.get_mut(user) {
+                if let Some(dots) = self.live_likes.get_mut(user) {
                     dots.retain(|dot| !change.gone.contains(dot));
                 }
-                self.count(now, who, *slot, clock);
+                self.record_click(now, node, *slot, clock);
             }
             Note::Compared(Comparison { clock, stamp, events, .. }) => {
-                self.check_clock_order(now, who, Some(stamp), events);
-                self.record_version(now, who, clock);
+                self.check_clock_order(now, node, Some(stamp), events);
+                self.record_version(now, node, clock);
             }
             Note::Booted { clock, disk: Disk::Lost, .. } => {
                 // A server that lost its disk starts over with an empty version vector. Store it
                 // directly, so that `record_version` does not report it as having gone backward.
-                self.views.insert(who, clock.clone());
+                self.versions.insert(node, clock.clone());
             }
-            Note::Shown { early: Early::Yes, .. } => self.early += 1,
+            Note::Shown { early: Early::Yes, .. } => self.early_replies += 1,
             Note::HeldBack { .. } => self.held_back += 1,
             _ => {}
         }
@@ -79,47 +79,47 @@ impl History {
     fn check_clock_order(
         &mut self,
         now: Time,
-        who: NodeId,
+        node: NodeId,
         sent: Option<&VectorClock>,
         events: &VectorClock,
     ) {
-        let before = self.clocks.0.insert(who, (now, events.clone()));
+        let before = self.clocks.0.insert(node, (now, events.clone()));
         let before = before.filter(|(time, _)| *time < now).map(|(_, clock)| clock);
         let mut causes = sent.into_iter().chain(&before);
         let wrong = causes.find(|cause| (*cause).partial_cmp(events) != Some(Ordering::Less));
-        if self.disorder.is_none() {
-            self.disorder = wrong.map(|cause| (who, events.clone(), cause.clone()));
+        if self.order_violation.is_none() {
+            self.order_violation = wrong.map(|cause| (node, events.clone(), cause.clone()));
         }
     }
 
-    fn count(&mut self, now: Time, who: NodeId, slot: Slot, clock: &PostClock) {
+    fn record_click(&mut self, now: Time, node: NodeId, slot: Slot, clock: &PostClock) {
         let count = clock.counts().get(slot);
         self.given.set(slot, self.given.get(slot).max(count));
-        self.liked = Some(now);
-        self.record_version(now, who, clock);
-        if self.apart.is_none() {
-            self.apart = self.first_concurrent_pair();
+        self.liked_at = Some(now);
+        self.record_version(now, node, clock);
+        if self.first_concurrent.is_none() {
+            self.first_concurrent = self.first_concurrent_pair();
         }
     }
 
     /// Returns the first two servers whose version vectors are concurrent.
     fn first_concurrent_pair(&self) -> Option<[(NodeId, PostClock); 2]> {
-        let pairs = self.views.iter().flat_map(|a| self.views.iter().map(move |b| (a, b)));
+        let pairs = self.versions.iter().flat_map(|a| self.versions.iter().map(move |b| (a, b)));
         let mut pairs = pairs.filter(|(a, b)| a.0 < b.0);
         let (a, b) = pairs.find(|(a, b)| a.1.relation(b.1).is_none())?;
         Some([(*a.0, a.1.clone()), (*b.0, b.1.clone())])
     }
 
-    fn record_version(&mut self, now: Time, who: NodeId, clock: &PostClock) {
-        if let Some(before) = self.views.insert(who, clock.clone()) {
+    fn record_version(&mut self, now: Time, node: NodeId, clock: &PostClock) {
+        if let Some(before) = self.versions.insert(node, clock.clone()) {
             if before != *clock {
-                self.changed = Some(now);
+                self.changed_at = Some(now);
             }
-            if self.fallen.is_none() && !clock.counts().covers(before.counts()) {
-                self.fallen = Some((who, before, clock.clone()));
+            if self.first_regression.is_none() && !clock.counts().covers(before.counts()) {
+                self.first_regression = Some((node, before, clock.clone()));
             }
         } else if !clock.counts().is_empty() {
-            self.changed = Some(now);
+            self.changed_at = Some(now);
         }
     }
 
@@ -141,30 +141,30 @@ impl History {
     /// Returns the number of users who like the post, which is the correct size for a set. A like
     /// counts until an unlike has observed it.
     pub fn users(&self) -> i128 {
-        self.live.values().filter(|dots| !dots.is_empty()).count() as i128
+        self.live_likes.values().filter(|dots| !dots.is_empty()).count() as i128
     }
 
     /// Returns the first version vector that went backward: the server, and its old and new
     /// versions.
     pub fn fallen(&self) -> Option<&(NodeId, PostClock, PostClock)> {
-        self.fallen.as_ref()
+        self.first_regression.as_ref()
     }
 
     /// Returns the first event that violates the clock condition, which requires an event's vector
     /// clock to be greater than the clock of each of its causes.
-    pub(super) fn disorder(&self) -> Option<&OrderViolation> {
-        self.disorder.as_ref()
+    pub(super) fn order_violation(&self) -> Option<&OrderViolation> {
+        self.order_violation.as_ref()
     }
 
     /// Returns the first two servers whose version vectors became concurrent through a like or an
     /// unlike, each with its version vector at that time.
     pub fn apart(&self) -> Option<&[(NodeId, PostClock); 2]> {
-        self.apart.as_ref()
+        self.first_concurrent.as_ref()
     }
 
     /// Returns the number of times that a reply was shown before its parent.
     pub fn early(&self) -> u64 {
-        self.early
+        self.early_replies
     }
 
     /// Returns the number of times that a comment was held back to wait for its dependencies.
@@ -174,11 +174,11 @@ impl History {
 
     /// Returns the time at which the last like or unlike was acknowledged.
     pub fn liked(&self) -> Option<Time> {
-        self.liked
+        self.liked_at
     }
 
     /// Returns the time of the last change to any server's version vector.
     pub fn changed(&self) -> Option<Time> {
-        self.changed
+        self.changed_at
     }
 }

@@ -26,7 +26,7 @@ pub(super) fn check_merge_laws(
         for b in &posts[at..] {
             let (ab, ba) = (merged(a, b), merged(b, a));
             if ab != ba {
-                return Err(broken::order(a, b, &ab, &ba));
+                return Err(broken::not_commutative(a, b, &ab, &ba));
             }
             // `ab` already includes `a` and `b`, so merging either of them with it again, in either
             // order, must change nothing. This checks idempotence, and also associativity for
@@ -34,7 +34,7 @@ pub(super) fn check_merge_laws(
             for again in [a, b] {
                 if merged(again, &ab) != ab || merged(&ab, again) != ab {
                     let (once, twice) = (ab.likes.count(), merged(again, &ab).likes.count());
-                    return Err(broken::repeated(a, b, once, again, twice));
+                    return Err(broken::not_idempotent(a, b, once, again, twice));
                 }
             }
         }
@@ -43,7 +43,7 @@ pub(super) fn check_merge_laws(
             // Triples with a repeated post were checked above.
             for c in posts.iter().filter(|c| a != *c && b != *c && a != b) {
                 if merged(&ab, c) != merged(a, &merged(b, c)) {
-                    return Err(broken::grouped([&a.clock, &b.clock, &c.clock]));
+                    return Err(broken::not_associative([&a.clock, &b.clock, &c.clock]));
                 }
             }
         }

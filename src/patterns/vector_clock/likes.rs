@@ -130,9 +130,9 @@ impl Likes {
 
     /// Records an unlike when the `count-apart` rule is disabled: decrements the slot's like count
     /// instead of counting the unlike separately.
-    pub(super) fn lower(&mut self, slot: Slot) -> Change {
+    pub(super) fn decrement_in_place(&mut self, slot: Slot) -> Change {
         if let Likes::PerSlot(counter) = self {
-            counter.lower(slot);
+            counter.decrement_in_place(slot);
         }
         Change::default()
     }

@@ -4,13 +4,13 @@
 
 use super::guarantees::expected_likes;
 use super::{VectorClocks, text};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep};
 
 /// Returns the metrics of a run. Like counts come from the servers that are up at the end.
 pub(super) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec<Metric> {
     let (world, history) = (run.world, run.world.history());
-    let due = expected_likes(lesson, world);
+    let expected = expected_likes(lesson, world);
     let up = || lesson.ids().filter(|id| world.is_up(*id));
     let shown = || up().map(|id| world.node(id).feed.post.likes.count());
     let (least, most) = (shown().min(), shown().max());
@@ -35,25 +35,25 @@ pub(super) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec
     let values = [
         converged,
         number(history.likes().into()),
-        number(due),
+        number(expected),
         least.and_then(number),
         most.and_then(number),
-        least.and_then(|least| number((due - least).max(0))),
-        most.and_then(|most| number((most - due).max(0))),
+        least.and_then(|least| number((expected - least).max(0))),
+        most.and_then(|most| number((most - expected).max(0))),
         clock_bytes,
         number(history.held_back().into()),
         number(history.early().into()),
     ];
-    let figures = text::FIGURES.iter().zip(values);
-    figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+    let named = text::METRICS.iter().zip(values);
+    named.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
 /// The only sweep. It measures clock bytes per message and convergence time for 2 to 6 servers in
 /// each topology.
 pub(super) const SWEEPS: &[Sweep] = &[Sweep {
     name: "clock-size",
-    title: said_of("clock-size", text::SWEEPS).title,
-    watch: said_of("clock-size", text::SWEEPS).text,
+    title: phrase_by_id("clock-size", text::SWEEPS).title,
+    watch: phrase_by_id("clock-size", text::SWEEPS).text,
     claim: 9,
     base: "users=8&gossip=200ms&latency=exponential",
     over: "servers",

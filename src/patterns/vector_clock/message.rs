@@ -7,19 +7,22 @@
 //! a separate vector, which counts all events.
 
 use super::crdt::Dot;
-use super::feed::{Comment, Feed, Found};
+use super::feed::{Comment, Feed, VersionOrder};
 use super::likes::Change;
 use super::slot::{PostClock, Slot};
 use super::{Disk, Merge};
-use crate::sim::{Listed, NodeId, OpId, VectorClock};
+use crate::sim::{NodeId, OpId, OrderedClock, VectorClock};
 
 pub use super::text::{dotted, named, servers};
+
+#[doc(hidden)]
+pub use super::compat::renamed::message::*;
 
 /// A message between servers. Every message carries its sender's vector clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
     /// The sender's vector clock after the send event.
-    pub stamp: Listed,
+    pub stamp: OrderedClock,
     /// The payload.
     pub body: Body,
 }
@@ -102,9 +105,9 @@ pub enum Command {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// The server counted a like and acknowledged it to the user.
-    Liked(Counted),
+    Liked(CountedClick),
     /// The server counted an unlike and acknowledged it to the user.
-    Unliked(Counted),
+    Unliked(CountedClick),
     /// The server has no like by this user to remove.
     NotLiked { user: String },
     /// The server sent its state to the servers in `to`. That state has the version vector `clock`,
@@ -128,7 +131,7 @@ pub enum Note {
 
 /// A like or an unlike (a "click") that a server has counted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Counted {
+pub struct CountedClick {
     /// The id of the operation.
     pub op: OpId,
     /// The user who clicked.
@@ -152,9 +155,9 @@ pub struct Comparison {
     /// The sender.
     pub from: NodeId,
     /// The received version's relation to the local one.
-    pub found: Found,
+    pub found: VersionOrder,
     /// The way in which the server combines a newer or concurrent copy with its own.
-    pub merges: Merges,
+    pub merges: MergeAction,
     /// The local version before the merge.
     pub mine: PostClock,
     /// The received version.
@@ -175,7 +178,7 @@ pub struct Comparison {
 
 /// The way in which a server combines a received copy of the post with its own.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Merges {
+pub enum MergeAction {
     /// It merges by this rule.
     By(Merge),
     /// It overwrites its own copy with the received one, because the `keep-larger` rule is off.

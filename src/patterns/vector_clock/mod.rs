@@ -23,6 +23,7 @@ pub mod algorithm;
 mod cards;
 mod chapters;
 pub mod crdt;
+mod compat;
 pub mod feed;
 mod fingerprint;
 pub mod guarantees;
@@ -40,8 +41,11 @@ pub mod story;
 #[cfg(test)]
 mod tests;
 mod text;
-mod thread;
+mod causal_broadcast;
 mod verdicts;
+
+#[doc(hidden)]
+pub use compat::*;
 
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::Shot;
@@ -51,8 +55,8 @@ use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, CommandSpec, Cue, Lasting, Latency,
-    Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run, Study,
-    Sweep, Symbol, Tone, Value, Values,
+    Lesson, MessageRole, Metric, Milestone, Moment, Param, Params, Phrase, Phrases, Preset, Run,
+    Study, Sweep, Symbol, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::settings;
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -92,7 +96,7 @@ settings! {
         /// first release, and `off` is the general way to disable a rule.
         mistake: Mistake = Param::mistake::<Mistake>(), |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
     }
     so {
         /// Number of gossip periods for which a run continues once only gossip remains. The limit
@@ -156,95 +160,95 @@ choice! {
     }
 }
 
-const WORDS: Experiments = Experiments(EXPERIMENTS);
+const PRESET_TEXTS: Experiments = Experiments(EXPERIMENTS);
 
 /// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed
 /// by links that each break one rule.
 const PRESETS: &[Preset] = &[
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         1,
         "concurrent",
         "gossip=off&skip=all&do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         2,
         "one-sync",
         "gossip=off&skip=all&do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2",
     ),
-    WORDS.claim(2, "gossip", "servers=6&users=8&topology=line&skip=8~9~10"),
-    WORDS.claim(3, "last-writer-wins", "merge=last-writer-wins"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(2, "gossip", "servers=6&users=8&topology=line&skip=8~9~10"),
+    PRESET_TEXTS.claim(3, "last-writer-wins", "merge=last-writer-wins"),
+    PRESET_TEXTS.claim(
         3,
         "wrong-clock",
         "merge=last-writer-wins&gossip=off&users=4&skip=all&do=1ms.clock.S1.3600s,100%~\
          10ms.like.S1.B~20ms.like.S2.C~24ms.like.S2.D~40ms.sync.S1~60ms.sync.S2",
     ),
-    WORDS.claim(4, "add", "merge=add"),
-    WORDS.claim(4, "double-click", "gossip=off&skip=all&do=10ms.double.S1.B~30ms.sync.S1"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(4, "add", "merge=add"),
+    PRESET_TEXTS.claim(4, "double-click", "gossip=off&skip=all&do=10ms.double.S1.B~30ms.sync.S1"),
+    PRESET_TEXTS.claim(
         4,
         "double-click-set",
         "merge=set-of-users&gossip=off&skip=all&do=10ms.double.S1.B~12ms.like.S2.B~\
          30ms.sync.S1~50ms.sync.S2",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         4,
         "unlike",
         "gossip=off&skip=all&do=10ms.unlike.S1.B~12ms.unlike.S2.B~30ms.sync.S1~50ms.sync.S2",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         5,
         "split",
         "servers=4&users=6&gossip=100ms&skip=all&do=2ms.split.S1,S2.S3,S4~10ms.like.S1.B~\
          12ms.like.S3.C~14ms.like.S4.D~60ms.unlike.S3.C~80ms.like.S2.E~600ms.heal",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         6,
         "reply-first",
         "causal=off&servers=3&gossip=off&skip=all&do=0.delay.S1-S3.1.80ms~\
          10ms.comment.S1.B.Where to?~30ms.comment.S2.C.To the lake!",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         6,
         "reply-waits",
         "servers=3&gossip=off&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
          30ms.comment.S2.C.To the lake!",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         7,
         "twice-and-late",
         "gossip=off&users=5&skip=all&do=0.dup.S1-S2.1~0.hold.S1-S2.2~10ms.like.S1.B~\
          12ms.like.S2.C~30ms.sync.S1~50ms.like.S1.D~55ms.sync.S1~60ms.like.S1.E~65ms.sync.S1~\
          85ms.sync.S2~105ms.deliver.S1-S2.2",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         7,
         "bad-network",
         "servers=6&users=8&topology=ring&gossip=200ms&latency=exponential&delay=50ms&loss=10%&\
          dup=30%",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         8,
         "new-entry",
         "disk=lost&gossip=off&users=4&skip=all&do=10ms.like.S1.B~12ms.like.S2.C~20ms.sync.S1~\
          40ms.crash.S1~60ms.restart.S1~80ms.like.S1.D~100ms.sync.S1~120ms.sync.S2",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         8,
         "old-entry",
         "disk=lost&gossip=off&users=4&mistake=reuse-slot&skip=all&do=10ms.like.S1.B~\
          12ms.like.S2.C~20ms.sync.S1~40ms.crash.S1~60ms.restart.S1~80ms.like.S1.D~\
          100ms.sync.S1~120ms.sync.S2",
     ),
-    WORDS.claim(9, "six-servers", "servers=6&users=8"),
-    WORDS.broken("by-entry", "mistake=compare-by-sum"),
-    WORDS.broken("keep-larger", "mistake=overwrite"),
-    WORDS.broken(
+    PRESET_TEXTS.claim(9, "six-servers", "servers=6&users=8"),
+    PRESET_TEXTS.broken("by-entry", "mistake=compare-by-sum"),
+    PRESET_TEXTS.broken("keep-larger", "mistake=overwrite"),
+    PRESET_TEXTS.broken(
         "used-again",
         "disk=lost&gossip=off&users=4&mistake=reuse-slot&skip=all&do=10ms.like.S1.B~\
          20ms.sync.S1~40ms.crash.S1~60ms.restart.S1~80ms.like.S1.D~100ms.sync.S1",
     ),
-    WORDS.broken("own-entry", "mistake=shared-slot"),
+    PRESET_TEXTS.broken("own-entry", "mistake=shared-slot"),
 ];
 
 const ABOUT: About = About {
@@ -393,10 +397,10 @@ impl Lesson for VectorClocks {
         }
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message.body {
-            Body::State { .. } | Body::Comment(_) => Look::Request,
-            Body::Have { .. } => Look::Answer,
+            Body::State { .. } | Body::Comment(_) => MessageRole::Request,
+            Body::Have { .. } => MessageRole::Answer,
         }
     }
 
@@ -405,7 +409,7 @@ impl Lesson for VectorClocks {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        moment.command().map(|(who, command)| text::asked(who, command))
+        moment.command().map(|(node, command)| text::command_caption(node, command))
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -467,40 +471,3 @@ impl Lesson for VectorClocks {
         measures::metrics(self, run)
     }
 }
-
-/// The former name of `guarantees`, kept for compatibility with the first release.
-#[deprecated(note = "now called `guarantees`")]
-pub mod properties {
-    pub use super::guarantees::{
-        CAUSAL, COMPLETE, CONVERGED, EXACT, GROWS, LAWS, MET, NO_MORE, OWNER, SAME,
-    };
-}
-
-/// The former location of items that are now in `vector_clock` itself.
-#[deprecated(note = "now in `vector_clock` itself")]
-pub mod params {
-    pub use super::{Delivery, Disk, Merge, Mistake, Topology};
-
-    /// The user names. The first user wrote the post.
-    pub const USERS: &[&str] = super::USERS;
-}
-
-/// The former name of `server`.
-#[deprecated(note = "now called `server`")]
-pub mod protocol {
-    pub use super::VectorClocks;
-    pub use super::server::{Round, Server};
-}
-
-/// The former location of the experiments, which [`Lesson`] now provides.
-#[deprecated(note = "ask `Lesson::presets`")]
-pub mod presets {
-    use crate::lesson::Preset;
-
-    /// All experiments.
-    pub const ALL: &[Preset] = super::PRESETS;
-}
-
-/// An empty module, kept so that imports of it compile.
-#[deprecated(note = "it never exported anything; remove the import")]
-pub mod inspect {}

@@ -10,17 +10,19 @@
 //! events. The code calls it the event clock.
 
 use super::algorithm::{Line, switched_off};
-use super::feed::{Feed, Found};
+use super::causal_broadcast::HoldBackQueue;
+use super::feed::{Feed, VersionOrder};
 use super::history::History;
-use super::message::{Body, Command, Comparison, Counted, Merges, Message, Note, Revision, Timer};
+use super::message::{
+    Body, Command, Comparison, CountedClick, MergeAction, Message, Note, Revision, Timer,
+};
 use super::slot::{Slot, code, server};
-use super::thread::Held;
 use super::{Disk, Merge, Topology, VectorClocks, guarantees};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{
-    Context, Input, Lines, Listed, NodeId, OpId, Property, Protocol, Role, Routine, Span, Time,
-    VectorClock,
+    Context, Input, Lines, NodeId, OpId, OrderedClock, PendingActivity, Property, Protocol, Role,
+    Span, Time, VectorClock,
 };
 
 /// The state of a server.
@@ -43,7 +45,7 @@ pub struct Server {
     /// The revision of this server's state that each neighbor is known to have. Volatile.
     pub known: SortedMap<NodeId, Revision>,
     /// The held-back comments. Volatile.
-    pub held: Held,
+    pub held: HoldBackQueue,
     /// Whether the gossip timer is armed.
     pub round: Round,
 }
@@ -83,7 +85,7 @@ impl Protocol for VectorClocks {
                 liked_here: SortedSet::new(),
                 changes: 0,
                 known: known.collect(),
-                held: Held::default(),
+                held: HoldBackQueue::default(),
                 round: Round::Idle,
             };
         };
@@ -91,7 +93,7 @@ impl Protocol for VectorClocks {
         server.boots = before.boots.saturating_add(1);
         server.changes = 0;
         server.known = SortedMap::new();
-        server.held = Held::default();
+        server.held = HoldBackQueue::default();
         server.round = Round::Idle;
         if self.disk == Disk::Lost {
             server.feed = empty();
@@ -139,7 +141,7 @@ impl Protocol for VectorClocks {
             Input::Timer(Timer::Gossip) => {
                 server.round = Round::Idle;
                 io.line(Line::SendAgain);
-                let behind = self.behind(server, io.me());
+                let behind = self.stale_neighbors(server, io.me());
                 self.push(server, behind, io);
             }
             Input::Forced(_) => {}
@@ -147,16 +149,16 @@ impl Protocol for VectorClocks {
         self.update_gossip_timer(server, io);
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
-        history.record(now, who, note);
+    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+        history.record(now, node, note);
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
         guarantees::all()
     }
 
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
-        matches!(routine, Routine::Timer(Timer::Gossip))
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+        matches!(routine, PendingActivity::Timer(Timer::Gossip))
     }
 }
 
@@ -192,20 +194,20 @@ impl VectorClocks {
 
     /// Returns the neighbors of `me` in the configured topology.
     pub fn neighbours(&self, me: NodeId) -> Vec<NodeId> {
-        let apart = |other: &NodeId| {
-            let apart = me.0.abs_diff(other.0);
+        let distance = |other: &NodeId| {
+            let distance = me.0.abs_diff(other.0);
             match self.topology {
-                _ if apart == 0 => false,
+                _ if distance == 0 => false,
                 Topology::Full => true,
-                Topology::Ring => apart == 1 || apart == self.servers - 1,
-                Topology::Line => apart == 1,
+                Topology::Ring => distance == 1 || distance == self.servers - 1,
+                Topology::Line => distance == 1,
             }
         };
-        self.ids().filter(apart).collect()
+        self.ids().filter(distance).collect()
     }
 
     /// Returns the neighbors that are not known to have this server's current state.
-    fn behind(&self, server: &Server, me: NodeId) -> Vec<NodeId> {
+    fn stale_neighbors(&self, server: &Server, me: NodeId) -> Vec<NodeId> {
         let now = server.revision();
         let behind = |id: &NodeId| server.known.get(id) != Some(&now);
         self.neighbours(me).into_iter().filter(behind).collect()
@@ -231,9 +233,9 @@ impl VectorClocks {
         let (clock, count) = (post.clock.clone(), post.likes.count());
         server.liked_here.insert(user.clone());
         server.changes += 1;
-        let op = server.operation(io.me());
+        let op = server.op_id(io.me());
         let events = server.events.clone();
-        io.note(Note::Liked(Counted { op, user, slot, clock, count, change, events }));
+        io.note(Note::Liked(CountedClick { op, user, slot, clock, count, change, events }));
     }
 
     fn unlike(&self, server: &mut Server, user: String, io: &mut Context<'_, Self>) {
@@ -244,7 +246,7 @@ impl VectorClocks {
         let counts_apart = self.merge != Merge::PerSlotMax || io.line(Line::CountApart);
         let change = match counts_apart {
             true => post.likes.unlike(&user, slot, ordinal, io.now()),
-            false => Some(post.likes.lower(slot)),
+            false => Some(post.likes.decrement_in_place(slot)),
         };
         let Some(change) = change else {
             io.note(Note::NotLiked { user });
@@ -256,9 +258,9 @@ impl VectorClocks {
         let (clock, count) = (post.clock.clone(), post.likes.count());
         server.liked_here.remove(&user);
         server.changes += 1;
-        let op = server.operation(io.me());
+        let op = server.op_id(io.me());
         let events = server.events.clone();
-        io.note(Note::Unliked(Counted { op, user, slot, clock, count, change, events }));
+        io.note(Note::Unliked(CountedClick { op, user, slot, clock, count, change, events }));
     }
 
     /// Sends the full state to each server in `to`.
@@ -286,21 +288,21 @@ impl VectorClocks {
         io.line(Line::ByEntry);
         let (mine, had) = (server.feed.post.clock.clone(), server.feed.post.likes.count());
         let found = server.feed.post.absorb(&feed.post, self.switched_off());
-        if matches!(found, Found::Newer | Found::Concurrent) {
+        if matches!(found, VersionOrder::Newer | VersionOrder::Concurrent) {
             io.line(Line::IfNews);
             io.line(Line::KeepLarger);
             io.line(Line::ShowLikes);
         }
         let comments = server.merge_thread(&feed.thread);
-        if matches!(found, Found::Newer | Found::Concurrent) || comments > 0 {
+        if matches!(found, VersionOrder::Newer | VersionOrder::Concurrent) || comments > 0 {
             server.changes += 1;
         }
         let post = &server.feed.post;
         let (theirs, clock) = (feed.post.clock.clone(), post.clock.clone());
         let count = post.likes.count();
         let merges = match self.is_enabled(Line::KeepLarger) {
-            true => Merges::By(self.merge),
-            false => Merges::Replaces,
+            true => MergeAction::By(self.merge),
+            false => MergeAction::Replaces,
         };
         io.note(Note::Compared(Comparison {
             from,
@@ -315,7 +317,7 @@ impl VectorClocks {
             stamp,
             events: server.events.clone(),
         }));
-        self.release(server, io);
+        self.deliver_ready(server, io);
         if self.gossip_period().is_some() {
             // Record the sender as up to date only if the state that it sent contains everything
             // that this server has after the merge.
@@ -355,7 +357,7 @@ impl VectorClocks {
     /// Keeps the gossip timer armed while any neighbor is behind, and disarms it otherwise.
     fn update_gossip_timer(&self, server: &mut Server, io: &mut Context<'_, Self>) {
         let Some(period) = self.gossip_period() else { return };
-        let next = match self.behind(server, io.me()).is_empty() {
+        let next = match self.stale_neighbors(server, io.me()).is_empty() {
             true => Round::Idle,
             false => Round::Armed,
         };
@@ -379,7 +381,7 @@ impl Server {
     /// Returns a unique operation id for the current event. The id's number is the server's own
     /// entry of the event clock. If the `count-events` rule is off, that entry stays 0. The number
     /// is then derived from the restart count and the number of changes since the last boot.
-    fn operation(&self, me: NodeId) -> OpId {
+    fn op_id(&self, me: NodeId) -> OpId {
         let number = match self.events.get(me) as u32 {
             0 => u32::from(self.boots) << 16 | self.changes,
             number => number,
@@ -390,6 +392,6 @@ impl Server {
     /// Sends `body`, stamped with the event clock.
     pub(super) fn send(&self, to: NodeId, body: Body, io: &mut Context<'_, VectorClocks>) {
         io.line(Line::SendClock);
-        io.send(to, Message { stamp: Listed(self.events.clone()), body });
+        io.send(to, Message { stamp: OrderedClock(self.events.clone()), body });
     }
 }

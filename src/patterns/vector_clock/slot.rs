@@ -9,7 +9,7 @@
 //! name, or ask the other servers which names it has used before.
 
 use crate::sim::vector::{row, short_row};
-use crate::sim::{Listed, NodeId, VectorClock};
+use crate::sim::{NodeId, OrderedClock, VectorClock};
 use std::cmp::Ordering;
 use std::fmt;
 
@@ -65,13 +65,13 @@ impl fmt::Display for Slot {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PostClock {
     pub(super) servers: u16,
-    pub(super) counts: Listed<Slot>,
+    pub(super) counts: OrderedClock<Slot>,
 }
 
 impl PostClock {
     /// Creates an all-zero vector for the given number of servers.
     pub fn new(servers: u16) -> PostClock {
-        PostClock { servers, counts: Listed::default() }
+        PostClock { servers, counts: OrderedClock::default() }
     }
 
     /// Returns the count of every slot.
@@ -127,13 +127,13 @@ impl PostClock {
 
     /// Formats each count and combines the results with `join`. The count of a later incarnation is
     /// prefixed with its slot name and `separator`.
-    fn format_entries(&self, colon: &str, put: impl Fn(&[String]) -> String) -> String {
+    fn format_entries(&self, separator: &str, join: impl Fn(&[String]) -> String) -> String {
         let entry = |(slot, count): (Slot, u64)| match slot.life {
             0 => count.to_string(),
-            _ => format!("{slot}{colon}{count}"),
+            _ => format!("{slot}{separator}{count}"),
         };
         let entries: Vec<String> = self.slots().into_iter().map(entry).collect();
-        put(&entries)
+        join(&entries)
     }
 }
 

@@ -6,17 +6,17 @@
 //! only on the events of the run, so it can narrate any run. The wording is in `text.rs`.
 
 use super::cards::has_lost_disk;
-use super::feed::{Comment, Found};
+use super::feed::{Comment, VersionOrder};
 use super::guarantees::expected_likes;
-use super::message::{Body, Command, Comparison, Counted, Early, Note};
+use super::message::{Body, Command, Comparison, CountedClick, Early, Note};
 use super::slot::PostClock;
-use super::text::{self, Newer};
+use super::text::{self, NewerReason};
 use super::{Disk, Line, Merge, USERS, VectorClocks};
-use crate::lesson::{Beat, Cue, Elsewhere, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::kit::faults::fault;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
-use crate::sim::simulation::Journey;
+use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Fault, Intervention, NodeId, Span, Time, VectorClock};
 
 type Now<'m> = Moment<'m, VectorClocks>;
@@ -42,7 +42,7 @@ pub(super) fn script(lesson: &VectorClocks) -> Vec<Cue<VectorClocks>> {
 
 /// Whether `to` has just received a copy from `from`.
 fn has_just_received(now: &Now, from: NodeId, to: NodeId) -> bool {
-    compared(now).is_some_and(|(who, comparison)| who == to && comparison.from == from)
+    compared(now).is_some_and(|(node, comparison)| node == to && comparison.from == from)
 }
 
 /// Returns the story parts that can occur under the given settings.
@@ -50,7 +50,7 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
     let mut all = vec![
         part("post", post),
         part("like", like),
-        part("apart", apart),
+        part("apart", concurrent_likes),
         part("sends", sends).asking(text::WHICH_IS_NEWER, both_have_counted, which_is_newer),
     ];
     // Include the `clock` part only if the `merge-clock` and `count-events` rules are both on.
@@ -61,21 +61,21 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
     all.extend([
         part("merge", merge).asking(text::HOW_MANY_LIKES, |_| true, likes_after),
         part("newer", newer),
-        part("everywhere", everywhere),
-        part("again", again).asking(text::WHAT_CHANGES, |_| true, what_changed),
-        part("known", known),
+        part("everywhere", all_converged),
+        part("again", resends_known_copy).asking(text::WHAT_CHANGES, |_| true, what_changed),
+        part("known", nothing_new),
         part("split", split),
         part("restart", restart),
-        part("lost", lost),
-        part("twice", twice),
+        part("lost", like_lost),
+        part("twice", double_counted),
         part("comment", comment),
         part("overtakes", overtakes).asking(
-            text::WHAT_WITH_A_REPLY,
+            text::EARLY_REPLY_QUESTION,
             has_reply_ahead_of_parent,
             reply_answer,
         ),
-        part("early", early),
-        part("comes", comes),
+        part("early", reply_arrives_early),
+        part("comes", parent_arrives),
     ]);
     all
 }
@@ -83,7 +83,7 @@ pub(super) fn parts(lesson: &VectorClocks) -> Vec<Beat<VectorClocks>> {
 /// Runs in which a question has a different correct answer than in the default story. Each row
 /// gives the story part that asks, the index of the answer, and a link that opens at the event
 /// where the question is asked.
-pub(super) const ELSEWHERE: &[Elsewhere] = &[
+pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
     when("sends", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=4"),
     when("sends", 1, "mistake=compare-by-sum&users=4&at=4"),
     when("sends", 3, "mistake=compare-by-sum&at=3"),
@@ -94,15 +94,15 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
 // Accessors for the current step.
 
 fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Compared(comparison) => Some((who, comparison)),
+    now.notes().find_map(|(node, note)| match note {
+        Note::Compared(comparison) => Some((node, comparison)),
         _ => None,
     })
 }
 
-fn liked<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Counted)> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Liked(counted) => Some((who, counted)),
+fn liked<'m>(now: &Now<'m>) -> Option<(NodeId, &'m CountedClick)> {
+    now.notes().find_map(|(node, note)| match note {
+        Note::Liked(counted) => Some((node, counted)),
         _ => None,
     })
 }
@@ -123,14 +123,14 @@ fn post(now: &Now) -> Option<String> {
 }
 
 fn like(now: &Now) -> Option<String> {
-    liked(now).map(|(who, counted)| text::like(who, counted))
+    liked(now).map(|(node, counted)| text::like(node, counted))
 }
 
-fn apart(now: &Now) -> Option<String> {
+fn concurrent_likes(now: &Now) -> Option<String> {
     let like = liked(now)?;
     let [(a, _), (b, _)] = now.world.history().apart()?;
     let has = |id: &NodeId| (*id, version(now, *id), count(now, *id));
-    Some(text::apart(like, has(a), has(b)))
+    Some(text::concurrent_likes(like, has(a), has(b)))
 }
 
 fn which_is_newer(now: &Now) -> Option<usize> {
@@ -138,19 +138,19 @@ fn which_is_newer(now: &Now) -> Option<usize> {
     let (_, comparison) =
         compared(now).filter(|(_, it)| it.from == sender && it.theirs == *sent)?;
     Some(match comparison.found {
-        Found::Older => 0,
-        Found::Newer => 1,
-        Found::Concurrent => 2,
-        Found::Same => 3,
+        VersionOrder::Older => 0,
+        VersionOrder::Newer => 1,
+        VersionOrder::Concurrent => 2,
+        VersionOrder::Same => 3,
     })
 }
 
 // Exchanging state.
 
 fn sends(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
+    now.notes().find_map(|(node, note)| match note {
         Note::Pushed { to, clock, count, comments } => {
-            Some(text::sends(who, to, clock, *count, *comments))
+            Some(text::sends(node, to, clock, *count, *comments))
         }
         _ => None,
     })
@@ -162,11 +162,11 @@ fn sends(now: &Now) -> Option<String> {
 /// Any other version should show the sum of its entries, provided that every click added one like.
 /// That is not the case after an unlike, or after a set of users has ignored a repeated like.
 fn expected_likes_at(version: &PostClock, now: &Now) -> Option<i128> {
-    let (history, due) = (now.world.history(), expected_likes(now.protocol, now.world));
+    let (history, expected) = (now.world.history(), expected_likes(now.protocol, now.world));
     if version.counts().covers(history.given()) {
-        return Some(due);
+        return Some(expected);
     }
-    (i128::from(history.likes()) == due).then(|| i128::from(version.sum()))
+    (i128::from(history.likes()) == expected).then(|| i128::from(version.sum()))
 }
 
 /// Whether the earliest copy sent in this run contains a like, and two servers have counted likes
@@ -186,8 +186,8 @@ fn first_sent<'m>(now: &Now<'m>) -> Option<(NodeId, &'m PostClock)> {
 
 /// Returns the answer index for the like count `shown`: 0 if it is below `expected`, 1 if equal,
 /// and 2 if above.
-fn count_answer(shown: i128, right: i128) -> usize {
-    match shown.cmp(&right) {
+fn count_answer(shown: i128, expected: i128) -> usize {
+    match shown.cmp(&expected) {
         std::cmp::Ordering::Less => 0,
         std::cmp::Ordering::Equal => 1,
         std::cmp::Ordering::Greater => 2,
@@ -204,41 +204,43 @@ fn clock(now: &Now) -> Option<String> {
     let entries =
         |clock: &VectorClock| -> Vec<u64> { now.protocol.ids().map(|id| clock.get(id)).collect() };
     let own = &now.world.node(to).events;
-    let have_counted =
-        |met: &&Comparison| !met.mine.counts().is_empty() && !met.theirs.counts().is_empty();
-    let met = compared(now).map(|(_, met)| met).filter(have_counted);
-    Some(text::clock(&entries(&message.stamp.0), to, &entries(own), met))
+    let have_counted = |comparison: &&Comparison| {
+        !comparison.mine.counts().is_empty() && !comparison.theirs.counts().is_empty()
+    };
+    let comparison = compared(now).map(|(_, comparison)| comparison).filter(have_counted);
+    Some(text::clock(&entries(&message.stamp.0), to, &entries(own), comparison))
 }
 
 fn merge(now: &Now) -> Option<String> {
-    let (who, comparison) = compared(now).filter(|(_, it)| it.found == Found::Concurrent)?;
-    Some(text::merge(who, comparison))
+    let (node, comparison) =
+        compared(now).filter(|(_, it)| it.found == VersionOrder::Concurrent)?;
+    Some(text::merge(node, comparison))
 }
 
 /// If a newer copy reached a server in this step, returns that server and its comparison. A server
 /// whose own version was still all zeros does not count.
 fn caught_up<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
-    compared(now).filter(|(_, it)| it.found == Found::Newer && !it.mine.counts().is_empty())
+    compared(now).filter(|(_, it)| it.found == VersionOrder::Newer && !it.mine.counts().is_empty())
 }
 
 fn newer(now: &Now) -> Option<String> {
-    let (who, comparison) = caught_up(now)?;
+    let (node, comparison) = caught_up(now)?;
     // Choose how the text explains "newer". If any of these three rules is off, the vector entries
     // no longer show which likes a server has seen, so the text must not claim that the newer
     // version includes the older one.
     let newer = match [Line::ByEntry, Line::OwnEntry, Line::NewEntry]
         .map(|it| now.protocol.is_enabled(it))
     {
-        [false, ..] => Newer::BySum,
-        [_, true, true] => Newer::Includes,
-        _ => Newer::ByEntries,
+        [false, ..] => NewerReason::BySum,
+        [_, true, true] => NewerReason::Includes,
+        _ => NewerReason::ByEntries,
     };
     let adds = now.protocol.merge == Merge::Add && now.protocol.is_enabled(Line::KeepLarger);
-    Some(text::newer(who, comparison, newer, adds))
+    Some(text::newer(node, comparison, newer, adds))
 }
 
-fn everywhere(now: &Now) -> Option<String> {
-    let is_said = match now.protocol.gossip_period() {
+fn all_converged(now: &Now) -> Option<String> {
+    let is_trigger = match now.protocol.gossip_period() {
         None => compared(now).is_some(),
         Some(_) => now.arrived().is_some_and(|(_, _, message)| message.is_answer()),
     };
@@ -246,23 +248,23 @@ fn everywhere(now: &Now) -> Option<String> {
     let knows_all = |id: NodeId| {
         !has_lost_disk(now.protocol, now.world, id) && version(now, id).counts().covers(given)
     };
-    if !is_said || given.is_empty() || !now.protocol.ids().all(knows_all) {
+    if !is_trigger || given.is_empty() || !now.protocol.ids().all(knows_all) {
         return None;
     }
     let shown: Vec<i128> = now.protocol.ids().map(|id| count(now, id)).collect();
-    let right = expected_likes(now.protocol, now.world);
-    Some(text::everywhere(version(now, S1), &shown, right, now.protocol.merge))
+    let expected = expected_likes(now.protocol, now.world);
+    Some(text::all_converged(version(now, S1), &shown, expected, now.protocol.merge))
 }
 
 /// Triggers when a copy is sent to a server whose version already covers it.
-fn again(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
+fn resends_known_copy(now: &Now) -> Option<String> {
+    now.notes().find_map(|(node, note)| match note {
         Note::Pushed { to, clock: sent, .. } if !sent.counts().is_empty() => {
             let knows = |id: &&NodeId| {
                 !has_lost_disk(now.protocol, now.world, **id)
                     && version(now, **id).counts().covers(sent.counts())
             };
-            to.iter().find(knows).map(|id| text::again(who, sent, *id))
+            to.iter().find(knows).map(|id| text::resends_known_copy(node, sent, *id))
         }
         _ => None,
     })
@@ -280,10 +282,10 @@ fn what_changed(now: &Now) -> Option<usize> {
     })
 }
 
-fn known(now: &Now) -> Option<String> {
-    let (who, comparison) = compared(now)?;
-    let is_known = matches!(comparison.found, Found::Same | Found::Older);
-    (is_known && comparison.comments == 0).then(|| text::known(who, comparison))
+fn nothing_new(now: &Now) -> Option<String> {
+    let (node, comparison) = compared(now)?;
+    let is_known = matches!(comparison.found, VersionOrder::Same | VersionOrder::Older);
+    (is_known && comparison.comments == 0).then(|| text::nothing_new(node, comparison))
 }
 
 // Parts about faults and wrong like counts.
@@ -294,10 +296,10 @@ fn split(now: &Now) -> Option<String> {
 }
 
 fn restart(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
+    now.notes().find_map(|(node, note)| match note {
         Note::Booted { slot, clock, disk } => {
             let is_new = *disk == Disk::Lost && slot.life > 0;
-            Some(text::restart(who, *slot, clock, *disk, is_new))
+            Some(text::restart(node, *slot, clock, *disk, is_new))
         }
         _ => None,
     })
@@ -306,13 +308,13 @@ fn restart(now: &Now) -> Option<String> {
 /// Returns the versions of the copies that are in flight.
 fn in_flight<'m>(now: &Now<'m>) -> impl Iterator<Item = &'m PostClock> {
     now.flights.iter().filter_map(|flight| match (&flight.journey, &flight.message.body) {
-        (Journey::Arrived(_) | Journey::Lost(..), _) => None,
+        (DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..), _) => None,
         (_, Body::State { feed, .. }) => Some(&feed.post.clock),
         _ => None,
     })
 }
 
-fn lost(now: &Now) -> Option<String> {
+fn like_lost(now: &Now) -> Option<String> {
     let given = now.world.history().given();
     let mut known = VectorClock::new();
     let kept = now.protocol.ids().filter(|id| !has_lost_disk(now.protocol, now.world, *id));
@@ -322,32 +324,33 @@ fn lost(now: &Now) -> Option<String> {
         in_flight(now).for_each(|version| known.merge(version.counts()));
     }
     if !known.covers(given) {
-        return Some(text::GONE.to_string());
+        return Some(text::LIKE_GONE.to_string());
     }
     now.notes().next()?;
-    let right = expected_likes(now.protocol, now.world);
-    let lacks = |id: &NodeId| version(now, *id).counts().covers(given) && count(now, *id) < right;
-    let who = now.protocol.ids().find(lacks)?;
-    Some(text::lost(who, version(now, who), count(now, who), right))
+    let expected = expected_likes(now.protocol, now.world);
+    let lacks =
+        |id: &NodeId| version(now, *id).counts().covers(given) && count(now, *id) < expected;
+    let node = now.protocol.ids().find(lacks)?;
+    Some(text::like_lost(node, version(now, node), count(now, node), expected))
 }
 
-fn twice(now: &Now) -> Option<String> {
+fn double_counted(now: &Now) -> Option<String> {
     let given = i128::from(now.world.history().likes());
-    let who = now.protocol.ids().find(|id| count(now, *id) > given)?;
-    Some(text::twice(who, count(now, who), given))
+    let node = now.protocol.ids().find(|id| count(now, *id) > given)?;
+    Some(text::double_counted(node, count(now, node), given))
 }
 
 // Parts about users' comments.
 
 fn commented<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comment)> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Commented { comment, .. } => Some((who, comment)),
+    now.notes().find_map(|(node, note)| match note {
+        Note::Commented { comment, .. } => Some((node, comment)),
         _ => None,
     })
 }
 
 fn comment(now: &Now) -> Option<String> {
-    commented(now).map(|(who, comment)| text::comment(who, comment))
+    commented(now).map(|(node, comment)| text::comment(node, comment))
 }
 
 /// Whether a reply could still reach some server before its parent does. That is the case if one
@@ -366,8 +369,8 @@ fn has_reply_ahead_of_parent(now: &Now) -> bool {
 }
 
 fn overtakes(now: &Now) -> Option<String> {
-    let (who, reply) = commented(now).filter(|(_, comment)| comment.answers.is_some())?;
-    has_reply_ahead_of_parent(now).then(|| text::overtakes(who, reply))
+    let (node, reply) = commented(now).filter(|(_, comment)| comment.answers.is_some())?;
+    has_reply_ahead_of_parent(now).then(|| text::overtakes(node, reply))
 }
 
 /// Whether every running server shows `comment`.
@@ -379,7 +382,7 @@ fn all_servers_show(now: &Now, comment: &Comment) -> bool {
 /// Whether `reply`, which this event shows or holds back, is the reply that the prediction question
 /// asks about. The question asks about the earliest reply that some server had not yet shown before
 /// this event.
-fn asked_about(now: &Now, reply: &Comment) -> bool {
+fn is_asked_about(now: &Now, reply: &Comment) -> bool {
     let replies = now.flights.iter().filter_map(|flight| match &flight.message.body {
         Body::Comment(comment) if comment.answers.is_some() => Some(comment),
         _ => None,
@@ -390,31 +393,31 @@ fn asked_about(now: &Now, reply: &Comment) -> bool {
 
 fn reply_answer(now: &Now) -> Option<usize> {
     now.notes().find_map(|(_, note)| match note {
-        Note::Shown { comment, early } if asked_about(now, comment) => match early {
+        Note::Shown { comment, early } if is_asked_about(now, comment) => match early {
             Early::Yes => Some(0),
             // The reply arrived in order here, but it could still overtake its parent at another
             // server. Settle the question only once all running servers show it.
             Early::No => all_servers_show(now, comment).then_some(2),
         },
-        Note::HeldBack { comment, .. } if asked_about(now, comment) => Some(1),
+        Note::HeldBack { comment, .. } if is_asked_about(now, comment) => Some(1),
         _ => None,
     })
 }
 
-fn early(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::HeldBack { comment, lacks } => Some(text::waits(who, comment, lacks)),
-        Note::Shown { comment, early: Early::Yes } => Some(text::too_early(who, comment)),
+fn reply_arrives_early(now: &Now) -> Option<String> {
+    now.notes().find_map(|(node, note)| match note {
+        Note::HeldBack { comment, lacks } => Some(text::waits(node, comment, lacks)),
+        Note::Shown { comment, early: Early::Yes } => Some(text::too_early(node, comment)),
         _ => None,
     })
 }
 
-fn comes(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
+fn parent_arrives(now: &Now) -> Option<String> {
+    now.notes().find_map(|(node, note)| match note {
         Note::Shown { comment, .. } => {
-            let mut all = now.world.node(who).feed.thread.comments();
+            let mut all = now.world.node(node).feed.thread.comments();
             let reply = all.find(|other| other.answers == Some(comment.dot))?;
-            Some(text::comes(who, comment, reply))
+            Some(text::parent_arrives(node, comment, reply))
         }
         _ => None,
     })

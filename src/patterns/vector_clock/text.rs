@@ -4,15 +4,17 @@
 //! a run is a function of the run's facts. Nothing here decides when a text is shown.
 
 use super::crdt::Dot;
-use super::feed::{Comment, Feed, Found, Post};
-use super::message::{Body, Command, Comparison, Counted, Early, Merges, Message, Note, Timer};
+use super::feed::{Comment, Feed, Post, VersionOrder};
+use super::message::{
+    Body, Command, Comparison, CountedClick, Early, MergeAction, Message, Note, Timer,
+};
 use super::slot::{PostClock, Slot, likes, server};
 use super::{Disk, Merge};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, Phrases, Symbol, TradeOff, phrase};
-use crate::patterns::kit::story::Asked;
+use crate::patterns::kit::story::Question;
 use crate::patterns::kit::tables::{bad, good};
-use crate::patterns::kit::words::{capital, listed, many};
+use crate::patterns::kit::words::{capitalize, listed, pluralize};
 use crate::sim::vector::row;
 use crate::sim::{NodeId, VectorClock};
 use std::fmt;
@@ -296,7 +298,7 @@ pub(super) fn post(author: &str, servers: u16, version: &PostClock) -> String {
     )
 }
 
-pub(super) fn like(who: NodeId, Counted { user, slot, clock, .. }: &Counted) -> String {
+pub(super) fn like(who: NodeId, CountedClick { user, slot, clock, .. }: &CountedClick) -> String {
     format!(
         "User {user} likes the post on {}. The server counts the like at once, without asking the \
          others, and adds one to entry {slot}. The version is now {clock}.",
@@ -305,14 +307,14 @@ pub(super) fn like(who: NodeId, Counted { user, slot, clock, .. }: &Counted) -> 
 }
 
 /// A server, its version vector and its like count.
-pub(super) type Has<'h> = (NodeId, &'h PostClock, i128);
+pub(super) type ServerState<'h> = (NodeId, &'h PostClock, i128);
 
 /// Describes the concurrent versions of servers `a` and `b`, just after server `who` has counted a
 /// like.
-pub(super) fn apart(
-    (who, Counted { user, .. }): (NodeId, &Counted),
-    (a, mine, one): Has<'_>,
-    (b, theirs, other): Has<'_>,
+pub(super) fn concurrent_likes(
+    (who, CountedClick { user, .. }): (NodeId, &CountedClick),
+    (a, mine, one): ServerState<'_>,
+    (b, theirs, other): ServerState<'_>,
 ) -> String {
     let shown = match one == other {
         true => format!("Each shows {}", likes(one)),
@@ -338,7 +340,7 @@ pub(super) fn sends(
         "{} sends its copy of the post to {}: {} at version {version}.",
         server(who),
         servers(to),
-        held(count, comments)
+        copy_summary(count, comments)
     )
 }
 
@@ -347,15 +349,21 @@ pub(super) fn sends(
 ///
 /// `comparison` optionally compares the version vectors. The text starts with it, because only the
 /// version vectors show which copy is newer.
-pub(super) fn clock(sent: &[u64], to: NodeId, now: &[u64], met: Option<&Comparison>) -> String {
-    let newer = met.map_or(String::new(), |Comparison { found, mine, theirs, .. }| match found {
-        Found::Concurrent => {
-            format!("{theirs} and {mine} are each larger in one entry, so neither is newer. ")
-        }
-        Found::Same => format!("{theirs} and {mine} count as the same version. "),
-        Found::Newer => format!("{theirs} counts as newer than {mine}. "),
-        Found::Older => format!("{theirs} counts as older than {mine}. "),
-    });
+pub(super) fn clock(
+    sent: &[u64],
+    to: NodeId,
+    now: &[u64],
+    comparison: Option<&Comparison>,
+) -> String {
+    let newer =
+        comparison.map_or(String::new(), |Comparison { found, mine, theirs, .. }| match found {
+            VersionOrder::Concurrent => {
+                format!("{theirs} and {mine} are each larger in one entry, so neither is newer. ")
+            }
+            VersionOrder::Same => format!("{theirs} and {mine} count as the same version. "),
+            VersionOrder::Newer => format!("{theirs} counts as newer than {mine}. "),
+            VersionOrder::Older => format!("{theirs} counts as older than {mine}. "),
+        });
     format!(
         "{newer}The message also carries a vector clock, {}, which counts all events, not only \
          likes. {} keeps the larger of each entry and adds one to its own: {}.",
@@ -368,11 +376,11 @@ pub(super) fn clock(sent: &[u64], to: NodeId, now: &[u64], met: Option<&Comparis
 pub(super) fn merge(who: NodeId, comparison: &Comparison) -> String {
     let Comparison { from, merges, mine, theirs, clock, had, count, .. } = comparison;
     let how = match merges {
-        Merges::Replaces => "it takes the copy that arrived instead of its own",
-        Merges::By(Merge::PerSlotMax) => "for every server it keeps the larger count",
-        Merges::By(Merge::SetOfUsers) => "it keeps the users of both copies",
-        Merges::By(Merge::LastWriterWins) => "it keeps the number that was written later",
-        Merges::By(Merge::Add) => "it adds the number that arrived to its own",
+        MergeAction::Replaces => "it takes the copy that arrived instead of its own",
+        MergeAction::By(Merge::PerSlotMax) => "for every server it keeps the larger count",
+        MergeAction::By(Merge::SetOfUsers) => "it keeps the users of both copies",
+        MergeAction::By(Merge::LastWriterWins) => "it keeps the number that was written later",
+        MergeAction::By(Merge::Add) => "it adds the number that arrived to its own",
     };
     let shown = match had == count {
         true => format!("still shows {}, now", likes(*count)),
@@ -389,7 +397,7 @@ pub(super) fn merge(who: NodeId, comparison: &Comparison) -> String {
 
 /// The reason why a version is considered newer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Newer {
+pub(super) enum NewerReason {
     /// It includes all updates of the other version.
     Includes,
     /// Its sum is larger. This only counts as newer if the `by-entry` rule is off.
@@ -399,13 +407,20 @@ pub(super) enum Newer {
     ByEntries,
 }
 
-pub(super) fn newer(who: NodeId, comparison: &Comparison, newer: Newer, adds: bool) -> String {
+pub(super) fn newer(
+    who: NodeId,
+    comparison: &Comparison,
+    newer: NewerReason,
+    adds: bool,
+) -> String {
     let Comparison { from, mine, theirs, had, count, .. } = comparison;
     let (from, who) = (server(*from), server(who));
     let why = match newer {
-        Newer::Includes => format!("includes everything that {who} had at {mine}, and more"),
-        Newer::BySum => format!("has a larger sum than {mine} of {who}, so it counts as newer"),
-        Newer::ByEntries => format!("looks newer than {mine} of {who}"),
+        NewerReason::Includes => format!("includes everything that {who} had at {mine}, and more"),
+        NewerReason::BySum => {
+            format!("has a larger sum than {mine} of {who}, so it counts as newer")
+        }
+        NewerReason::ByEntries => format!("looks newer than {mine} of {who}"),
     };
     let then = match adds {
         true => format!("{who} adds the number in that copy to its own {had} all the same"),
@@ -417,15 +432,23 @@ pub(super) fn newer(who: NodeId, comparison: &Comparison, newer: Newer, adds: bo
     )
 }
 
-pub(super) fn everywhere(version: &PostClock, shown: &[i128], right: i128, merge: Merge) -> String {
+pub(super) fn all_converged(
+    version: &PostClock,
+    shown: &[i128],
+    expected: i128,
+    merge: Merge,
+) -> String {
     let everybody = all(shown.len() as u16);
-    if shown.iter().all(|one| *one == right) {
+    if shown.iter().all(|one| *one == expected) {
         let why = match merge {
             Merge::SetOfUsers => "Each user who likes the post counts once",
             Merge::PerSlotMax => "No click is lost, and none counts twice",
             Merge::LastWriterWins | Merge::Add => "In this run, that is the right number",
         };
-        return format!("{everybody} are at version {version} and show {}. {why}.", likes(right));
+        return format!(
+            "{everybody} are at version {version} and show {}. {why}.",
+            likes(expected)
+        );
     }
     let distinct = shown.iter().enumerate().filter(|(at, one)| !shown[..*at].contains(one));
     let shown: Vec<String> = distinct.map(|(_, one)| one.to_string()).collect();
@@ -433,11 +456,11 @@ pub(super) fn everywhere(version: &PostClock, shown: &[i128], right: i128, merge
         "{everybody} are at version {version}, so each has heard of every like. But they show \
          {}, and {} would be right.",
         listed(&shown),
-        likes(right)
+        likes(expected)
     )
 }
 
-pub(super) fn again(who: NodeId, version: &PostClock, to: NodeId) -> String {
+pub(super) fn resends_known_copy(who: NodeId, version: &PostClock, to: NodeId) -> String {
     format!(
         "{} sends {version} to {}, which already knows everything in it.",
         server(who),
@@ -445,10 +468,13 @@ pub(super) fn again(who: NodeId, version: &PostClock, to: NodeId) -> String {
     )
 }
 
-pub(super) fn known(who: NodeId, Comparison { found, mine, theirs, .. }: &Comparison) -> String {
+pub(super) fn nothing_new(
+    who: NodeId,
+    Comparison { found, mine, theirs, .. }: &Comparison,
+) -> String {
     let why = match found {
-        Found::Same if mine == theirs => format!("Both copies are at {mine}"),
-        Found::Same => format!("{theirs} and {mine} have the same sum"),
+        VersionOrder::Same if mine == theirs => format!("Both copies are at {mine}"),
+        VersionOrder::Same => format!("{theirs} and {mine} have the same sum"),
         _ if theirs.relation(mine).is_none() => format!("{theirs} has a smaller sum than {mine}"),
         _ => format!("{theirs} is older than {mine}"),
     };
@@ -484,18 +510,18 @@ pub(super) fn restart(
     }
 }
 
-pub(super) const GONE: &str =
+pub(super) const LIKE_GONE: &str =
     "A like is on no server any more, although its user was told that it counts.";
 
-pub(super) fn lost(who: NodeId, version: &PostClock, shown: i128, right: i128) -> String {
+pub(super) fn like_lost(who: NodeId, version: &PostClock, shown: i128, expected: i128) -> String {
     format!(
-        "{} has heard of everything, {version}, but it shows {} instead of {right}.",
+        "{} has heard of everything, {version}, but it shows {} instead of {expected}.",
         server(who),
         likes(shown)
     )
 }
 
-pub(super) fn twice(who: NodeId, shown: i128, given: i128) -> String {
+pub(super) fn double_counted(who: NodeId, shown: i128, given: i128) -> String {
     format!(
         "{} shows {}, but users gave only {given}. A number that already included a like was added \
          to one that included it, too.",
@@ -524,7 +550,7 @@ pub(super) fn waits(who: NodeId, comment: &Comment, lacks: &[Dot<Slot>]) -> Stri
     format!(
         "{} arrives at {} before {}. Its vector counts a comment that the server does not show \
          yet, so the server holds it back.",
-        capital(&named(comment)),
+        capitalize(&named(comment)),
         server(who),
         lacking(lacks)
     )
@@ -539,18 +565,18 @@ pub(super) fn too_early(who: NodeId, comment: &Comment) -> String {
     )
 }
 
-pub(super) fn comes(who: NodeId, comment: &Comment, reply: &Comment) -> String {
+pub(super) fn parent_arrives(who: NodeId, comment: &Comment, reply: &Comment) -> String {
     format!("{} now shows {}, and {} below it.", server(who), named(comment), named(reply))
 }
 
 // Questions. The order of the options matters, because `story.rs` identifies answers by index.
 
-pub(super) const WHICH_IS_NEWER: Asked = (
+pub(super) const WHICH_IS_NEWER: Question = (
     "The first server to receive this copy compares it with its own. Which one will it find newer?",
     &["The receiver's", "The sender's", "Neither", "They are the same"],
 );
 
-pub(super) const HOW_MANY_LIKES: Asked = (
+pub(super) const HOW_MANY_LIKES: Question = (
     "Later, a server receives a copy that is newer than its own. How many likes will it show then?",
     &[
         "Too few: some are lost",
@@ -559,12 +585,12 @@ pub(super) const HOW_MANY_LIKES: Asked = (
     ],
 );
 
-pub(super) const WHAT_CHANGES: Asked = (
+pub(super) const WHAT_CHANGES: Question = (
     "The receiver already knows everything in this copy. What happens to its likes?",
     &["Nothing", "Some are added", "Some are lost"],
 );
 
-pub(super) const WHAT_WITH_A_REPLY: Asked = (
+pub(super) const EARLY_REPLY_QUESTION: Question = (
     "A reply may arrive before the comment it answers. What will the server do?",
     &[
         "Show the reply at once",
@@ -588,7 +614,7 @@ pub(super) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-pub(super) fn asked(who: NodeId, command: &Command) -> String {
+pub(super) fn command_caption(who: NodeId, command: &Command) -> String {
     let who = server(who);
     match command {
         Command::Like(user) => format!("User {user} likes the post on {who}."),
@@ -613,11 +639,11 @@ pub(super) fn flag(note: &Note) -> Option<String> {
     };
     let is_short = fits_flag(comparison);
     match found {
-        Found::Same | Found::Older => None,
-        Found::Newer if is_short => Some(format!("{mine} < {theirs}")),
-        Found::Concurrent if is_short => Some(format!("{mine} ∥ {theirs}")),
-        Found::Newer => Some("newer".to_string()),
-        Found::Concurrent => Some("concurrent".to_string()),
+        VersionOrder::Same | VersionOrder::Older => None,
+        VersionOrder::Newer if is_short => Some(format!("{mine} < {theirs}")),
+        VersionOrder::Concurrent if is_short => Some(format!("{mine} ∥ {theirs}")),
+        VersionOrder::Newer => Some("newer".to_string()),
+        VersionOrder::Concurrent => Some("concurrent".to_string()),
     }
 }
 
@@ -631,9 +657,9 @@ fn fits_flag(Comparison { mine, theirs, .. }: &Comparison) -> bool {
 pub(super) fn symbols(note: &Note) -> &'static [Symbol] {
     match note {
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
-            Found::Newer => &[Symbol::Vector, Symbol::Older],
-            Found::Concurrent => &[Symbol::Vector, Symbol::Concurrent],
-            Found::Same | Found::Older => &[Symbol::Vector],
+            VersionOrder::Newer => &[Symbol::Vector, Symbol::Older],
+            VersionOrder::Concurrent => &[Symbol::Vector, Symbol::Concurrent],
+            VersionOrder::Same | VersionOrder::Older => &[Symbol::Vector],
         },
         _ => &[Symbol::Vector],
     }
@@ -642,7 +668,7 @@ pub(super) fn symbols(note: &Note) -> &'static [Symbol] {
 // Formatting helpers.
 
 /// Formats the contents of a copy of the post, such as "2 likes" or "1 like, 3 comments".
-fn held(count: i128, comments: u32) -> String {
+fn copy_summary(count: i128, comments: u32) -> String {
     with_comments(likes(count), comments)
 }
 
@@ -650,7 +676,7 @@ fn held(count: i128, comments: u32) -> String {
 fn with_comments(likes: String, comments: u32) -> String {
     match comments {
         0 => likes,
-        comments => format!("{likes}, {}", many(comments, "comment")),
+        comments => format!("{likes}, {}", pluralize(comments, "comment")),
     }
 }
 
@@ -685,7 +711,7 @@ fn lacking(dots: &[Dot<Slot>]) -> String {
 pub(super) fn message_title(message: &Message) -> String {
     match &message.body {
         Body::State { feed, .. } => {
-            let all = held(feed.post.likes.count(), feed.thread.len() as u32);
+            let all = copy_summary(feed.post.likes.count(), feed.thread.len() as u32);
             format!("State: {all}, {}", feed.post.clock)
         }
         Body::Have { .. } => "ACK".to_string(),
@@ -699,7 +725,7 @@ impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.body {
             Body::State { feed, .. } => {
-                let all = held(feed.post.likes.count(), feed.thread.len() as u32);
+                let all = copy_summary(feed.post.likes.count(), feed.thread.len() as u32);
                 write!(f, "STATE {} {all}", feed.post.clock)
             }
             Body::Have { .. } => f.write_str("ACK"),
@@ -740,14 +766,14 @@ fn merged(Comparison { merges, clock, had, count, .. }: &Comparison) -> String {
     match merges {
         // Of the two concurrent like counts, only the later one is kept. Its writer had not seen
         // the other copy's changes, so those changes are lost.
-        Merges::By(Merge::LastWriterWins) => format!(
+        MergeAction::By(Merge::LastWriterWins) => format!(
             ". It keeps only the number written later, {shown}, so at least one change is lost."
         ),
-        Merges::By(_) if had == count => {
+        MergeAction::By(_) if had == count => {
             format!(", so it merges them and still shows {shown}, at {clock}.")
         }
-        Merges::By(_) => format!(", so it merges them: {shown} instead of {had}, at {clock}."),
-        Merges::Replaces => {
+        MergeAction::By(_) => format!(", so it merges them: {shown} instead of {had}, at {clock}."),
+        MergeAction::Replaces => {
             format!(", but it takes the other copy instead of its own: {shown}, at {clock}.")
         }
     }
@@ -758,28 +784,28 @@ impl fmt::Display for Comparison {
         let Comparison { mine, theirs, count, .. } = self;
         let count = likes(*count);
         match self.found {
-            Found::Same if mine != theirs => write!(
+            VersionOrder::Same if mine != theirs => write!(
                 f,
                 "Compared by their sums, {theirs} and its own {mine} look the same, so it changes \
                  nothing."
             )?,
-            Found::Same => write!(f, "Both copies are at {mine}, so there is nothing new.")?,
-            Found::Older if theirs.relation(mine).is_none() => {
+            VersionOrder::Same => write!(f, "Both copies are at {mine}, so there is nothing new.")?,
+            VersionOrder::Older if theirs.relation(mine).is_none() => {
                 write!(f, "{theirs} has a smaller sum than its own {mine}, so it ignores it.")?;
             }
-            Found::Newer if theirs.relation(mine).is_none() => {
+            VersionOrder::Newer if theirs.relation(mine).is_none() => {
                 write!(
                     f,
                     "{theirs} has a larger sum than its own {mine}, so it now shows {count}."
                 )?;
             }
-            Found::Older => {
+            VersionOrder::Older => {
                 write!(f, "{theirs} is older than its own {mine}, so there is nothing new.")?;
             }
-            Found::Newer => {
+            VersionOrder::Newer => {
                 write!(f, "{theirs} is newer than its own {mine}, so it now shows {count}.")?;
             }
-            Found::Concurrent => {
+            VersionOrder::Concurrent => {
                 write!(f, "{theirs} and its own {mine} are concurrent{}", merged(self))?;
             }
         }
@@ -794,11 +820,11 @@ impl fmt::Display for Comparison {
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Note::Liked(Counted { slot, clock, count, .. }) => {
+            Note::Liked(CountedClick { slot, clock, count, .. }) => {
                 let shown = likes(*count);
                 write!(f, "It counts the like in entry {slot}: {shown}, clock {clock}.")
             }
-            Note::Unliked(Counted { slot, clock, count, .. }) => {
+            Note::Unliked(CountedClick { slot, clock, count, .. }) => {
                 let shown = likes(*count);
                 write!(f, "It counts the unlike in entry {slot}: {shown}, clock {clock}.")
             }
@@ -806,13 +832,13 @@ impl fmt::Display for Note {
                 write!(f, "It knows of no like from user {user}, so there is nothing to undo.")
             }
             Note::Pushed { to, clock, count, comments } => {
-                let all = held(*count, *comments);
+                let all = copy_summary(*count, *comments);
                 write!(f, "It sends its copy to {}: {all}, clock {clock}.", servers(to))
             }
             Note::Compared(comparison) => comparison.fmt(f),
             Note::Commented { comment, to } => {
                 let to = to.as_deref().unwrap_or("the post");
-                write!(f, "{} is a reply to {to}.", capital(&named(comment)))
+                write!(f, "{} is a reply to {to}.", capitalize(&named(comment)))
             }
             Note::Shown { comment, early: Early::No } => write!(f, "It shows {}.", named(comment)),
             Note::Shown { comment, early: Early::Yes } => write!(
@@ -943,9 +969,9 @@ pub(super) mod broken {
     }
 
     /// A server, and the count that its version vector has in one entry.
-    pub type Knows = (NodeId, u64);
+    pub type EntryCount = (NodeId, u64);
 
-    pub fn owner((owner, own): Knows, slot: Slot, (other, theirs): Knows) -> String {
+    pub fn owner((owner, own): EntryCount, slot: Slot, (other, theirs): EntryCount) -> String {
         format!(
             "{} has counted to {own} in its entry {slot}, but {} knows of {theirs}",
             server(owner),
@@ -953,7 +979,7 @@ pub(super) mod broken {
         )
     }
 
-    pub fn no_more(who: NodeId, shown: i128, given: i128) -> String {
+    pub fn overcount(who: NodeId, shown: i128, given: i128) -> String {
         format!("{} shows {}, but users gave only {given}", server(who), likes(shown))
     }
 
@@ -963,9 +989,9 @@ pub(super) mod broken {
         format!("{a} and {b} are both at {version}, but show {one} and {other}")
     }
 
-    pub fn complete(who: NodeId, post: &Post, due: i128) -> String {
+    pub fn complete(who: NodeId, post: &Post, expected: i128) -> String {
         format!(
-            "{} has heard of everything, {}, but shows {} instead of {due}",
+            "{} has heard of everything, {}, but shows {} instead of {expected}",
             server(who),
             post.clock,
             likes(post.likes.count())
@@ -1002,13 +1028,13 @@ pub(super) mod broken {
         format!("{} has {}, but {} has {}", server(a), describe(mine), server(b), describe(theirs))
     }
 
-    pub fn exact(who: NodeId, shown: i128, due: i128) -> String {
-        let were = if due == 1 { "was" } else { "were" };
-        format!("{} shows {}, but {due} {were} acknowledged", server(who), likes(shown))
+    pub fn exact(who: NodeId, shown: i128, expected: i128) -> String {
+        let were = if expected == 1 { "was" } else { "were" };
+        format!("{} shows {}, but {expected} {were} acknowledged", server(who), likes(shown))
     }
 
     /// Describes a violation of commutativity.
-    pub fn order(a: &Post, b: &Post, ab: &Post, ba: &Post) -> String {
+    pub fn not_commutative(a: &Post, b: &Post, ab: &Post, ba: &Post) -> String {
         let describe = |post: &Post| format!("{} with {}", post.clock, post.likes.told());
         format!(
             "merging {} into {} gives {}, but the other way round it gives {}",
@@ -1020,7 +1046,7 @@ pub(super) mod broken {
     }
 
     /// Describes a violation of idempotence.
-    pub fn repeated(a: &Post, b: &Post, once: i128, again: &Post, twice: i128) -> String {
+    pub fn not_idempotent(a: &Post, b: &Post, once: i128, again: &Post, twice: i128) -> String {
         format!(
             "{} merged with {} shows {}, but after merging {} once more it shows {twice}",
             a.clock,
@@ -1030,7 +1056,7 @@ pub(super) mod broken {
         )
     }
 
-    pub fn grouped([a, b, c]: [&PostClock; 3]) -> String {
+    pub fn not_associative([a, b, c]: [&PostClock; 3]) -> String {
         format!("it matters which of {a}, {b} and {c} are merged first")
     }
 }
@@ -1114,14 +1140,14 @@ const CHECKS: &[Phrase] = &[
 
 /// Returns the title of the check with the given id.
 pub(super) const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }
 
 // Cards.
 
 /// Labels and values of the rows on a card.
 pub(super) mod card {
-    use super::{Comment, Dot, Slot, dotted, many, named, server};
+    use super::{Comment, Dot, Slot, dotted, named, pluralize, server};
     use crate::sim::NodeId;
 
     pub const POST: &str = "post";
@@ -1155,7 +1181,7 @@ pub(super) mod card {
     /// Describes the entry for server `who` in an event clock. `is_own` says whether the clock
     /// belongs to that server.
     pub fn events(who: NodeId, count: u64, is_own: bool) -> String {
-        let events = many(count, "event");
+        let events = pluralize(count, "event");
         match is_own {
             true => format!("it has had {events} itself"),
             false => format!("it has heard of {events} at {}", server(who)),
@@ -1202,7 +1228,7 @@ pub(super) mod card {
 // Metrics.
 
 /// The metrics of a run, as pairs of the name in exports and the label on the page.
-pub(super) const FIGURES: &[(&str, &str)] = &[
+pub(super) const METRICS: &[(&str, &str)] = &[
     ("converge_ms", "From the last like to equal versions, ms"),
     ("likes_given", "Likes acknowledged, every click"),
     ("likes_due", "Likes that should be shown"),

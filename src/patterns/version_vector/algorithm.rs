@@ -8,7 +8,7 @@
 use super::guarantees::{CONVERGED, COUNTED, KEEPS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS, prunes};
 use super::text;
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors};
-use crate::lesson::algorithm::words;
+use crate::lesson::algorithm::rule_options;
 use crate::lesson::{Bounds, Rule, lines};
 use crate::patterns::kit::tables::{Rules, TWICE, shortest};
 use crate::sim::Lines;
@@ -59,30 +59,30 @@ const fn all<const N: usize>(lines: [Line; N]) -> Lines {
 
 /// Minor lines, such as sending a reply. The page highlights one line for each step, and chooses a
 /// minor line only if the step ran no other kind.
-pub(super) const ASIDES: Lines = {
+pub(super) const MINOR_LINES: Lines = {
     use Line::{BookOnce, SameForAll, SendAck, SendMerged};
     all([SendMerged, SendAck, SameForAll, BookOnce]).with(RESOLUTIONS)
 };
 /// Lines that the plain and the dotted version vector scheme share.
-const BY_VECTORS: Lines = {
+const VECTOR_LINES: Lines = {
     use Line::{CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll};
     all([CountWrite, KeepEntries, ReplaceWhatWasRead, SameForAll]).with(RESOLUTIONS)
 };
 /// Lines of the plain scheme, where each version has its own vector. `NumberOnce` saves the
 /// warehouse's write counter to disk. The dotted scheme does not need that line, because a dotted
 /// record already holds every warehouse's write count.
-const BY_OWN_VECTORS: Lines = all([Line::NumberOnce, Line::ByEntry, Line::KeepNewer]);
+const PLAIN_VECTOR_LINES: Lines = all([Line::NumberOnce, Line::ByEntry, Line::KeepNewer]);
 /// Lines of the dotted scheme, where all versions share one vector.
-const BY_DOTS: Lines = all([Line::LargerEntries, Line::DropReplaced]);
+const DOTTED_LINES: Lines = all([Line::LargerEntries, Line::DropReplaced]);
 /// Lines of the last-writer-wins scheme.
-const BY_TIMES: Lines = all([Line::StampWrite, Line::LaterTime, Line::BreakTies]);
+const LWW_LINES: Lines = all([Line::StampWrite, Line::LaterTime, Line::BreakTies]);
 /// The conflict resolution lines, of which only one is in use at a time.
 const RESOLUTIONS: Lines = {
     use Line::{FirstWarehouse, HighestStock, MovementsOnce, ShowAll};
     all([MovementsOnce, FirstWarehouse, HighestStock, ShowAll])
 };
 /// Lines for clerks and for handling their requests.
-const BY_CLERKS: Lines = all([Line::OnLook, Line::OnBook, Line::BookOnce]);
+const CLERK_LINES: Lines = all([Line::OnLook, Line::OnBook, Line::BookOnce]);
 
 /// Returns the line that resolves conflicting versions, given that the lines in `off` are disabled.
 /// If `MovementsOnce` is off, its replacement code sums the versions' stocks regardless of the
@@ -101,11 +101,11 @@ fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
 /// disabled.
 fn inapplicable(lesson: &VersionVectors, off: Lines) -> Lines {
     let scheme = match lesson.scheme {
-        Scheme::LastWriterWins => BY_VECTORS.with(BY_OWN_VECTORS).with(BY_DOTS),
-        Scheme::VersionVector => BY_TIMES.with(BY_DOTS),
-        Scheme::Dotted => BY_TIMES.with(BY_OWN_VECTORS),
+        Scheme::LastWriterWins => VECTOR_LINES.with(PLAIN_VECTOR_LINES).with(DOTTED_LINES),
+        Scheme::VersionVector => LWW_LINES.with(DOTTED_LINES),
+        Scheme::Dotted => LWW_LINES.with(PLAIN_VECTOR_LINES),
     };
-    let clerks = if lesson.clerks > 0 { Lines::NONE } else { BY_CLERKS };
+    let clerks = if lesson.clerks > 0 { Lines::NONE } else { CLERK_LINES };
     scheme.with(clerks).with(RESOLUTIONS.without(resolution(lesson, off).into()))
 }
 
@@ -148,10 +148,10 @@ impl VersionVectors {
 }
 
 /// The values that the `off` parameter accepts in links.
-pub(super) const WORDS: &[(&str, &str)] = &words(&RULES);
+pub(super) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 /// The link query of a run with concurrent writes at two warehouses.
-const APART: &str = "warehouses=2&skip=all&do=10ms.receive.A.20~14ms.ship.B.40";
+const CONCURRENT_WRITES: &str = "warehouses=2&skip=all&do=10ms.receive.A.20~14ms.ship.B.40";
 
 const TWO_WRITES: &[&str] = &["receive.A.20", "receive.A.40"];
 const CONFLICT: &[&str] = &["receive.A.20", "ship.B.40", "sync.A"];
@@ -224,12 +224,12 @@ pub(super) static RULES: [Rule; 11] = [
     Rule {
         off: Some(("mistake", "compare-by-sum")),
         check: shortest("warehouses=2&sync=off&off=by-entry", CONFLICT, Bounds::CALM, KEEPS, 4),
-        ..WHY.rule("by-entry", KEEPS, APART)
+        ..WHY.rule("by-entry", KEEPS, CONCURRENT_WRITES)
     },
     Rule {
         off: Some(("scheme", "last-writer-wins")),
         check: shortest("warehouses=2&sync=off&off=keep-both", CONFLICT, Bounds::CALM, KEEPS, 4),
-        ..WHY.rule("keep-both", KEEPS, APART)
+        ..WHY.rule("keep-both", KEEPS, CONCURRENT_WRITES)
     },
     Rule {
         off: Some(("mistake", "sum-stocks")),
@@ -240,12 +240,12 @@ pub(super) static RULES: [Rule; 11] = [
             COUNTED,
             4,
         ),
-        ..WHY.rule("movements-once", COUNTED, APART)
+        ..WHY.rule("movements-once", COUNTED, CONCURRENT_WRITES)
     },
     Rule {
         off: Some(("mistake", "prefer-own")),
         check: shortest("warehouses=2&sync=off&off=same-for-all", CONFLICT, Bounds::CALM, SAME, 5),
-        ..WHY.rule("same-for-all", SAME, APART)
+        ..WHY.rule("same-for-all", SAME, CONCURRENT_WRITES)
     },
     Rule {
         check: shortest(

@@ -4,8 +4,8 @@
 
 use super::algorithm::Line;
 use super::clerk::{Clerk, Reading};
-use super::guarantees::knows_all;
-use super::message::Shows;
+use super::guarantees::has_seen_all;
+use super::message::ShownStock;
 use super::record::{Kind, Record, Tag};
 use super::resolve::merge_movements;
 use super::text::card as words;
@@ -24,19 +24,19 @@ use crate::sim::{Dot, NodeId, SortedMap, Status, World};
 /// - `Bad` otherwise.
 fn tone(lesson: &VersionVectors, world: &World<VersionVectors>, node: NodeId) -> Tone {
     let Some(it) = world.node(node).as_warehouse() else { return Tone::Plain };
-    let due = world.history().due(lesson.opening);
+    let expected = world.history().due(lesson.opening);
     let has_discarded = world.history().picks() > 0;
-    match (knows_all(world, node), lesson.shows(it, node)) {
-        (false, _) | (_, Shows::Open(_)) => Tone::Warn,
-        (true, Shows::One(..0)) => Tone::Bad,
-        (true, Shows::One(stock)) if stock == due || has_discarded => Tone::Good,
-        (true, Shows::One(_)) => Tone::Bad,
+    match (has_seen_all(world, node), lesson.shows(it, node)) {
+        (false, _) | (_, ShownStock::Open(_)) => Tone::Warn,
+        (true, ShownStock::One(..0)) => Tone::Bad,
+        (true, ShownStock::One(stock)) if stock == expected || has_discarded => Tone::Good,
+        (true, ShownStock::One(_)) => Tone::Bad,
     }
 }
 
 /// Returns a short label for a record: its vector or, under last-writer-wins, the id (dot) of the
 /// write that it holds.
-fn short(record: &Record) -> String {
+fn short_label(record: &Record) -> String {
     match &record.kind {
         Kind::Newest(_) => record.dots().first().map_or("–".to_string(), |dot| dotted(*dot)),
         Kind::Vectors(_) | Kind::Dotted(_) => record.context().short(),
@@ -53,8 +53,8 @@ pub(super) fn badge(
     match world.node(node) {
         Node::Warehouse(it) => {
             let text = match lesson.shows(it, node) {
-                Shows::One(_) => short(&it.record),
-                Shows::Open(stocks) => words::stocks(&stocks),
+                ShownStock::One(_) => short_label(&it.record),
+                ShownStock::Open(stocks) => words::stocks(&stocks),
             };
             (text, tone(lesson, world, node))
         }
@@ -68,9 +68,9 @@ pub(super) fn badge(
 }
 
 /// Returns a vector as cells, with the entry of `own` marked.
-fn cells(vector: &Vector, own: NodeId, keep: Durability) -> Vec<Cell> {
+fn cells(vector: &Vector, own: NodeId, durability: Durability) -> Vec<Cell> {
     let entries = (0..).map(NodeId).zip(vector.entries());
-    clock_cells(entries, own, keep, |id| letter(id).to_string(), words::entry)
+    clock_cells(entries, own, durability, |id| letter(id).to_string(), words::entry)
 }
 
 /// Returns a node's card.
@@ -103,11 +103,11 @@ fn warehouse_card(
     if !lost.is_empty() {
         rows.push(Row::durable(words::UNCOUNTED, words::movements(&lost)).tone(Tone::Bad));
     }
-    let vectors = lesson.scheme != Scheme::LastWriterWins;
-    let stage =
-        if vectors { cells(&record.context(), me, Durability::Durable) } else { Vec::new() };
-    if vectors {
-        rows.push(Row::durable(words::VECTOR, record.context()).cells(stage.clone()));
+    let uses_vectors = lesson.scheme != Scheme::LastWriterWins;
+    let vector_cells =
+        if uses_vectors { cells(&record.context(), me, Durability::Durable) } else { Vec::new() };
+    if uses_vectors {
+        rows.push(Row::durable(words::VECTOR, record.context()).cells(vector_cells.clone()));
     }
     rows.extend(all.iter().map(|version| version_row(record, version, all.len())));
     let known = merge_movements(lesson.opening, &all).movements;
@@ -115,10 +115,11 @@ fn warehouse_card(
     rows.push(Row::durable(words::WRITES, it.counted));
     if lesson.sync_period().is_some() {
         let now = it.revision();
-        let has = lesson.others(me).filter(|id| it.known.get(id) == Some(&now));
-        let has: Vec<String> = has.map(|id| letter(id).to_string()).collect();
-        let has = if has.is_empty() { words::NONE.to_string() } else { listed(&has) };
-        rows.push(Row::volatile(words::KNOWN, has));
+        let up_to_date = lesson.others(me).filter(|id| it.known.get(id) == Some(&now));
+        let up_to_date: Vec<String> = up_to_date.map(|id| letter(id).to_string()).collect();
+        let up_to_date =
+            if up_to_date.is_empty() { words::NONE.to_string() } else { listed(&up_to_date) };
+        rows.push(Row::volatile(words::KNOWN, up_to_date));
     }
     let missing: Vec<Dot> = lost.keys().copied().collect();
     let line = words::line(&shows, &missing, all.len());
@@ -126,21 +127,21 @@ fn warehouse_card(
     // The picture shows one pile of crates for the stock, or one per sibling while they are
     // unresolved.
     let piles = match shows {
-        Shows::One(stock) => vec![stock],
-        Shows::Open(stocks) => stocks,
+        ShownStock::One(stock) => vec![stock],
+        ShownStock::Open(stocks) => stocks,
     };
     let picture = Some(Picture::Crates { piles });
-    Card { line, tone, rows, cells: stage, picture, ..Card::default() }
+    Card { line, tone, rows, cells: vector_cells, picture, ..Card::default() }
 }
 
 /// Returns the row for one version of a record that holds `total` versions. If there are several
 /// and each has its own vector, the row also shows that vector as cells.
-fn version_row(record: &Record, version: &Version, among: usize) -> Row {
+fn version_row(record: &Record, version: &Version, total: usize) -> Row {
     let tag = record.tag(version.dot);
     let row =
         Row::durable(&words::version_name(version.dot), words::version(version, tag.as_ref()));
     match tag {
-        Some(Tag::Vector(vector)) if among > 1 => {
+        Some(Tag::Vector(vector)) if total > 1 => {
             let mut cells = cells(&vector, version.dot.who, Durability::Durable);
             let stock = Cell::new(words::STOCK, number(version.value.stock));
             cells.push(Cell { keep: Durability::Durable, ..stock });
@@ -160,14 +161,14 @@ fn uncounted(
     me: NodeId,
 ) -> SortedMap<Dot, i64> {
     let Some(value) = lesson.value(me, &it.record.versions()) else { return SortedMap::new() };
-    let due = world.history().due_at(lesson.opening, me);
-    if due.count.is_some() && due.stock == value.stock {
+    let expected = world.history().expected_stock_at(lesson.opening, me);
+    if expected.count.is_some() && expected.stock == value.stock {
         // A physical stock count has made the stock right again, so dropped movements no longer
         // matter.
         return SortedMap::new();
     }
-    let (heard, all) = (world.history().heard(me), world.history().movements());
-    let lost = |dot: &Dot| heard.contains(dot) && !value.movements.contains_key(dot);
+    let (seen, all) = (world.history().heard(me), world.history().movements());
+    let lost = |dot: &Dot| seen.contains(dot) && !value.movements.contains_key(dot);
     all.iter().filter(|(dot, _)| lost(dot)).map(|(dot, delta)| (*dot, *delta)).collect()
 }
 
@@ -186,20 +187,20 @@ fn clerk_card(lesson: &VersionVectors, read: Option<&Reading>) -> Card {
     if !read.versions.is_empty() {
         rows.push(Row::volatile(words::WHAT_IT_READ, dots(&read.versions)));
     }
-    let says = match (lesson.is_enabled(Line::SayWhatYouRead), &read.value) {
+    let replaces = match (lesson.is_enabled(Line::SayWhatYouRead), &read.value) {
         (true, Some(_)) => words::WHAT_WAS_READ,
         (true, None) => words::NOTHING_YET,
         (false, _) => words::NOTHING,
     };
-    rows.push(Row::volatile(words::REPLACES, says));
-    let mut stage = Vec::new();
+    rows.push(Row::volatile(words::REPLACES, replaces));
+    let mut vector_cells = Vec::new();
     if !read.context.counts.0.is_empty() {
         // A clerk has no vector entry of its own, so pass an id that matches no entry.
         let nobody = NodeId(u16::MAX);
-        stage = cells(&read.context, nobody, Durability::Volatile);
-        rows.push(Row::volatile(words::VECTOR, &read.context).cells(stage.clone()));
+        vector_cells = cells(&read.context, nobody, Durability::Volatile);
+        rows.push(Row::volatile(words::VECTOR, &read.context).cells(vector_cells.clone()));
     }
-    Card { line: words::has_read(&stock), rows, cells: stage, ..Card::default() }
+    Card { line: words::has_read(&stock), rows, cells: vector_cells, ..Card::default() }
 }
 
 /// Returns the bar that the diagram draws on a warehouse's lane while the warehouse holds siblings.
@@ -215,8 +216,8 @@ pub(super) fn lasting(
     }
     let strands = all.iter().map(|one| words::strand(one, it.record.tag(one.dot).as_ref()));
     let tone = match lesson.shows(it, node) {
-        Shows::One(_) => Tone::Active,
-        Shows::Open(_) => Tone::Warn,
+        ShownStock::One(_) => Tone::Active,
+        ShownStock::Open(_) => Tone::Warn,
     };
     vec![Lasting { strands: strands.collect(), ..Lasting::new(versions(all.len()), tone) }]
 }

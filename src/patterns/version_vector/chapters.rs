@@ -64,8 +64,8 @@ const PROBLEM: Chapter = Chapter {
              total, called a record. A warehouse changes its record without waiting for the \
              others.",
         )
-        .about(ALL)
-        .cued(&[COPIES]),
+        .with_focus(ALL)
+        .with_cues(&[COPIES]),
         Part::new(
             "trucks",
             3,
@@ -74,8 +74,8 @@ const PROBLEM: Chapter = Chapter {
              [[Warehouse B]] ships 40 and writes 60. Each write gets a timestamp, which says when \
              it happened.",
         )
-        .about(&["warehouse-A", "warehouse-B"])
-        .asking(Quiz {
+        .with_focus(&["warehouse-A", "warehouse-B"])
+        .with_quiz(Quiz {
             question: "The warehouses sync (exchange records) and keep the one written last. What \
                        will they show?",
             options: &["60", "90", "130"],
@@ -90,8 +90,8 @@ const PROBLEM: Chapter = Chapter {
             "The latest timestamp wins, so 130 replaces 60 and the shipment at [[Warehouse B]] is \
              [[overwritten]]. Every record now says 130, but the company has only 90 items.",
         )
-        .about(INSET)
-        .cued(&[ABSORBED]),
+        .with_focus(INSET)
+        .with_cues(&[ABSORBED]),
     ],
 };
 
@@ -110,9 +110,9 @@ const PATTERN: Chapter = Chapter {
              are called entries. Entry A says how many of Warehouse A's changes this copy has \
              seen.",
         )
-        .about(ALL)
-        .cued(&[ENTRIES])
-        .detailed(
+        .with_focus(ALL)
+        .with_cues(&[ENTRIES])
+        .with_detail(
             "A vector has an entry for each copy (replica) that accepts writes, here each \
              warehouse. So it grows with the number of replicas. It counts only writes to this \
              record. A classic vector clock counts every event, including messages.",
@@ -124,8 +124,8 @@ const PATTERN: Chapter = Chapter {
             "[[Warehouse A]] receives 20 items and writes 120. This is its first write, so entry \
              A goes from 0 to 1. The vector is now [1,\u{a0}0,\u{a0}0].",
         )
-        .about(A)
-        .cued(&[ENTRIES]),
+        .with_focus(A)
+        .with_cues(&[ENTRIES]),
         Part::new(
             "fork",
             2,
@@ -133,7 +133,7 @@ const PATTERN: Chapter = Chapter {
             "[[Warehouse B]] has not heard from A, so its record still says 100. It ships 40 \
              items and writes 60 with [0,\u{a0}1,\u{a0}0]. The history now has two branches.",
         )
-        .about(B),
+        .with_focus(B),
         Part::new(
             "descends",
             3,
@@ -142,8 +142,8 @@ const PATTERN: Chapter = Chapter {
              has grown, and the other entries are the same. So this version is [[newer]], and it \
              safely replaces 120.",
         )
-        .about(A)
-        .detailed(
+        .with_focus(A)
+        .with_detail(
             "Suppose two workers at Warehouse A both read 100. One saves 120 as \
              [1,\u{a0}0,\u{a0}0], and the other saves 110 as [2,\u{a0}0,\u{a0}0]. The second \
              seems newer and erases the first. A dotted version vector prevents this. Each write \
@@ -157,8 +157,8 @@ const PATTERN: Chapter = Chapter {
             "[[Warehouse A]] sends its record to the other two: 130, the vector, and its list of \
              changes (+20, +10). Each warehouse will compare that vector with its own.",
         )
-        .about(A)
-        .asking(Quiz {
+        .with_focus(A)
+        .with_quiz(Quiz {
             question: "Warehouse B has 60 with [0,\u{a0}1,\u{a0}0] and receives 130 with \
                        [2,\u{a0}0,\u{a0}0]. What does it keep?",
             options: &["Only 130, because 2 is more than 1", "Both versions", "Only its own 60"],
@@ -174,8 +174,8 @@ const PATTERN: Chapter = Chapter {
              newer, so this is a [[conflict]]. [[Warehouse B]] keeps both versions, called \
              [[siblings]].",
         )
-        .about(INSET)
-        .cued(&[UNRESOLVED, NO_REPLY, ABSORBED]),
+        .with_focus(INSET)
+        .with_cues(&[UNRESOLVED, NO_REPLY, ABSORBED]),
         Part::new(
             "join",
             5,
@@ -184,9 +184,9 @@ const PATTERN: Chapter = Chapter {
              original 100 and gets [[90]]. Its vector takes the larger number in each entry: \
              [2,\u{a0}1,\u{a0}0].",
         )
-        .about(INSET)
-        .cued(&[NO_REPLY, ABSORBED, CHANGES])
-        .detailed(
+        .with_focus(INSET)
+        .with_cues(&[NO_REPLY, ABSORBED, CHANGES])
+        .with_detail(
             "The vector only detects the conflict, and the application has to resolve it. Adding \
              130 and 60 would count the original 100 twice, so this one adds up the changes. If no \
              rule fits, the siblings stay until a person decides.",
@@ -199,9 +199,9 @@ const PATTERN: Chapter = Chapter {
              [[Warehouse A]], and from there to [[Warehouse C]]. Each warehouse merges them and \
              gets the same [[90]].",
         )
-        .about(ALL)
-        .cued(&[NO_ACKS])
-        .detailed(
+        .with_focus(ALL)
+        .with_cues(&[NO_ACKS])
+        .with_detail(
             "If a warehouse receives the same versions again, the vectors are equal and nothing \
              changes. Records can be synced in any order, and more than once.",
         ),
@@ -212,8 +212,8 @@ const PATTERN: Chapter = Chapter {
             "[[Warehouse C]] ships 25 of the 90 items and writes 65. C has seen both \
              [[siblings]], so 65 replaces both. A and B keep their siblings until the next sync.",
         )
-        .about(&["warehouse-C", "inset"])
-        .cued(&[MERGED]),
+        .with_focus(&["warehouse-C", "inset"])
+        .with_cues(&[MERGED]),
     ],
 };
 
@@ -232,7 +232,7 @@ const LIMIT: Chapter = Chapter {
             "Only one item is left, and every record says so. [[Customer 1]] wants to buy it from \
              [[Warehouse A]], and [[Customer 2]] from [[Warehouse B]].",
         )
-        .about(ALL),
+        .with_focus(ALL),
         Part::new(
             "partition",
             1,
@@ -240,7 +240,7 @@ const LIMIT: Chapter = Chapter {
             "A [[network partition]] cuts [[Warehouse A]] off from the other two. No message can \
              cross it in either direction.",
         )
-        .about(A),
+        .with_focus(A),
         Part::new(
             "first-sale",
             5,
@@ -248,8 +248,8 @@ const LIMIT: Chapter = Chapter {
             "[[Warehouse A]] sells the item to [[Customer 1]] and records 0. It tries to tell the \
              others, but its messages are lost.",
         )
-        .about(A)
-        .asking(Quiz {
+        .with_focus(A)
+        .with_quiz(Quiz {
             question: "Customer 2 orders the item from Warehouse B. What does B do?",
             options: &["It sells the item", "It rejects the order", "It waits for Warehouse A"],
             answer: 0,
@@ -263,7 +263,7 @@ const LIMIT: Chapter = Chapter {
             "The record at [[Warehouse B]] still said 1, so B sells the item to [[Customer 2]]. \
              Each side of the partition has now sold the same last item.",
         )
-        .about(B),
+        .with_focus(B),
         Part::new(
             "too-late",
             10,
@@ -272,8 +272,8 @@ const LIMIT: Chapter = Chapter {
              the [[conflict]] and counts both sales. The stock is [[−1]], so one customer gets \
              nothing.",
         )
-        .about(INSET)
-        .cued(&[NO_REPLY, NO_ACKS, ABSORBED, SOURCE]),
+        .with_focus(INSET)
+        .with_cues(&[NO_REPLY, NO_ACKS, ABSORBED, SOURCE]),
         Part::new(
             "coordinate",
             14,
@@ -282,14 +282,14 @@ const LIMIT: Chapter = Chapter {
              twice, send every order to one warehouse, the leader. The drawback is that orders \
              fail while the leader cannot be reached.",
         )
-        .about(INSET)
-        .cued(&[LEADER, NO_ACKS, ABSORBED])
-        .detailed(
+        .with_focus(INSET)
+        .with_cues(&[LEADER, NO_ACKS, ABSORBED])
+        .with_detail(
             "A leader can be chosen with a lease or with Raft, which have their own lessons. \
              Another way, called escrow, gives each warehouse its own share of the stock to sell. \
              A company can also accept the risk, and refund the second order.",
         )
-        .offering(&[(
+        .with_runs(&[(
             "Send both orders to Warehouse A",
             "opening=1&sync=off&skip=all&do=10ms.ship.A.1~12ms.sync.A~30ms.ship.A.1",
         )]),

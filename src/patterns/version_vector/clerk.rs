@@ -8,7 +8,7 @@
 
 use super::VersionVectors;
 use super::algorithm::Line;
-use super::message::{Command, Held, Message, Note, Shows};
+use super::message::{Command, Message, Note, RecordSummary, ShownStock};
 use super::version::{Value, Vector};
 use super::writes::reject_shortage;
 use crate::sim::{Context, Dot, Input, NodeId, OpId};
@@ -39,14 +39,19 @@ pub struct Reading {
 
 impl VersionVectors {
     /// Handles one input at a clerk.
-    pub(super) fn clerk(&self, it: &mut Clerk, input: Input<Self>, io: &mut Context<'_, Self>) {
+    pub(super) fn step_clerk(
+        &self,
+        it: &mut Clerk,
+        input: Input<Self>,
+        io: &mut Context<'_, Self>,
+    ) {
         match input {
             Input::Command(Command::Look(at)) => {
                 io.line(Line::OnLook);
-                let op = it.ask(io.me());
+                let op = it.next_op_id(io.me());
                 io.send(at, Message::Look { op });
             }
-            Input::Command(Command::Book(at, delta)) => self.send(it, at, delta, io),
+            Input::Command(Command::Book(at, delta)) => self.send_write(it, at, delta, io),
             Input::Command(Command::Forget) => {
                 it.read = None;
                 io.note(Note::Forgot);
@@ -58,11 +63,13 @@ impl VersionVectors {
                     }
                     io.line(Line::OnLook);
                     let shows = match &value {
-                        Some(value) => Shows::One(value.stock),
-                        None => Shows::Open(versions.iter().map(|one| one.value.stock).collect()),
+                        Some(value) => ShownStock::One(value.stock),
+                        None => {
+                            ShownStock::Open(versions.iter().map(|one| one.value.stock).collect())
+                        }
                     };
                     let dots: Vec<Dot> = versions.iter().map(|one| one.dot).collect();
-                    let held = Held { dots: dots.clone(), vector: context.clone(), shows };
+                    let held = RecordSummary { dots: dots.clone(), vector: context.clone(), shows };
                     it.read = Some(Reading { at: from, op, versions: dots, value, context });
                     io.note(Note::HasRead { at: from, held });
                 }
@@ -78,7 +85,7 @@ impl VersionVectors {
 
     /// Sends a write request for a movement of `delta` items to the warehouse `at`. A shipment of
     /// more items than the clerk knows of is rejected instead.
-    fn send(&self, it: &mut Clerk, at: NodeId, delta: i64, io: &mut Context<'_, Self>) {
+    fn send_write(&self, it: &mut Clerk, at: NodeId, delta: i64, io: &mut Context<'_, Self>) {
         let read = it.read.as_ref().filter(|_| self.is_enabled(Line::SayWhatYouRead));
         // If the read returned conflicting versions that await manual resolution, the clerk has no
         // single stock to build on. It then writes blind, so that its write does not replace them.
@@ -88,19 +95,19 @@ impl VersionVectors {
             Some((read, value)) => (Some(read.context.clone()), read.versions.clone(), value),
             None => (None, Vec::new(), blind()),
         };
-        if let Some(few) = reject_shortage(&base, delta, io) {
-            io.note(few);
+        if let Some(rejection) = reject_shortage(&base, delta, io) {
+            io.note(rejection);
             return;
         }
         io.line(Line::OnBook);
-        let op = it.ask(io.me());
+        let op = it.next_op_id(io.me());
         io.note(Note::Sends { op, at, delta, read: versions, context: context.clone() });
         io.send(at, Message::Book { op, delta, base, context });
     }
 }
 
 impl Clerk {
-    fn ask(&mut self, me: NodeId) -> OpId {
+    fn next_op_id(&mut self, me: NodeId) -> OpId {
         self.asked = self.asked.saturating_add(1);
         OpId { at: me, number: self.asked }
     }

@@ -193,14 +193,14 @@ impl<I: Ord + Copy, V: Clone> DvvSet<I, V> {
     }
 
     /// Returns a set with the same causal history and with `transform` applied to every value.
-    pub fn map<W>(&self, turn: impl Fn(&V) -> W) -> DvvSet<I, W> {
+    pub fn map<W>(&self, transform: impl Fn(&V) -> W) -> DvvSet<I, W> {
         let entry = |entry: &Entry<I, V>| Entry {
             id: entry.id,
             count: entry.count,
-            values: entry.values.iter().map(&turn).collect(),
+            values: entry.values.iter().map(&transform).collect(),
         };
         let entries = self.entries.iter().map(entry).collect();
-        DvvSet { entries, anonymous: self.anonymous.iter().map(&turn).collect() }
+        DvvSet { entries, anonymous: self.anonymous.iter().map(&transform).collect() }
     }
 
     /// Combines all values into one anonymous value, which represents the whole causal history.
@@ -291,8 +291,8 @@ impl<I: Ord + Copy, V: Clone + Ord> DvvSet<I, V> {
 fn merged<I: Copy, V: Clone>(a: &Entry<I, V>, b: &Entry<I, V>) -> Entry<I, V> {
     let (newer, older) = if a.count >= b.count { (a, b) } else { (b, a) };
     // Returns the highest write number that an entry knows to be overwritten.
-    let gone = |entry: &Entry<I, V>| entry.count - entry.values.len() as u64;
-    let keep = newer.count - gone(newer).max(gone(older)).min(newer.count);
+    let last_overwritten = |entry: &Entry<I, V>| entry.count - entry.values.len() as u64;
+    let keep = newer.count - last_overwritten(newer).max(last_overwritten(older)).min(newer.count);
     let values = newer.values.iter().take(keep as usize).cloned().collect();
     Entry { id: newer.id, count: newer.count, values }
 }

@@ -4,9 +4,9 @@
 //! A *movement* is a delivery or a shipment. *Siblings* are conflicting versions that a warehouse's
 //! record holds side by side.
 
-use super::counts::Count;
-use super::message::Shows;
+use super::message::ShownStock;
 use super::record::Record;
+use super::stock_counts::StockCount;
 use super::text::{broken, check, unless};
 use super::warehouse::Warehouse;
 use super::{CausalContext, Resolve, Scheme, VersionVectors, laws};
@@ -42,16 +42,20 @@ pub(super) fn all() -> Vec<Property<VersionVectors>> {
         // The first four guarantees depend only on the history (`of_history`), so they are checked
         // only when a node emits a note that changes the history. That suffices, because every step
         // that changes a record emits a note.
-        guarantee(KEEPS, Always, no_lost_update).of_history().given(nothing_lost),
+        guarantee(KEEPS, Always, no_lost_update).of_history().given(prevents_lost_updates),
         guarantee(TRUE_CONFLICTS, Always, no_false_conflict).of_history().given(not_pruned),
-        guarantee(GROWS, Always, grows).of_history().given(not_pruned),
+        guarantee(GROWS, Always, never_decreases).of_history().given(not_pruned),
         guarantee(LAWS, Always, laws::check_sync_laws).of_history().given(not_pruned),
-        guarantee(SAME, Always, same),
-        guarantee(COUNTED, Always, counted).given(all_counted).within(nothing_discarded),
-        guarantee(NOT_OVERSOLD, Always, not_oversold).given(never),
-        guarantee(MET, Sometimes, agreement_reached).given(synced),
-        guarantee(CONVERGED, Finally, converged).given(synced),
-        guarantee(STOCK, Finally, stock).given(finally_counted).within(all_connected),
+        guarantee(SAME, Always, equal_versions_agree),
+        guarantee(COUNTED, Always, stock_matches_movements)
+            .given(counts_every_movement)
+            .within(nothing_discarded),
+        guarantee(NOT_OVERSOLD, Always, not_oversold).given(never_promised),
+        guarantee(MET, Sometimes, agreement_reached).given(has_periodic_sync),
+        guarantee(CONVERGED, Finally, converged).given(has_periodic_sync),
+        guarantee(STOCK, Finally, final_stock_is_correct)
+            .given(can_end_correct)
+            .within(all_connected),
     ]
 }
 
@@ -63,7 +67,7 @@ pub(super) fn all() -> Vec<Property<VersionVectors>> {
 /// stock count matters, because a count that has seen every write repairs the stock.
 pub(super) fn excuse(world: &World<VersionVectors>, guarantee: &str) -> Option<String> {
     let counts = world.history().counts();
-    let missed = |count: &Count| !count.missed.is_empty();
+    let missed = |count: &StockCount| !count.missed.is_empty();
     let is_excused = match guarantee {
         COUNTED => counts.iter().any(missed),
         STOCK => counts.last().is_some_and(missed),
@@ -74,8 +78,8 @@ pub(super) fn excuse(world: &World<VersionVectors>, guarantee: &str) -> Option<S
 
 /// Whether the settings can cause a vector entry to be pruned.
 pub(super) fn prunes(lesson: &VersionVectors) -> bool {
-    let few = lesson.prune.is_some_and(|most| most < lesson.warehouses);
-    few && lesson.scheme != Scheme::LastWriterWins
+    let is_limited = lesson.prune.is_some_and(|limit| limit < lesson.warehouses);
+    is_limited && lesson.scheme != Scheme::LastWriterWins
 }
 
 fn not_pruned(lesson: &VersionVectors) -> Result<(), String> {
@@ -85,7 +89,7 @@ fn not_pruned(lesson: &VersionVectors) -> Result<(), String> {
     }
 }
 
-fn nothing_lost(lesson: &VersionVectors) -> Result<(), String> {
+fn prevents_lost_updates(lesson: &VersionVectors) -> Result<(), String> {
     let why = match (lesson.scheme, lesson.context, lesson.resolve, lesson.clerks) {
         (Scheme::LastWriterWins, ..) => unless::LATER_WINS,
         (Scheme::Dotted, ..) => return Ok(()),
@@ -97,26 +101,26 @@ fn nothing_lost(lesson: &VersionVectors) -> Result<(), String> {
     Err(why.to_string())
 }
 
-fn all_counted(lesson: &VersionVectors) -> Result<(), String> {
+fn counts_every_movement(lesson: &VersionVectors) -> Result<(), String> {
     match lesson.resolve {
-        _ if lesson.scheme == Scheme::LastWriterWins => nothing_lost(lesson),
-        Resolve::MergeMovements => nothing_lost(lesson),
+        _ if lesson.scheme == Scheme::LastWriterWins => prevents_lost_updates(lesson),
+        Resolve::MergeMovements => prevents_lost_updates(lesson),
         Resolve::Priority | Resolve::KeepHighest => Err(unless::ONE_VERSION.to_string()),
         Resolve::KeepSiblings => Err(unless::UNDECIDED.to_string()),
     }
 }
 
-fn never(_: &VersionVectors) -> Result<(), String> {
-    Err(unless::LAST_PIECE.to_string())
+fn never_promised(_: &VersionVectors) -> Result<(), String> {
+    Err(unless::LAST_ITEM.to_string())
 }
 
-fn synced(lesson: &VersionVectors) -> Result<(), String> {
+fn has_periodic_sync(lesson: &VersionVectors) -> Result<(), String> {
     lesson.sync.map(|_| ()).ok_or_else(|| unless::NOT_SENT_AGAIN.to_string())
 }
 
-fn finally_counted(lesson: &VersionVectors) -> Result<(), String> {
-    synced(lesson)?;
-    all_counted(lesson)
+fn can_end_correct(lesson: &VersionVectors) -> Result<(), String> {
+    has_periodic_sync(lesson)?;
+    counts_every_movement(lesson)
 }
 
 /// Returns the warehouses with their ids.
@@ -129,13 +133,13 @@ pub(super) fn all_warehouses<'w>(
 }
 
 /// Whether all warehouses have the same record.
-pub(super) fn agree(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool {
+pub(super) fn have_same_record(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool {
     let mut all = all_warehouses(lesson, world).map(|(_, one)| &one.record);
     let first = all.next();
     all.all(|record| Some(record) == first)
 }
 
-/// Whether all warehouses have the same versions and vectors. Unlike `agree`, this ignores
+/// Whether all warehouses have the same versions and vectors. Unlike `have_same_record`, this ignores
 /// `Record::ages`, because those times are only used for pruning and are never displayed.
 pub(super) fn have_same_versions(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool {
     let mut all = all_warehouses(lesson, world).map(|(_, one)| &one.record.kind);
@@ -144,34 +148,37 @@ pub(super) fn have_same_versions(lesson: &VersionVectors, world: &World<VersionV
 }
 
 /// Whether `node` has seen every acknowledged write.
-pub(super) fn knows_all(world: &World<VersionVectors>, who: NodeId) -> bool {
-    let (history, heard) = (world.history(), world.history().heard(who));
+pub(super) fn has_seen_all(world: &World<VersionVectors>, node: NodeId) -> bool {
+    let (history, seen) = (world.history(), world.history().heard(node));
     let mut all = history.acknowledged();
-    all.all(|dot| heard.contains(&dot))
+    all.all(|dot| seen.contains(&dot))
 }
 
 fn no_lost_update(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     match world.history().forgotten() {
         None => Ok(()),
-        Some((who, dot)) => Err(broken::keeps(who, dot)),
+        Some((node, dot)) => Err(broken::lost_update(node, dot)),
     }
 }
 
 fn no_false_conflict(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     match world.history().false_conflict() {
         None => Ok(()),
-        Some((who, old, new)) => Err(broken::true_conflicts(who, old, new)),
+        Some((node, old, new)) => Err(broken::false_conflict(node, old, new)),
     }
 }
 
-fn grows(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+fn never_decreases(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     match world.history().fallen() {
         None => Ok(()),
-        Some((who, before, after)) => Err(broken::grows(*who, before, after)),
+        Some((node, before, after)) => Err(broken::grows(*node, before, after)),
     }
 }
 
-fn same(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+fn equal_versions_agree(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+) -> Result<(), String> {
     let all: Vec<(NodeId, &Warehouse)> = all_warehouses(lesson, world).collect();
     for (a, one) in &all {
         for (b, other) in all.iter().filter(|(b, _)| a < b) {
@@ -188,15 +195,18 @@ fn same(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), St
     Ok(())
 }
 
-fn counted(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+fn stock_matches_movements(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+) -> Result<(), String> {
     if nothing_discarded(lesson, world).is_err() {
         return Ok(());
     }
-    let due = world.history().due_of_all(lesson.opening);
-    for (id, one) in all_warehouses(lesson, world).filter(|(id, _)| knows_all(world, *id)) {
+    let expected = world.history().expected_stock(lesson.opening);
+    for (id, one) in all_warehouses(lesson, world).filter(|(id, _)| has_seen_all(world, *id)) {
         let shows = lesson.shows(one, id);
-        if shows.agreed() != Some(due.stock) {
-            return Err(broken::counted(id, &shows, &due));
+        if shows.agreed() != Some(expected.stock) {
+            return Err(broken::counted(id, &shows, &expected));
         }
     }
     Ok(())
@@ -205,17 +215,17 @@ fn counted(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(),
 fn nothing_discarded(_: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     match world.history().picks() {
         0 => Ok(()),
-        _ => Err(unless::GIVEN_UP.to_string()),
+        _ => Err(unless::SIBLINGS_DISCARDED.to_string()),
     }
 }
 
 fn not_oversold(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
     for (id, one) in all_warehouses(lesson, world) {
-        if let Shows::One(stock @ ..0) = lesson.shows(one, id) {
+        if let ShownStock::One(stock @ ..0) = lesson.shows(one, id) {
             return Err(broken::not_oversold(
                 id,
                 stock,
-                &world.history().due_of_all(lesson.opening),
+                &world.history().expected_stock(lesson.opening),
             ));
         }
     }
@@ -247,15 +257,18 @@ fn converged(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(
     Ok(())
 }
 
-fn stock(lesson: &VersionVectors, world: &World<VersionVectors>) -> Result<(), String> {
+fn final_stock_is_correct(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+) -> Result<(), String> {
     if all_connected(lesson, world).is_err() {
         return Ok(());
     }
-    let due = world.history().due_of_all(lesson.opening);
+    let expected = world.history().expected_stock(lesson.opening);
     for (id, one) in all_warehouses(lesson, world) {
         let shows = lesson.shows(one, id);
-        if shows.agreed() != Some(due.stock) {
-            return Err(broken::stock(id, &shows, &due));
+        if shows.agreed() != Some(expected.stock) {
+            return Err(broken::stock(id, &shows, &expected));
         }
     }
     Ok(())
@@ -269,24 +282,31 @@ fn all_connected(lesson: &VersionVectors, world: &World<VersionVectors>) -> Resu
     }
 }
 
-const BOTH: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
+const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
 
 const CONFLICT: &[&str] = &["receive.A.20", "ship.B.40", "receive.A.10", "sync.A", "sync.B"];
-const THREE: &[&str] = &["receive.A.20", "ship.B.40", "sync.A", "ship.C.25", "sync.C"];
+const THREE_WAREHOUSES: &[&str] = &["receive.A.20", "ship.B.40", "sync.A", "ship.C.25", "sync.C"];
 const CLERKS: &[&str] = &["look.K1.A", "look.K2.A", "in.K1.A.20", "out.K2.A.40", "sync.A"];
 const BLIND: &[&str] = &["in.K1.A.10", "in.K1.A.20", "look.K1.A", "out.K1.A.5", "sync.A"];
 const CHAIN: &[&str] = &["receive.A.20", "sync.A", "receive.B.10", "sync.B", "ship.C.30", "sync.C"];
-const LAST: &[&str] = &["ship.A.1", "ship.B.1", "sync.A"];
+const LAST_ITEM: &[&str] = &["ship.A.1", "ship.B.1", "sync.A"];
 
 /// The model checks. Each either proves a guarantee by exhaustive search, or finds the shortest
 /// counterexample under settings that break the guarantee. Periodic syncs are off so that runs
 /// terminate. Commands keep their order, but each may happen at any time. Messages may arrive in
 /// any order, before or after later commands.
 pub(super) const CHECKS: &[Check] = &[
-    holds(check("keeps"), "warehouses=2&sync=off", CONFLICT, BOTH, KEEPS, 125),
-    holds(check("counted"), "warehouses=2&sync=off&scheme=dotted", CONFLICT, BOTH, COUNTED, 125),
-    holds(check("true-conflicts"), "sync=off", THREE, LOSS, TRUE_CONFLICTS, 1_010),
-    holds(check("laws"), "sync=off&scheme=dotted", THREE, TWICE, LAWS, 4_360),
+    holds(check("keeps"), "warehouses=2&sync=off", CONFLICT, LOSS_AND_DUPLICATE, KEEPS, 125),
+    holds(
+        check("counted"),
+        "warehouses=2&sync=off&scheme=dotted",
+        CONFLICT,
+        LOSS_AND_DUPLICATE,
+        COUNTED,
+        125,
+    ),
+    holds(check("true-conflicts"), "sync=off", THREE_WAREHOUSES, LOSS, TRUE_CONFLICTS, 1_010),
+    holds(check("laws"), "sync=off&scheme=dotted", THREE_WAREHOUSES, TWICE, LAWS, 4_360),
     holds(check("converged"), "warehouses=2&sync=off", CONFLICT, Bounds::CALM, CONVERGED, 20),
     holds(check("grows"), "warehouses=2&sync=off&scheme=dotted", CONFLICT, CRASH, GROWS, 235),
     holds(
@@ -327,7 +347,7 @@ pub(super) const CHECKS: &[Check] = &[
     breaks(
         check("last-piece"),
         "warehouses=2&sync=off&opening=1",
-        LAST,
+        LAST_ITEM,
         Bounds::CALM,
         NOT_OVERSOLD,
         4,

@@ -10,8 +10,8 @@
 //! has seen, and remove each one that is in the past of another. The warehouse's record must hold
 //! exactly the remaining versions.
 
-use super::counts::{Count, Due, pieces_found};
-use super::message::{Booking, Comparison, Held, Note, Read, What};
+use super::message::{Comparison, Note, Read, RecordSummary, StoredWrite, WriteKind};
+use super::stock_counts::{ExpectedStock, StockCount, items_counted};
 use super::version::Vector;
 use crate::sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
 
@@ -27,22 +27,22 @@ pub struct History {
     /// only once, even if a duplicate of it was stored again.
     requests: SortedSet<OpId>,
     reads: SortedMap<OpId, Vec<Dot>>,
-    counts: Vec<Count>,
-    heard: SortedMap<NodeId, Dots>,
+    counts: Vec<StockCount>,
+    seen: SortedMap<NodeId, Dots>,
     vectors: SortedMap<NodeId, Vector>,
-    forgotten: Option<(NodeId, Dot)>,
+    first_lost_update: Option<(NodeId, Dot)>,
     false_conflict: Option<(NodeId, Dot, Dot)>,
-    fallen: Option<(NodeId, Vector, Vector)>,
+    first_regression: Option<(NodeId, Vector, Vector)>,
     /// The writes that some warehouse lost.
     losses: SortedSet<Dot>,
     /// The false conflicts, as pairs of an old and a new version. In a false conflict, a record
     /// holds both versions side by side although the new version's writer had read the old version.
-    false_ones: SortedSet<(Dot, Dot)>,
+    false_conflict_pairs: SortedSet<(Dot, Dot)>,
     picks: u32,
     conflicts: u32,
-    most: u32,
-    booked: Option<Time>,
-    changed: Option<Time>,
+    max_versions: u32,
+    last_write_at: Option<Time>,
+    last_change_at: Option<Time>,
 }
 
 impl History {
@@ -52,15 +52,15 @@ impl History {
             Note::Sends { op, read, .. } => {
                 self.reads.insert(*op, read.clone());
             }
-            Note::Booked(booking) => self.booked(now, who, booking),
-            Note::Compared(comparison) => self.compared(now, who, comparison),
+            Note::Booked(booking) => self.record_write(now, who, booking),
+            Note::Compared(comparison) => self.record_comparison(now, who, comparison),
             Note::Pruned { vector, .. } => self.record_vector(who, vector),
             _ => {}
         }
     }
 
-    fn booked(&mut self, now: Time, who: NodeId, booking: &Booking) {
-        let Booking { op, what, dot, read, held, .. } = booking;
+    fn record_write(&mut self, now: Time, who: NodeId, booking: &StoredWrite) {
+        let StoredWrite { op, what, dot, read, held, .. } = booking;
         let read = match read {
             Read::Nothing => Vec::new(),
             Read::Here(dots) => dots.clone(),
@@ -70,7 +70,7 @@ impl History {
         past.insert(*dot);
         self.pasts.insert(*dot, past);
         match what {
-            What::Movement(delta) | What::Counted(delta) => {
+            WriteKind::Movement(delta) | WriteKind::Counted(delta) => {
                 if self.requests.insert(*op) {
                     // If the `number-once` rule is off, a warehouse can reuse a dot that already
                     // has a movement. Add to that movement instead of replacing it.
@@ -79,23 +79,29 @@ impl History {
                     self.add_to_counts(*op, *dot, *delta);
                 }
             }
-            What::Picked(_) => self.picks += 1,
-            What::Merged => {}
+            WriteKind::Picked(_) => self.picks += 1,
+            WriteKind::Merged => {}
         }
-        if let Some(stock) = pieces_found(booking) {
-            self.counted(*dot, stock);
+        if let Some(stock) = items_counted(booking) {
+            self.record_stock_count(*dot, stock);
         }
-        self.booked = Some(now);
-        self.changed = Some(now);
+        self.last_write_at = Some(now);
+        self.last_change_at = Some(now);
         self.check_record(who, &[*dot], held);
     }
 
-    fn counted(&mut self, dot: Dot, stock: i64) {
+    fn record_stock_count(&mut self, dot: Dot, stock: i64) {
         let earlier = self.deltas.iter().map(|(dot, delta)| (*dot, *delta));
         let missed = earlier.filter(|(old, delta)| *delta != 0 && !self.is_past(*old, dot));
         let in_flight = self.reads.keys().filter(|op| !self.requests.contains(op));
         let (missed, in_flight) = (missed.collect(), in_flight.copied().collect());
-        self.counts.push(Count { dot, stock, included: self.deltas.clone(), missed, in_flight });
+        self.counts.push(StockCount {
+            dot,
+            stock,
+            included: self.deltas.clone(),
+            missed,
+            in_flight,
+        });
     }
 
     /// Adds a clerk's movement to every stock count that was made while the clerk's request was in
@@ -107,10 +113,10 @@ impl History {
         }
     }
 
-    fn compared(&mut self, now: Time, who: NodeId, comparison: &Comparison) {
+    fn record_comparison(&mut self, now: Time, who: NodeId, comparison: &Comparison) {
         let Comparison { came, had, held, .. } = comparison;
         if held.dots != *had {
-            self.changed = Some(now);
+            self.last_change_at = Some(now);
             if held.dots.len() > 1 && had.len() <= 1 {
                 self.conflicts += 1;
             }
@@ -126,33 +132,33 @@ impl History {
 
     /// Adds `received` and their pasts to the writes that `who` has seen. Then checks its record,
     /// `held`, for lost updates, false conflicts and a vector that went backward.
-    fn check_record(&mut self, who: NodeId, news: &[Dot], held: &Held) {
-        let news = self.union(news);
-        let heard = self.heard.entry(who).or_default();
-        heard.extend(news);
-        let heard = heard.clone();
-        let stands = self.union(&held.dots);
-        for dot in heard.iter().filter(|dot| !stands.contains(dot)) {
+    fn check_record(&mut self, who: NodeId, received: &[Dot], held: &RecordSummary) {
+        let received = self.union(received);
+        let seen = self.seen.entry(who).or_default();
+        seen.extend(received);
+        let seen = seen.clone();
+        let covered = self.union(&held.dots);
+        for dot in seen.iter().filter(|dot| !covered.contains(dot)) {
             self.losses.insert(*dot);
-            self.forgotten.get_or_insert((who, *dot));
+            self.first_lost_update.get_or_insert((who, *dot));
         }
         for old in &held.dots {
             let after = |new: &&Dot| *new != old && self.is_past(*old, **new);
             if let Some(new) = held.dots.iter().find(after) {
-                self.false_ones.insert((*old, *new));
+                self.false_conflict_pairs.insert((*old, *new));
                 self.false_conflict.get_or_insert((who, *old, *new));
             }
         }
-        self.most = self.most.max(held.dots.len() as u32);
+        self.max_versions = self.max_versions.max(held.dots.len() as u32);
         self.record_vector(who, &held.vector);
     }
 
     fn record_vector(&mut self, who: NodeId, vector: &Vector) {
         if let Some(before) = self.vectors.insert(who, vector.clone())
-            && self.fallen.is_none()
+            && self.first_regression.is_none()
             && !vector.counts.0.covers(&before.counts.0)
         {
-            self.fallen = Some((who, before, vector.clone()));
+            self.first_regression = Some((who, before, vector.clone()));
         }
     }
 
@@ -163,15 +169,16 @@ impl History {
 
     /// Returns the writes that `who` has seen.
     pub fn heard(&self, who: NodeId) -> Dots {
-        self.heard.get(&who).cloned().unwrap_or_default()
+        self.seen.get(&who).cloned().unwrap_or_default()
     }
 
     /// Returns the versions that `who` must hold. These are the versions that it has seen, except
     /// those in the past of another seen version.
     pub fn standing(&self, who: NodeId) -> Vec<Dot> {
-        let heard = self.heard(who);
-        let over = |old: Dot| heard.iter().any(|new| *new != old && self.is_past(old, *new));
-        heard.iter().copied().filter(|dot| !over(*dot)).collect()
+        let seen = self.heard(who);
+        let is_superseded =
+            |old: Dot| seen.iter().any(|new| *new != old && self.is_past(old, *new));
+        seen.iter().copied().filter(|dot| !is_superseded(*dot)).collect()
     }
 
     /// Returns every acknowledged write.
@@ -188,27 +195,27 @@ impl History {
     /// Returns the correct stock: the result of the latest stock count, or `opening` if there was
     /// none, plus every later movement.
     pub fn due(&self, opening: i64) -> i64 {
-        self.due_of_all(opening).stock
+        self.expected_stock(opening).stock
     }
 
     /// Returns the correct stock, with the stock count that it is based on.
-    pub(super) fn due_of_all(&self, opening: i64) -> Due {
-        self.due_among(opening, &|_| true)
+    pub(super) fn expected_stock(&self, opening: i64) -> ExpectedStock {
+        self.expected_stock_among(opening, &|_| true)
     }
 
     /// Returns the correct stock according to the writes that `who` has seen.
-    pub(super) fn due_at(&self, opening: i64, who: NodeId) -> Due {
-        let heard = self.heard(who);
-        self.due_among(opening, &|dot| heard.contains(&dot))
+    pub(super) fn expected_stock_at(&self, opening: i64, who: NodeId) -> ExpectedStock {
+        let seen = self.heard(who);
+        self.expected_stock_among(opening, &|dot| seen.contains(&dot))
     }
 
-    fn due_among(&self, opening: i64, is_known: &dyn Fn(Dot) -> bool) -> Due {
+    fn expected_stock_among(&self, opening: i64, is_known: &dyn Fn(Dot) -> bool) -> ExpectedStock {
         let count = self.counts.iter().rfind(|count| is_known(count.dot));
         let included = |dot: &Dot| count.and_then(|it| it.included.get(dot)).copied().unwrap_or(0);
         let known = self.deltas.iter().filter(|(dot, _)| is_known(**dot));
         let since = known.map(|(dot, delta)| delta.saturating_sub(included(dot)));
         let missed = count.iter().flat_map(|count| &count.missed);
-        Due {
+        ExpectedStock {
             stock: since.fold(count.map_or(opening, |count| count.stock), i64::saturating_add),
             count: count.map(|count| (count.dot, count.stock)),
             missed: missed.copied().filter(|(dot, _)| is_known(*dot)).collect(),
@@ -216,14 +223,14 @@ impl History {
     }
 
     /// Returns all stock counts in chronological order.
-    pub(super) fn counts(&self) -> &[Count] {
+    pub(super) fn counts(&self) -> &[StockCount] {
         &self.counts
     }
 
     /// Returns the first lost update, as a warehouse and a write. The warehouse had seen the write,
     /// but none of the warehouse's versions has that write in its past.
     pub fn forgotten(&self) -> Option<(NodeId, Dot)> {
-        self.forgotten
+        self.first_lost_update
     }
 
     /// Returns the first false conflict, as (warehouse, old version, new version). The warehouse
@@ -234,7 +241,7 @@ impl History {
 
     /// Returns the first vector that went backward: the warehouse, and its old and new vectors.
     pub fn fallen(&self) -> Option<&(NodeId, Vector, Vector)> {
-        self.fallen.as_ref()
+        self.first_regression.as_ref()
     }
 
     /// Returns the number of writes that some warehouse lost.
@@ -244,7 +251,7 @@ impl History {
 
     /// Returns the number of version pairs that were in a false conflict at some warehouse.
     pub fn false_conflicts(&self) -> u32 {
-        self.false_ones.len() as u32
+        self.false_conflict_pairs.len() as u32
     }
 
     /// Returns the number of times that a user picked one of several siblings.
@@ -259,16 +266,16 @@ impl History {
 
     /// Returns the largest number of versions that a record ever held.
     pub fn most(&self) -> u32 {
-        self.most
+        self.max_versions
     }
 
     /// Returns the time at which the last write was acknowledged.
     pub fn booked_at(&self) -> Option<Time> {
-        self.booked
+        self.last_write_at
     }
 
     /// Returns the time of the last change to any warehouse's versions.
     pub fn changed_at(&self) -> Option<Time> {
-        self.changed
+        self.last_change_at
     }
 }

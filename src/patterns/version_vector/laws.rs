@@ -6,7 +6,7 @@ use super::algorithm::Line;
 use super::guarantees::all_warehouses;
 use super::record::Record;
 use super::text::broken;
-use super::vectors::{Compare, by_sum, occurred};
+use super::vectors::{Compare, by_sum, causal_order};
 use crate::sim::World;
 
 /// Checks the three laws on all pairs and triples of the distinct records, with the same merge and
@@ -21,7 +21,7 @@ pub(super) fn check_sync_laws(
             records.push(&one.record);
         }
     }
-    let compare: Compare = if lesson.is_enabled(Line::ByEntry) { occurred } else { by_sum };
+    let compare: Compare = if lesson.is_enabled(Line::ByEntry) { causal_order } else { by_sum };
     let synced = |a: &Record, b: &Record| {
         let mut both = a.clone();
         both.sync(b, compare);
@@ -31,17 +31,17 @@ pub(super) fn check_sync_laws(
         for b in &records[at..] {
             let (ab, ba) = (synced(a, b), synced(b, a));
             if ab != ba {
-                return Err(broken::order([a, b], &ab, &ba));
+                return Err(broken::not_commutative([a, b], &ab, &ba));
             }
             // Merging `a` or `b` into the result again, in either order, must change nothing. This
             // checks idempotence, and also associativity for triples that repeat a record.
             if [a, b].iter().any(|again| synced(again, &ab) != ab || synced(&ab, again) != ab) {
-                return Err(broken::repeated([a, b]));
+                return Err(broken::not_idempotent([a, b]));
             }
             for c in &records[at..] {
                 // Triples with a repeated record were checked above.
                 if a != b && b != c && a != c && synced(&ab, c) != synced(a, &synced(b, c)) {
-                    return Err(broken::grouped([a, b, c]));
+                    return Err(broken::not_associative([a, b, c]));
                 }
             }
         }

@@ -1,24 +1,24 @@
 //! Defines the metrics of a run and their theoretical values. Also defines the sweeps that measure
 //! vector size and sync traffic. A sweep is a series of runs over the values of one setting.
 
-use super::message::{Message, Shows};
+use super::message::{Message, ShownStock};
 use super::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
 
 /// Returns the metrics of a run. The stock metrics consider only the warehouses that are up at the
 /// end.
 pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) -> Vec<Metric> {
     let (world, history) = (run.world, run.world.history());
-    let due = history.due(lesson.opening);
+    let expected = history.due(lesson.opening);
     let up = || {
         let up = |id: &_| world.is_up(*id);
         lesson.ids().filter(up).filter_map(|id| Some((id, world.node(id).as_warehouse()?)))
     };
     let shown = || {
         up().flat_map(|(id, one)| match lesson.shows(one, id) {
-            Shows::One(stock) => vec![stock],
-            Shows::Open(stocks) => stocks,
+            ShownStock::One(stock) => vec![stock],
+            ShownStock::Open(stocks) => stocks,
         })
     };
     let mut records = up().map(|(_, one)| &one.record);
@@ -33,28 +33,28 @@ pub(super) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
     };
     let sent = || run.flights.iter().filter(|one| one.copy_of.is_none()).map(|one| &one.message);
     let sync = || sent().filter(|message| message.is_sync());
-    let carries =
+    let has_record =
         |message: &&Message| matches!(message, Message::Sync { .. } | Message::Back { .. });
     let number = |count: u64| Some(count as f64);
     let stock = |stock: i64| stock as f64;
     let values = [
         converged,
         number(history.movements().len() as u64),
-        Some(stock(due)),
+        Some(stock(expected)),
         shown().min().map(stock),
         shown().max().map(stock),
-        shown().map(|one| (one - due).abs()).max().map(stock),
+        shown().map(|one| (one - expected).abs()).max().map(stock),
         number(history.losses().into()),
         number(history.conflicts().into()),
         number(history.false_conflicts().into()),
         number(history.most().into()),
         mean(up().map(|(_, one)| one.record.vector_bytes()).collect()),
-        mean(sync().filter(carries).map(Message::vector_bytes).collect()),
+        mean(sync().filter(has_record).map(Message::vector_bytes).collect()),
         number(sync().count() as u64),
         number(sync().map(Message::bytes).sum()),
     ];
-    let figures = text::FIGURES.iter().zip(values);
-    figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
+    let named = text::METRICS.iter().zip(values);
+    named.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
 /// Returns the expected value of the `vector_bytes` metric. There is a prediction only for settings
@@ -75,9 +75,9 @@ pub(super) fn theory(lesson: &VersionVectors) -> Vec<Theory> {
         return Vec::new();
     }
     let (mean, source) = match lesson.scheme {
-        Scheme::LastWriterWins => (12.0, text::ONE_TIME),
+        Scheme::LastWriterWins => (12.0, text::TIMESTAMP_SIZE_SOURCE),
         Scheme::VersionVector | Scheme::Dotted => {
-            (12.0 * f64::from(lesson.warehouses), text::ONE_ENTRY_EACH)
+            (12.0 * f64::from(lesson.warehouses), text::VECTOR_SIZE_SOURCE)
         }
     };
     vec![Theory { metric: "vector_bytes", mean, source }]
@@ -87,8 +87,8 @@ pub(super) fn theory(lesson: &VersionVectors) -> Vec<Theory> {
 pub(super) const SWEEPS: &[Sweep] = &[
     Sweep {
         name: "vectors",
-        title: said_of("vectors", text::SWEEPS).title,
-        watch: said_of("vectors", text::SWEEPS).text,
+        title: phrase_by_id("vectors", text::SWEEPS).title,
+        watch: phrase_by_id("vectors", text::SWEEPS).text,
         claim: 9,
         base: "workload=busy&sync=200ms",
         over: "warehouses",
@@ -104,8 +104,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "pruning",
-        title: said_of("pruning", text::SWEEPS).title,
-        watch: said_of("pruning", text::SWEEPS).text,
+        title: phrase_by_id("pruning", text::SWEEPS).title,
+        watch: phrase_by_id("pruning", text::SWEEPS).text,
         claim: 9,
         base: "workload=busy&sync=200ms&warehouses=5",
         over: "prune",
@@ -124,8 +124,8 @@ pub(super) const SWEEPS: &[Sweep] = &[
     },
     Sweep {
         name: "sync",
-        title: said_of("sync", text::SWEEPS).title,
-        watch: said_of("sync", text::SWEEPS).text,
+        title: phrase_by_id("sync", text::SWEEPS).title,
+        watch: phrase_by_id("sync", text::SWEEPS).text,
         claim: 10,
         base: "workload=busy&scheme=dotted",
         over: "sync",

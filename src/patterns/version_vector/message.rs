@@ -6,9 +6,12 @@
 //! the version vector that a writer had read.
 
 use super::record::{Record, Tag};
-use super::vectors::Occurred;
+use super::vectors::CausalOrder;
 use super::version::{Value, Vector, Version, Writer};
 use crate::sim::{Dot, NodeId, OpId};
+
+#[doc(hidden)]
+pub use super::compat::renamed::message::*;
 
 /// Identifies one state of a warehouse by its restart count and its change count.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -111,19 +114,19 @@ pub enum Command {
 
 /// The stock that a record shows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Shows {
+pub enum ShownStock {
     /// A single stock.
     One(i64),
     /// The stock of each sibling, while the conflict awaits manual resolution.
     Open(Vec<i64>),
 }
 
-impl Shows {
+impl ShownStock {
     /// Returns the stock if there is only one, or if all siblings have the same stock.
     pub(super) fn agreed(&self) -> Option<i64> {
         match self {
-            Shows::One(stock) => Some(*stock),
-            Shows::Open(stocks) => {
+            ShownStock::One(stock) => Some(*stock),
+            ShownStock::Open(stocks) => {
                 stocks.first().copied().filter(|first| stocks.iter().all(|stock| stock == first))
             }
         }
@@ -132,18 +135,18 @@ impl Shows {
 
 /// A summary of a record after a step.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Held {
+pub struct RecordSummary {
     /// The dots of the record's versions.
     pub dots: Vec<Dot>,
     /// The record's version vector.
     pub vector: Vector,
     /// The stock that the record shows.
-    pub shows: Shows,
+    pub shows: ShownStock,
 }
 
 /// The kind of a write.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum What {
+pub enum WriteKind {
     /// A delivery (positive) or a shipment (negative).
     Movement(i64),
     /// A physical count, stored as the movement that corrects the stock.
@@ -167,11 +170,11 @@ pub enum Read {
 
 /// A write that was stored.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Booking {
+pub struct StoredWrite {
     /// The id of the operation.
     pub op: OpId,
     /// The kind of write.
-    pub what: What,
+    pub what: WriteKind,
     /// The writer.
     pub by: Writer,
     /// The version's dot.
@@ -184,12 +187,12 @@ pub struct Booking {
     /// The versions that the write replaced.
     pub gone: Vec<Dot>,
     /// The record after the write.
-    pub held: Held,
+    pub held: RecordSummary,
 }
 
 /// The basis on which two records are compared.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum By {
+pub enum CompareBy {
     /// The timestamps of their versions.
     Time,
     /// Their vectors.
@@ -204,9 +207,9 @@ pub struct Comparison {
     /// The sender.
     pub from: NodeId,
     /// The received record's relation to the local one. `by` says how the two were compared.
-    pub found: Occurred,
+    pub found: CausalOrder,
     /// The basis of the comparison.
-    pub by: By,
+    pub by: CompareBy,
     /// The local vector or timestamp before the merge. It is `None` under last-writer-wins if
     /// nothing has been written.
     pub mine: Option<Tag>,
@@ -217,7 +220,7 @@ pub struct Comparison {
     /// The local versions before the merge.
     pub had: Vec<Dot>,
     /// The record after the merge.
-    pub held: Held,
+    pub held: RecordSummary,
 }
 
 impl Comparison {
@@ -228,17 +231,17 @@ impl Comparison {
 
     /// Returns the name of this result in exports and tests.
     pub(super) fn fact(&self) -> &'static str {
-        use Occurred::{After, Before, Concurrent, Same};
+        use CausalOrder::{After, Before, Concurrent, Same};
         match (self.by, self.found) {
-            (By::Time | By::Vector, Same) => "finds-same",
-            (By::Time, Before) => "finds-earlier",
-            (By::Time, After | Concurrent) => "finds-later",
-            (By::Vector, Before) => "finds-older",
-            (By::Vector, After) => "finds-newer",
-            (By::Vector, Concurrent) => "finds-concurrent",
-            (By::Sum, Same) => "finds-same-sum",
-            (By::Sum, Before) => "finds-smaller-sum",
-            (By::Sum, After | Concurrent) => "finds-larger-sum",
+            (CompareBy::Time | CompareBy::Vector, Same) => "finds-same",
+            (CompareBy::Time, Before) => "finds-earlier",
+            (CompareBy::Time, After | Concurrent) => "finds-later",
+            (CompareBy::Vector, Before) => "finds-older",
+            (CompareBy::Vector, After) => "finds-newer",
+            (CompareBy::Vector, Concurrent) => "finds-concurrent",
+            (CompareBy::Sum, Same) => "finds-same-sum",
+            (CompareBy::Sum, Before) => "finds-smaller-sum",
+            (CompareBy::Sum, After | Concurrent) => "finds-larger-sum",
         }
     }
 }
@@ -247,7 +250,7 @@ impl Comparison {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// The warehouse stored a write.
-    Booked(Booking),
+    Booked(StoredWrite),
     /// The warehouse received a duplicate of a write that it has already stored.
     Again { dot: Dot },
     /// A shipment of `asked` items was rejected, because the node knows of only `known` items.
@@ -258,18 +261,18 @@ pub enum Note {
     /// A user asked to keep the version `wanted`, but the record holds only the versions in `has`.
     NoSuch { wanted: Dot, has: Vec<Dot> },
     /// A user read the record.
-    Said { held: Held },
+    Said { held: RecordSummary },
     /// The warehouse sent its record to the warehouses in `to`.
-    Pushed { to: Vec<NodeId>, held: Held },
+    Pushed { to: Vec<NodeId>, held: RecordSummary },
     /// The warehouse received a record and compared it with its own.
     Compared(Comparison),
     /// The entries of the warehouses in `gone` were pruned. `vector` is the record's vector
     /// afterward.
     Pruned { gone: Vec<NodeId>, vector: Vector },
     /// The warehouse restarted.
-    Booted { held: Held },
+    Booted { held: RecordSummary },
     /// A clerk received the reply to its read from the warehouse `at`.
-    HasRead { at: NodeId, held: Held },
+    HasRead { at: NodeId, held: RecordSummary },
     /// A clerk sent a write to the warehouse `at`, after reading the versions in `read`. A blind
     /// write has no `context`.
     Sends { op: OpId, at: NodeId, delta: i64, read: Vec<Dot>, context: Option<Vector> },
@@ -283,12 +286,12 @@ impl Note {
     /// Returns the name of this note in exports and tests.
     pub(super) fn fact(&self) -> &'static str {
         match self {
-            Note::Booked(Booking { what, read, .. }) => match what {
-                What::Movement(_) if *read == Read::Nothing => "records-blind",
-                What::Movement(_) => "records",
-                What::Counted(_) => "records-count",
-                What::Merged => "merges-versions",
-                What::Picked(_) => "keeps-one-version",
+            Note::Booked(StoredWrite { what, read, .. }) => match what {
+                WriteKind::Movement(_) if *read == Read::Nothing => "records-blind",
+                WriteKind::Movement(_) => "records",
+                WriteKind::Counted(_) => "records-count",
+                WriteKind::Merged => "merges-versions",
+                WriteKind::Picked(_) => "keeps-one-version",
             },
             Note::Again { .. } => "has-it-already",
             Note::TooFew { .. } => "rejects",

@@ -29,14 +29,15 @@ pub mod algorithm;
 mod cards;
 mod chapters;
 pub mod clerk;
-mod counts;
+mod compat;
+mod stock_counts;
 pub mod dvvset;
 mod fingerprint;
 pub mod guarantees;
 pub(super) mod guide;
 pub mod history;
 mod laws;
-mod listing;
+mod pseudocode;
 mod measures;
 pub mod message;
 pub mod record;
@@ -53,16 +54,19 @@ pub mod version;
 pub mod warehouse;
 mod writes;
 
+#[doc(hidden)]
+pub use compat::*;
+
 use crate::draw::{Item, Room, Scene};
 use crate::lesson::algorithm::off;
 use crate::lesson::choice;
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::statement::Statements;
 use crate::lesson::storyboard::Storyboard;
 use crate::lesson::{
     About, Algorithm, Arg, ArgKind, ArgSpec, Beat, Card, Check, Choice, CommandSpec, Cue, Group,
-    Lasting, Latency, Lesson, Look, Metric, Milestone, Moment, Param, Params, Phrase, Phrases,
-    Preset, Run, Shot, Study, Sweep, Symbol, Theory, Tone, Value, Values,
+    Lasting, Latency, Lesson, MessageRole, Metric, Milestone, Moment, Param, Params, Phrase,
+    Phrases, Preset, Run, Shot, Study, Sweep, Symbol, Theory, Tone, Value, Values,
 };
 use crate::patterns::kit::settings::{Setting, settings};
 use crate::patterns::kit::tables::{Experiments, cited};
@@ -79,7 +83,7 @@ settings! {
         /// The versioning scheme.
         scheme: Scheme, default(|_| Value::Choice(Scheme::VersionVector.word()));
         /// The conflict resolution rule.
-        resolve: Resolve, when(by_vectors);
+        resolve: Resolve, when(uses_vectors);
         /// The mean interval between periodic sync rounds, or `None` if they are off.
         sync: Option<Span>, range(|_| (50_000, 5_000_000)),
             default(|_| Value::Span(Span::seconds(1)));
@@ -90,7 +94,7 @@ settings! {
         /// Maximum number of entries in a vector, beyond which the oldest are pruned. `None` if the
         /// `prune` setting is off.
         prune: Option<u16> = number("prune").or_off().range(|_| (2, 10)).default(|_| Value::Off)
-            .when(by_vectors), |it: &Values| it.number_or_off("prune").map(|most| most as u16);
+            .when(uses_vectors), |it: &Values| it.number_or_off("prune").map(|most| most as u16);
         /// Number of clerks, the clients that read and write through a warehouse.
         clerks: u16 = number("clerks").range(|_| (0, 3)).default(|_| Value::Number(0)),
             |it: &Values| it.count("clerks") as u16;
@@ -98,14 +102,14 @@ settings! {
         opening: i64 = number("opening").group(Group::More).range(|_| (0, 1_000))
             .default(|_| Value::Number(100)), |it: &Values| it.number("opening");
         /// The scripted workload.
-        workload: Workload = Workload::param(said_of("workload", SETTINGS)).group(Group::More),
+        workload: Workload = Workload::param(phrase_by_id("workload", SETTINGS)).group(Group::More),
             |it: &Values| it.choice("workload");
         /// The probability distribution of message delays.
         latency: Latency = Param::latency::<Latency>(), |it: &Values| it.choice("latency");
         /// The mean one-way message delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(5))), |it: &Values| it.span("delay");
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::WORDS), |it| off::<Line>(&algorithm::RULES, it);
+        off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
         /// The rule that the `mistake` setting deliberately leaves out. That setting dates from the
         /// first release, and `off` is the general way to disable a rule.
         mistake: Mistake = Param::mistake::<Mistake>()
@@ -123,12 +127,12 @@ settings! {
 /// Builds the parameter for the numeric setting `id`, with its label and description from
 /// `SETTINGS`.
 fn number(id: &str) -> Param {
-    u32::param(said_of(id, SETTINGS))
+    u32::param(phrase_by_id(id, SETTINGS))
 }
 
 /// Whether the scheme uses vectors. Last-writer-wins uses timestamps instead, which are totally
 /// ordered, so it has no conflicts to resolve and no vectors to prune.
-fn by_vectors(values: &Values) -> bool {
+fn uses_vectors(values: &Values) -> bool {
     values.choice::<Scheme>("scheme") != Scheme::LastWriterWins
 }
 
@@ -197,7 +201,7 @@ impl Mistake {
     fn matters(self, values: &Values) -> bool {
         match self {
             Mistake::None => true,
-            Mistake::SumStocks | Mistake::PreferOwn => by_vectors(values),
+            Mistake::SumStocks | Mistake::PreferOwn => uses_vectors(values),
             // Replacing all versions only makes a difference if a writer may not have read them
             // all. That happens with clerks, with writes that omit their context, and while
             // siblings await manual resolution. Otherwise a warehouse's own write has read every
@@ -207,111 +211,115 @@ impl Mistake {
                 let off = off::<Line>(&algorithm::RULES, values);
                 let blind = values.choice::<CausalContext>("context") == CausalContext::Omit
                     || off.meets(Line::SayWhatYouRead.into());
-                by_vectors(values) && (blind || waits || values.count("clerks") > 0)
+                uses_vectors(values) && (blind || waits || values.count("clerks") > 0)
             }
             Mistake::CompareBySum => values.choice::<Scheme>("scheme") == Scheme::VersionVector,
         }
     }
 }
 
-const WORDS: Experiments = Experiments(EXPERIMENTS);
+const PRESET_TEXTS: Experiments = Experiments(EXPERIMENTS);
 
 /// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed
 /// by links that each break one rule.
 const PRESETS: &[Preset] = &[
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         1,
         "conflict",
         "sync=off&skip=all&do=10ms.receive.A.20~14ms.ship.B.40~18ms.receive.A.10~40ms.sync.A",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         1,
         "conflict-dotted",
         "scheme=dotted&sync=off&skip=all&do=10ms.receive.A.20~14ms.ship.B.40~18ms.receive.A.10~\
          40ms.sync.A",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         1,
         "parker",
         "warehouses=4&sync=off&skip=all&do=2ms.split.A,B.C,D~10ms.receive.A.20~20ms.receive.A.10~\
          30ms.sync.A~60ms.heal~61ms.split.A.B,C.D~70ms.sync.B~100ms.ship.C.40~110ms.receive.A.5~\
          130ms.heal~140ms.sync.A",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         2,
         "newer",
         "sync=off&skip=all&do=10ms.receive.A.20~14ms.ship.B.40~18ms.receive.A.10~40ms.sync.A~\
          70ms.sync.B~100ms.ship.C.25",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         2,
         "dynamo",
         "sync=off&skip=all&do=10ms.receive.A.20~20ms.receive.A.10~30ms.sync.A~60ms.ship.B.40~\
          62ms.ship.C.25~80ms.sync.B~82ms.sync.C~120ms.receive.A.5~140ms.sync.A",
     ),
-    WORDS.claim(3, "merge", "scheme=dotted"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(3, "merge", "scheme=dotted"),
+    PRESET_TEXTS.claim(
         3,
         "merge-by-hand",
         "resolve=keep-siblings&skip=6~7~8&do=100ms.merge.C~120ms.sync.C",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         3,
         "count-shelves",
         "resolve=keep-siblings&skip=6~7~8&do=100ms.count.B.88~120ms.sync.B~150ms.receive.A.10~\
          170ms.sync.A",
     ),
-    WORDS.claim(4, "priority", "resolve=priority"),
-    WORDS.claim(4, "highest", "resolve=keep-highest"),
-    WORDS.claim(4, "keep-one", "resolve=keep-siblings&skip=6~7~8&do=100ms.pick.B.B.1~120ms.sync.B"),
-    WORDS.claim(5, "clock-ahead", "scheme=last-writer-wins&do=1ms.clock.B.3600s,100%"),
-    WORDS.claim(5, "clocks-right", "scheme=last-writer-wins"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(4, "priority", "resolve=priority"),
+    PRESET_TEXTS.claim(4, "highest", "resolve=keep-highest"),
+    PRESET_TEXTS.claim(
+        4,
+        "keep-one",
+        "resolve=keep-siblings&skip=6~7~8&do=100ms.pick.B.B.1~120ms.sync.B",
+    ),
+    PRESET_TEXTS.claim(5, "clock-ahead", "scheme=last-writer-wins&do=1ms.clock.B.3600s,100%"),
+    PRESET_TEXTS.claim(5, "clocks-right", "scheme=last-writer-wins"),
+    PRESET_TEXTS.claim(
         6,
         "split",
         "warehouses=4&sync=200ms&skip=all&do=2ms.split.A,B.C,D~10ms.receive.A.20~14ms.ship.C.30~\
          60ms.receive.B.10~80ms.ship.D.5~600ms.heal",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         7,
         "clerks",
         "warehouses=2&clerks=2&sync=off&skip=all&do=10ms.look.K1.A~12ms.look.K2.A~\
          30ms.in.K1.A.20~44ms.out.K2.A.40~70ms.sync.A",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         7,
         "clerks-dotted",
         "scheme=dotted&warehouses=2&clerks=2&sync=off&skip=all&do=10ms.look.K1.A~12ms.look.K2.A~\
          30ms.in.K1.A.20~44ms.out.K2.A.40~70ms.sync.A",
     ),
-    WORDS.claim(
+    PRESET_TEXTS.claim(
         8,
         "blind",
         "scheme=dotted&warehouses=2&clerks=1&sync=off&skip=all&do=10ms.in.K1.A.10~30ms.in.K1.A.20~\
          50ms.out.K1.A.5~80ms.look.K1.A~100ms.out.K1.A.40",
     ),
-    WORDS.claim(8, "no-context", "scheme=dotted&context=omit"),
-    WORDS.claim(9, "seven-warehouses", "warehouses=7&workload=busy&sync=200ms"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(8, "no-context", "scheme=dotted&context=omit"),
+    PRESET_TEXTS.claim(9, "seven-warehouses", "warehouses=7&workload=busy&sync=200ms"),
+    PRESET_TEXTS.claim(
         9,
         "pruned",
         "prune=2&sync=off&skip=all&do=10ms.receive.A.20~20ms.sync.A~50ms.receive.B.10~60ms.sync.B~\
          90ms.ship.C.30~110ms.sync.C",
     ),
-    WORDS.claim(10, "often", "warehouses=6&workload=busy&sync=100ms"),
-    WORDS.claim(
+    PRESET_TEXTS.claim(10, "often", "warehouses=6&workload=busy&sync=100ms"),
+    PRESET_TEXTS.claim(
         11,
         "last-piece",
         "opening=1&sync=200ms&skip=all&do=2ms.split.A.B,C~10ms.ship.A.1~14ms.ship.B.1~100ms.heal",
     ),
-    WORDS.broken("movements-once", "mistake=sum-stocks"),
-    WORDS.broken(
+    PRESET_TEXTS.broken("movements-once", "mistake=sum-stocks"),
+    PRESET_TEXTS.broken(
         "replace-what-was-read",
         "mistake=replace-all&scheme=dotted&warehouses=2&clerks=2&sync=off&skip=all&do=\
          10ms.look.K1.A~12ms.look.K2.A~30ms.in.K1.A.20~44ms.out.K2.A.40~70ms.sync.A",
     ),
-    WORDS.broken("same-for-all", "mistake=prefer-own&skip=6~7~8"),
-    WORDS.broken("by-entry", "mistake=compare-by-sum"),
+    PRESET_TEXTS.broken("same-for-all", "mistake=prefer-own&skip=6~7~8"),
+    PRESET_TEXTS.broken("by-entry", "mistake=compare-by-sum"),
 ];
 
 const ABOUT: About = About {
@@ -345,27 +353,27 @@ const ABOUT: About = About {
 
 /// Returns the command argument for the number of items in a movement. The command's form offers
 /// `suggested` as the default.
-const fn items(usual: i64) -> ArgSpec {
-    ArgSpec { label: text::ITEMS, kind: ArgKind::Number(1, 1_000, usual) }
+const fn items(suggested: i64) -> ArgSpec {
+    ArgSpec { label: text::ITEMS, kind: ArgKind::Number(1, 1_000, suggested) }
 }
 
-const THROUGH: ArgSpec = ArgSpec { label: text::WAREHOUSE, kind: ArgKind::Node("warehouse") };
+const WAREHOUSE_ARG: ArgSpec = ArgSpec { label: text::WAREHOUSE, kind: ArgKind::Node("warehouse") };
 const VERSION: ArgSpec = ArgSpec { label: text::VERSION, kind: ArgKind::Row(text::VERSION, "A.2") };
 
 /// Returns the command argument for the result of a stock count. The command's form offers
 /// `suggested` as the default.
-const fn counted(usual: i64) -> ArgSpec {
-    ArgSpec { label: text::COUNTED, kind: ArgKind::Number(0, 10_000, usual) }
+const fn counted(suggested: i64) -> ArgSpec {
+    ArgSpec { label: text::COUNTED, kind: ArgKind::Number(0, 10_000, suggested) }
 }
 
 /// Command arguments whose suggested values suit the opening stock. Each row is (minimum opening
 /// stock, the warehouse and amount of a movement, the result of a stock count). The first row whose
 /// minimum is met applies.
 static AMOUNTS: [(i64, [ArgSpec; 2], ArgSpec); 4] = [
-    (90, [THROUGH, items(20)], counted(90)),
-    (20, [THROUGH, items(5)], counted(20)),
-    (5, [THROUGH, items(1)], counted(5)),
-    (0, [THROUGH, items(1)], counted(1)),
+    (90, [WAREHOUSE_ARG, items(20)], counted(90)),
+    (20, [WAREHOUSE_ARG, items(5)], counted(20)),
+    (5, [WAREHOUSE_ARG, items(1)], counted(5)),
+    (0, [WAREHOUSE_ARG, items(1)], counted(1)),
 ];
 
 impl Lesson for VersionVectors {
@@ -444,7 +452,7 @@ impl Lesson for VersionVectors {
     }
 
     fn algorithm(&self) -> Algorithm {
-        listing::listing(self)
+        pseudocode::listing(self)
     }
 
     /// Clerks talk to warehouses, not to each other.
@@ -482,7 +490,7 @@ impl Lesson for VersionVectors {
         ];
         if self.clerks > 0 {
             all.extend([
-                clerk("look", text::LOOK, &[THROUGH][..]),
+                clerk("look", text::LOOK, &[WAREHOUSE_ARG][..]),
                 clerk("in", text::RECEIVE, through),
                 clerk("out", text::SHIP, through),
                 clerk("forget", text::FORGET, &[]),
@@ -493,8 +501,8 @@ impl Lesson for VersionVectors {
 
     fn command(&self, verb: &str, args: &[Arg]) -> Result<Command, String> {
         match (verb, args) {
-            ("receive", [Arg::Number(pieces)]) => Ok(Command::Receive(*pieces)),
-            ("ship", [Arg::Number(pieces)]) => Ok(Command::Ship(*pieces)),
+            ("receive", [Arg::Number(amount)]) => Ok(Command::Receive(*amount)),
+            ("ship", [Arg::Number(amount)]) => Ok(Command::Ship(*amount)),
             ("read", []) => Ok(Command::Read),
             ("sync", []) => Ok(Command::Sync),
             ("pick", [Arg::Word(name)]) => {
@@ -504,21 +512,21 @@ impl Lesson for VersionVectors {
             ("merge", []) => Ok(Command::Merge),
             ("count", [Arg::Number(stock)]) => Ok(Command::Count(*stock)),
             ("look", [Arg::Node(at)]) => Ok(Command::Look(*at)),
-            ("in", [Arg::Node(at), Arg::Number(pieces)]) => Ok(Command::Book(*at, *pieces)),
-            ("out", [Arg::Node(at), Arg::Number(pieces)]) => Ok(Command::Book(*at, -pieces)),
+            ("in", [Arg::Node(at), Arg::Number(amount)]) => Ok(Command::Book(*at, *amount)),
+            ("out", [Arg::Node(at), Arg::Number(amount)]) => Ok(Command::Book(*at, -amount)),
             ("forget", []) => Ok(Command::Forget),
             _ => Err(text::no_command(verb)),
         }
     }
 
-    fn look(message: &Message) -> Look {
+    fn look(message: &Message) -> MessageRole {
         match message {
-            Message::Sync { .. } | Message::Book { .. } => Look::Request,
+            Message::Sync { .. } | Message::Book { .. } => MessageRole::Request,
             Message::Back { .. }
             | Message::Have { .. }
             | Message::Stock { .. }
-            | Message::Booked { .. } => Look::Answer,
-            Message::Look { .. } => Look::Question,
+            | Message::Booked { .. } => MessageRole::Answer,
+            Message::Look { .. } => MessageRole::Question,
         }
     }
 
@@ -527,7 +535,7 @@ impl Lesson for VersionVectors {
     }
 
     fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        story::tell(moment)
+        story::caption(moment)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {
@@ -598,46 +606,3 @@ impl Lesson for VersionVectors {
         measures::theory(self)
     }
 }
-
-/// The former name of `guarantees`, kept for compatibility with the first release.
-#[deprecated(note = "now called `guarantees`")]
-pub mod properties {
-    pub use super::guarantees::{
-        CONVERGED, COUNTED, GROWS, KEEPS, LAWS, MET, NOT_OVERSOLD, SAME, STOCK, TRUE_CONFLICTS,
-    };
-}
-
-/// The former location of items that are now in `version_vector` itself.
-#[deprecated(note = "now in `version_vector` itself")]
-pub mod params {
-    pub use super::{CausalContext, Mistake, Resolve, Scheme, Workload};
-
-    /// The old name of [`CausalContext`].
-    pub type Context = CausalContext;
-}
-
-/// The former location of items that are now in `message`.
-#[deprecated(note = "now in `message`")]
-pub mod note {
-    pub use super::message::{Booking, By, Comparison, Held, Note, Read, Shows, What};
-}
-
-/// The former name of `warehouse`.
-#[deprecated(note = "now called `warehouse`")]
-pub mod protocol {
-    pub use super::VersionVectors;
-    pub use super::warehouse::{Node, Round, Warehouse};
-}
-
-/// The former location of the experiments, which [`Lesson`] now provides.
-#[deprecated(note = "ask `Lesson::presets`")]
-pub mod presets {
-    use crate::lesson::Preset;
-
-    /// All experiments.
-    pub const ALL: &[Preset] = super::PRESETS;
-}
-
-/// An empty module, kept so that imports of it compile.
-#[deprecated(note = "it never exported anything; remove the import")]
-pub mod inspect {}

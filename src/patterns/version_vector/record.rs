@@ -14,7 +14,7 @@ use super::dvvset::DvvSet;
 use super::vectors::{self, Compare, Pruning, Sibling};
 use super::version::{Vector, Version, dotted};
 use crate::sim::sorted::sort_by_key;
-use crate::sim::{Dot, Listed, LocalTime, NodeId, SortedMap, VectorClock};
+use crate::sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, VectorClock};
 use std::fmt;
 
 /// A version with a timestamp from the clock of the warehouse that coordinated the write.
@@ -155,7 +155,7 @@ impl Record {
         match &mut self.kind {
             Kind::Newest(newest) => {
                 let stamped = Stamped { at, version };
-                if newest.as_ref().is_none_or(|held| later(&stamped, held)) {
+                if newest.as_ref().is_none_or(|held| is_later(&stamped, held)) {
                     *newest = Some(stamped);
                 }
             }
@@ -182,7 +182,7 @@ impl Record {
         }
         match (&mut self.kind, &other.kind) {
             (Kind::Newest(mine), Kind::Newest(Some(theirs)))
-                if mine.as_ref().is_none_or(|mine| later(theirs, mine)) =>
+                if mine.as_ref().is_none_or(|mine| is_later(theirs, mine)) =>
             {
                 *mine = Some(theirs.clone());
             }
@@ -230,7 +230,7 @@ impl Record {
     /// vector entry, and 8 per time in `ages`. A version's dot adds nothing, because it is also the
     /// id of the version's movement and is counted there.
     pub fn vector_bytes(&self) -> u64 {
-        let entries = |vector: &Listed| 12 * vector.0.len() as u64;
+        let entries = |vector: &OrderedClock| 12 * vector.0.len() as u64;
         let tags = match &self.kind {
             Kind::Newest(None) => 0,
             Kind::Newest(Some(_)) => 12,
@@ -248,6 +248,6 @@ impl Record {
 }
 
 /// Whether `one` was written later than `other`. The higher dot breaks ties.
-fn later(one: &Stamped, other: &Stamped) -> bool {
+fn is_later(one: &Stamped, other: &Stamped) -> bool {
     (one.at, one.version.dot) > (other.at, other.version.dot)
 }

@@ -7,18 +7,20 @@
 
 use super::algorithm::Line;
 use super::clerk::Reading;
-use super::counts::Due;
-use super::guarantees::{agree, have_same_versions, knows_all};
-use super::message::{Booking, By, Command, Comparison, Note, Read, Shows, What};
+use super::guarantees::{has_seen_all, have_same_record, have_same_versions};
+use super::message::{
+    Command, CompareBy, Comparison, Note, Read, ShownStock, StoredWrite, WriteKind,
+};
 use super::record::Tag;
 use super::resolve::merge_movements;
-use super::text::asked;
-use super::text::story::{self as text, Became, Builds, Loses, Resolves};
-use super::vectors::Occurred;
+use super::stock_counts::ExpectedStock;
+use super::text::command_caption;
+use super::text::story::{self as text, BlindWriteOutcome, LossCause, ReplaceReason, Resolution};
+use super::vectors::CausalOrder;
 use super::version::Writer;
 use super::warehouse::{Node, Warehouse};
 use super::{Resolve, Scheme, VersionVectors, Workload};
-use crate::lesson::{Beat, Cue, Elsewhere, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::kit::faults::fault;
 use crate::patterns::kit::story::part;
 use crate::patterns::kit::tables::when;
@@ -38,7 +40,7 @@ pub(super) fn script(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     }
 }
 
-fn ask(at: NodeId, command: Command) -> Intervention<VersionVectors> {
+fn command_at(at: NodeId, command: Command) -> Intervention<VersionVectors> {
     Intervention::Command(at, command)
 }
 
@@ -52,20 +54,24 @@ fn scenario(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
     let last = NodeId(lesson.warehouses - 1);
     let at = |ms: u64| Time(ms * 1_000);
     vec![
-        Cue::at(at(10), ask(A, Command::Receive(20))),
-        Cue::at(at(14), ask(B, Command::Ship(40))),
-        Cue::at(at(18), ask(A, Command::Receive(10))),
-        Cue::at(at(40), ask(A, Command::Sync)),
-        Cue::once(got_merged_reply, Span::ms(16), ask(A, Command::Sync)),
-        Cue::once(settled, Span::ms(24), ask(last, Command::Ship(25))),
+        Cue::at(at(10), command_at(A, Command::Receive(20))),
+        Cue::at(at(14), command_at(B, Command::Ship(40))),
+        Cue::at(at(18), command_at(A, Command::Receive(10))),
+        Cue::at(at(40), command_at(A, Command::Sync)),
+        Cue::once(got_merged_reply, Span::ms(16), command_at(A, Command::Sync)),
+        Cue::once(settled, Span::ms(24), command_at(last, Command::Ship(25))),
         Cue::once(
             move |now| wrote_after_conflict(now, last),
             Span::ms(16),
-            ask(last, Command::Sync),
+            command_at(last, Command::Sync),
         ),
         // From this last sync, the warehouses learn that their peers are up to date, so no periodic
         // sync round is needed afterward.
-        Cue::once(|now| settled(now) && writes(now) > WRITES, Span::ms(20), ask(A, Command::Sync)),
+        Cue::once(
+            |now| settled(now) && writes(now) > WRITES,
+            Span::ms(20),
+            command_at(A, Command::Sync),
+        ),
     ]
 }
 
@@ -82,19 +88,19 @@ fn busy(lesson: &VersionVectors) -> Vec<Cue<VersionVectors>> {
                 2 => Command::Ship(3),
                 _ => Command::Receive(5),
             };
-            cues.push(Cue::at(time, ask(id, command)));
+            cues.push(Cue::at(time, command_at(id, command)));
         }
     }
-    let due = TURNS as usize * usize::from(lesson.warehouses);
-    let all = move |now: &Now| settled(now) && writes(now) >= due;
-    cues.push(Cue::once(all, Span::ms(50), ask(A, Command::Receive(5))));
+    let expected = TURNS as usize * usize::from(lesson.warehouses);
+    let all = move |now: &Now| settled(now) && writes(now) >= expected;
+    cues.push(Cue::once(all, Span::ms(50), command_at(A, Command::Receive(5))));
     cues
 }
 
 /// Whether A has just received a record from B that changed A's versions.
 fn got_merged_reply(now: &Now) -> bool {
-    compared(now).is_some_and(|(who, comparison)| {
-        who == A && comparison.from == B && comparison.held.dots != comparison.had
+    compared(now).is_some_and(|(node, comparison)| {
+        node == A && comparison.from == B && comparison.held.dots != comparison.had
     })
 }
 
@@ -103,7 +109,7 @@ fn got_merged_reply(now: &Now) -> bool {
 fn settled(now: &Now) -> bool {
     compared(now).is_some()
         && now.world.history().booked_at().is_some()
-        && agree(now.protocol, now.world)
+        && have_same_record(now.protocol, now.world)
 }
 
 /// Returns the number of acknowledged writes.
@@ -113,8 +119,8 @@ fn writes(now: &Now) -> usize {
 
 /// Whether `node` has just made a write that is not among the first `WRITES` writes. Those first
 /// writes cause the conflict.
-fn wrote_after_conflict(now: &Now, who: NodeId) -> bool {
-    booked(now).is_some_and(|(at, _)| at == who) && writes(now) > WRITES
+fn wrote_after_conflict(now: &Now, node: NodeId) -> bool {
+    stored_write(now).is_some_and(|(at, _)| at == node) && writes(now) > WRITES
 }
 
 /// Returns the story parts that can occur.
@@ -123,23 +129,23 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
         part("record", record),
         part("write", write),
         part("builds-on", builds_on),
-        part("apart", apart).asking(text::WHAT_WILL_IT_FIND, |_| true, comparison_answer),
+        part("apart", diverged).asking(text::COMPARISON_QUESTION, |_| true, comparison_answer),
         part("sends", sends).asking(
             text::WHICH_MOVEMENTS,
             sends_to_diverged_peer,
             movements_answer,
         ),
         part("conflict", conflict),
-        part("beside", beside),
+        part("beside", adds_sibling),
         part("blind", blind),
         part("stock", stock),
-        part("lost", lost),
+        part("lost", write_lost),
         part("wrong-stock", wrong_stock),
-        part("by-hand", by_hand),
+        part("by-hand", manual_resolution),
         part("newer", newer),
-        part("agree", agreed).asking(text::WHAT_WILL_A_WRITE_DO, has_several, write_answer),
+        part("agree", converged).asking(text::WHAT_WILL_A_WRITE_DO, has_siblings, write_answer),
         part("replaces-all", replaces_all),
-        part("known", known),
+        part("known", nothing_new),
         part("clerk-reads", clerk_reads),
         part("two-clerks", two_clerks).asking(text::WHICH_WRITE, |_| true, which_write_stays),
         part("split", split),
@@ -154,7 +160,7 @@ pub(super) fn parts() -> Vec<Beat<VersionVectors>> {
 /// Runs in which a question has a different correct answer than in the default story. Each row
 /// gives the story part that asks, the index of the answer, and a link that opens at the event
 /// where the question is asked.
-pub(super) const ELSEWHERE: &[Elsewhere] = &[
+pub(super) const ELSEWHERE: &[AlternateAnswer] = &[
     when("apart", 0, "mistake=compare-by-sum&at=2"),
     when("apart", 2, "scheme=last-writer-wins&at=2"),
     when("sends", 1, "resolve=priority&at=4"),
@@ -184,15 +190,15 @@ pub(super) const ELSEWHERE: &[Elsewhere] = &[
 // Accessors for the current step and state.
 
 fn compared<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Compared(comparison) => Some((who, comparison)),
+    now.notes().find_map(|(node, note)| match note {
+        Note::Compared(comparison) => Some((node, comparison)),
         _ => None,
     })
 }
 
-fn booked<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Booking)> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Booked(booking) => Some((who, booking)),
+fn stored_write<'m>(now: &Now<'m>) -> Option<(NodeId, &'m StoredWrite)> {
+    now.notes().find_map(|(node, note)| match note {
+        Note::Booked(booking) => Some((node, booking)),
         _ => None,
     })
 }
@@ -201,7 +207,7 @@ fn at<'m>(now: &Now<'m>, id: NodeId) -> &'m Warehouse {
     now.world.node(id).as_warehouse().expect("the first in the cast are warehouses")
 }
 
-fn shows(now: &Now, id: NodeId) -> Shows {
+fn shows(now: &Now, id: NodeId) -> ShownStock {
     now.protocol.shows(at(now, id), id)
 }
 
@@ -215,21 +221,22 @@ fn have_diverged(now: &Now, a: NodeId, b: NodeId) -> bool {
 fn concurrent_comparison<'m>(now: &Now<'m>) -> Option<(NodeId, &'m Comparison)> {
     let history = now.world.history();
     compared(now).filter(|(_, it)| {
-        let (came, had) = (history.union(&it.came), history.union(&it.had));
-        came.iter().any(|dot| !had.contains(dot)) && had.iter().any(|dot| !came.contains(dot))
+        let (received, had) = (history.union(&it.came), history.union(&it.had));
+        received.iter().any(|dot| !had.contains(dot))
+            && had.iter().any(|dot| !received.contains(dot))
     })
 }
 
 /// Returns the change in stock of every movement that warehouse `id` has seen.
 fn movements(now: &Now, id: NodeId) -> Vec<i64> {
-    let heard = now.world.history().heard(id);
+    let seen = now.world.history().heard(id);
     let all = now.world.history().movements();
-    all.iter().filter(|(dot, _)| heard.contains(dot)).map(|(_, delta)| *delta).collect()
+    all.iter().filter(|(dot, _)| seen.contains(dot)).map(|(_, delta)| *delta).collect()
 }
 
 /// Returns the correct stock according to the writes that `id` has seen.
-fn due_at(now: &Now, id: NodeId) -> Due {
-    now.world.history().due_at(now.protocol.opening, id)
+fn expected_at(now: &Now, id: NodeId) -> ExpectedStock {
+    now.world.history().expected_stock_at(now.protocol.opening, id)
 }
 
 // Parts about writing.
@@ -240,13 +247,13 @@ fn record(now: &Now) -> Option<String> {
 }
 
 fn write(now: &Now) -> Option<String> {
-    let (who, booking) = booked(now)?;
-    let What::Movement(delta) = booking.what else { return None };
-    Some(text::write(who, booking, delta))
+    let (node, booking) = stored_write(now)?;
+    let WriteKind::Movement(delta) = booking.what else { return None };
+    Some(text::write(node, booking, delta))
 }
 
 fn builds_on(now: &Now) -> Option<String> {
-    let (who, Booking { by, read, gone, dot, tag, .. }) = booked(now)?;
+    let (node, StoredWrite { by, read, gone, dot, tag, .. }) = stored_write(now)?;
     let [old] = gone.as_slice() else { return None };
     if *read == Read::Nothing || !now.world.history().is_past(*old, *dot) {
         return None;
@@ -254,27 +261,31 @@ fn builds_on(now: &Now) -> Option<String> {
     let how = match tag {
         // A pruned vector may not cover the older version's vector, so the text must not cite the
         // vector as evidence.
-        Some(Tag::Vector(_)) if !now.protocol.is_enabled(Line::KeepEntries) => Builds::ItsWord,
+        Some(Tag::Vector(_)) if !now.protocol.is_enabled(Line::KeepEntries) => {
+            ReplaceReason::Context
+        }
         // The text must not cite the vector here either: the warehouse lost its write counter in a
         // crash and restarted its entry at 1.
-        Some(Tag::Vector(vector)) if vector.counts.0.get(old.who) < old.count => Builds::ItsWord,
-        Some(Tag::Vector(vector)) => Builds::Vector(vector),
-        Some(Tag::Dot(_)) => Builds::ItsWord,
-        Some(Tag::Time(_)) | None => Builds::Time,
+        Some(Tag::Vector(vector)) if vector.counts.0.get(old.who) < old.count => {
+            ReplaceReason::Context
+        }
+        Some(Tag::Vector(vector)) => ReplaceReason::Vector(vector),
+        Some(Tag::Dot(_)) => ReplaceReason::Context,
+        Some(Tag::Time(_)) | None => ReplaceReason::Time,
     };
-    let all = at(now, who).record.versions();
+    let all = at(now, node).record.versions();
     let new = all.into_iter().find(|version| version.dot == *dot);
     let still = new.and_then(|version| version.value.movements.get(old).copied());
     Some(text::builds_on(*by, (*old, *dot), how, still))
 }
 
-fn apart(now: &Now) -> Option<String> {
-    booked(now)?;
+fn diverged(now: &Now) -> Option<String> {
+    stored_write(now)?;
     let ids: Vec<NodeId> = now.protocol.ids().collect();
     let pairs = ids.iter().flat_map(|a| ids.iter().map(move |b| (*a, *b)));
     let (a, b) = pairs.filter(|(a, b)| a < b).find(|(a, b)| have_diverged(now, *a, *b))?;
-    let held = |id| now.protocol.held(at(now, id), id);
-    Some(text::apart((a, &held(a)), (b, &held(b))))
+    let held = |id| now.protocol.summary(at(now, id), id);
+    Some(text::diverged((a, &held(a)), (b, &held(b))))
 }
 
 fn comparison_answer(now: &Now) -> Option<usize> {
@@ -283,8 +294,8 @@ fn comparison_answer(now: &Now) -> Option<usize> {
     const THE_LATER_TIME: usize = 2;
     let (_, comparison) = concurrent_comparison(now)?;
     Some(match (comparison.by, comparison.found) {
-        (By::Time, _) => THE_LATER_TIME,
-        (_, Occurred::Concurrent) => A_CONFLICT,
+        (CompareBy::Time, _) => THE_LATER_TIME,
+        (_, CausalOrder::Concurrent) => A_CONFLICT,
         _ => ONE_IS_NEWER,
     })
 }
@@ -292,16 +303,16 @@ fn comparison_answer(now: &Now) -> Option<usize> {
 // Parts about syncing.
 
 fn sends(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Pushed { to, .. } => Some(text::sends(who, to, &at(now, who).record)),
+    now.notes().find_map(|(node, note)| match note {
+        Note::Pushed { to, .. } => Some(text::sends(node, to, &at(now, node).record)),
         _ => None,
     })
 }
 
 fn sends_to_diverged_peer(now: &Now) -> bool {
-    now.notes().any(|(who, note)| match note {
+    now.notes().any(|(node, note)| match note {
         Note::Pushed { to, .. } => to.iter().any(|id| {
-            now.world.is_up(*id) && now.world.reaches(who, *id) && have_diverged(now, who, *id)
+            now.world.is_up(*id) && now.world.reaches(node, *id) && have_diverged(now, node, *id)
         }),
         _ => false,
     })
@@ -311,50 +322,50 @@ fn movements_answer(now: &Now) -> Option<usize> {
     const ALL_ONCE: usize = 0;
     const NOT_ALL_OR_TWICE: usize = 1;
     const NONE_YET: usize = 2;
-    let (who, comparison) = concurrent_comparison(now)?;
+    let (node, comparison) = concurrent_comparison(now)?;
     Some(match comparison.held.shows {
-        Shows::Open(_) => NONE_YET,
-        Shows::One(stock) if stock == due_at(now, who).stock => ALL_ONCE,
-        Shows::One(_) => NOT_ALL_OR_TWICE,
+        ShownStock::Open(_) => NONE_YET,
+        ShownStock::One(stock) if stock == expected_at(now, node).stock => ALL_ONCE,
+        ShownStock::One(_) => NOT_ALL_OR_TWICE,
     })
 }
 
 fn conflict(now: &Now) -> Option<String> {
-    let (who, it) = compared(now).filter(|(_, it)| it.found == Occurred::Concurrent)?;
-    Some(text::conflict(who, it, &at(now, who).record))
+    let (node, it) = compared(now).filter(|(_, it)| it.found == CausalOrder::Concurrent)?;
+    Some(text::conflict(node, it, &at(now, node).record))
 }
 
 fn newer(now: &Now) -> Option<String> {
-    let (who, it) = compared(now)?;
-    let is_newer = it.found == Occurred::After && !it.had.is_empty() && it.held.dots == it.came;
-    is_newer.then(|| text::newer(who, it))
+    let (node, it) = compared(now)?;
+    let is_newer = it.found == CausalOrder::After && !it.had.is_empty() && it.held.dots == it.came;
+    is_newer.then(|| text::newer(node, it))
 }
 
-fn known(now: &Now) -> Option<String> {
-    let (who, it) = compared(now)?;
+fn nothing_new(now: &Now) -> Option<String> {
+    let (node, it) = compared(now)?;
     let history = now.world.history();
-    let (came, had) = (history.union(&it.came), history.union(&it.had));
-    let is_known = !came.is_empty() && came.iter().all(|dot| had.contains(dot));
-    is_known.then(|| text::known(who, it))
+    let (received, had) = (history.union(&it.came), history.union(&it.had));
+    let is_known = !received.is_empty() && received.iter().all(|dot| had.contains(dot));
+    is_known.then(|| text::nothing_new(node, it))
 }
 
 /// Triggers when a sync leaves every warehouse with the same versions and vectors.
-fn agreed(now: &Now) -> Option<String> {
+fn converged(now: &Now) -> Option<String> {
     compared(now)?;
     let history = now.world.history();
     history.booked_at()?;
     if !have_same_versions(now.protocol, now.world) {
         return None;
     }
-    let held = now.protocol.held(at(now, A), A);
+    let held = now.protocol.summary(at(now, A), A);
     let is_one = now.protocol.ids().all(|id| shows(now, id) == held.shows);
     // Once a user has discarded siblings, the sum of the movements no longer defines the right
     // stock, so the text does not judge it.
-    let due = (history.picks() == 0).then(|| history.due_of_all(now.protocol.opening));
-    Some(text::agree(now.protocol.warehouses, &held, is_one, due.as_ref()))
+    let expected = (history.picks() == 0).then(|| history.expected_stock(now.protocol.opening));
+    Some(text::converged(now.protocol.warehouses, &held, is_one, expected.as_ref()))
 }
 
-fn has_several(now: &Now) -> bool {
+fn has_siblings(now: &Now) -> bool {
     at(now, A).record.versions().len() > 1
 }
 
@@ -362,7 +373,7 @@ fn write_answer(now: &Now) -> Option<usize> {
     const REPLACED_ALL: usize = 0;
     const ONE_MORE: usize = 1;
     const REPLACED_SOME: usize = 2;
-    let (_, booking) = booked(now)?;
+    let (_, booking) = stored_write(now)?;
     Some(match (booking.held.dots.len(), booking.gone.is_empty()) {
         (1, _) => REPLACED_ALL,
         (_, true) => ONE_MORE,
@@ -371,7 +382,7 @@ fn write_answer(now: &Now) -> Option<usize> {
 }
 
 fn replaces_all(now: &Now) -> Option<String> {
-    let (_, booking) = booked(now).filter(|(_, it)| it.gone.len() > 1)?;
+    let (_, booking) = stored_write(now).filter(|(_, it)| it.gone.len() > 1)?;
     let is_past = |old: &Dot| now.world.history().is_past(*old, booking.dot);
     Some(text::replaces_all(booking, booking.gone.iter().all(is_past)))
 }
@@ -380,60 +391,60 @@ fn replaces_all(now: &Now) -> Option<String> {
 
 /// Returns the dots of the other versions that the record holds right after the write `booking`.
 /// These are the new version's siblings.
-fn others(booking: &Booking) -> Vec<Dot> {
+fn siblings_of(booking: &StoredWrite) -> Vec<Dot> {
     booking.held.dots.iter().copied().filter(|dot| *dot != booking.dot).collect()
 }
 
-fn beside(now: &Now) -> Option<String> {
-    let (_, booking) = booked(now)?;
-    let others = others(booking);
+fn adds_sibling(now: &Now) -> Option<String> {
+    let (_, booking) = stored_write(now)?;
+    let others = siblings_of(booking);
     let is_beside = booking.read != Read::Nothing && !others.is_empty() && booking.tag.is_some();
-    is_beside.then(|| text::beside(booking.dot, &others))
+    is_beside.then(|| text::adds_sibling(booking.dot, &others))
 }
 
 fn blind(now: &Now) -> Option<String> {
-    let (who, booking) = booked(now).filter(|(_, it)| it.read == Read::Nothing)?;
-    let others = others(booking);
+    let (node, booking) = stored_write(now).filter(|(_, it)| it.read == Read::Nothing)?;
+    let others = siblings_of(booking);
     if booking.gone.is_empty() && others.is_empty() {
         return None;
     }
-    let became = match (booking.gone.as_slice(), booking.tag.is_some()) {
-        ([], true) => Became::OneMore(&others),
-        ([], false) => Became::Dropped,
-        (gone, _) => Became::Replacing(gone),
+    let outcome = match (booking.gone.as_slice(), booking.tag.is_some()) {
+        ([], true) => BlindWriteOutcome::Sibling(&others),
+        ([], false) => BlindWriteOutcome::Dropped,
+        (gone, _) => BlindWriteOutcome::Replaced(gone),
     };
-    Some(text::blind(who, booking.dot, became))
+    Some(text::blind(node, booking.dot, outcome))
 }
 
 fn stock(now: &Now) -> Option<String> {
-    let beside = booked(now).filter(|(_, it)| it.held.dots.len() > 1).map(|(who, _)| who);
-    let met = compared(now).filter(|(_, it)| it.is_conflict()).map(|(who, _)| who);
-    let who = met.or(beside)?;
-    let (lesson, record) = (now.protocol, &at(now, who).record);
+    let beside = stored_write(now).filter(|(_, it)| it.held.dots.len() > 1).map(|(node, _)| node);
+    let conflicted = compared(now).filter(|(_, it)| it.is_conflict()).map(|(node, _)| node);
+    let node = conflicted.or(beside)?;
+    let (lesson, record) = (now.protocol, &at(now, node).record);
     let versions = record.versions();
     let how = if !lesson.is_enabled(Line::MovementsOnce) {
-        Resolves::AddsStocks
+        Resolution::AddsStocks
     } else if !lesson.is_enabled(Line::SameForAll) {
-        let has_own = versions.iter().any(|version| version.dot.who == who);
-        if has_own { Resolves::PrefersItsOwn } else { Resolves::ByPriority }
+        let has_own = versions.iter().any(|version| version.dot.who == node);
+        if has_own { Resolution::PrefersItsOwn } else { Resolution::ByPriority }
     } else {
         match lesson.resolve {
             Resolve::MergeMovements => {
                 let merged = merge_movements(lesson.opening, &versions);
-                Resolves::Merges(merged.movements.into_values().collect())
+                Resolution::Merges(merged.movements.into_values().collect())
             }
-            Resolve::Priority => Resolves::ByPriority,
-            Resolve::KeepHighest => Resolves::TakesHighest,
-            Resolve::KeepSiblings => Resolves::Waits,
+            Resolve::Priority => Resolution::ByPriority,
+            Resolve::KeepHighest => Resolution::TakesHighest,
+            Resolve::KeepSiblings => Resolution::Waits,
         }
     };
     let stocks: Vec<i64> = versions.iter().map(|version| version.value.stock).collect();
-    Some(text::stock(who, &stocks, how, &shows(now, who), lesson.opening, &record.context()))
+    Some(text::stock(node, &stocks, how, &shows(now, node), lesson.opening, &record.context()))
 }
 
-fn lost(now: &Now) -> Option<String> {
-    let (who, dot) = now.world.history().forgotten()?;
-    let (lesson, record) = (now.protocol, &at(now, who).record);
+fn write_lost(now: &Now) -> Option<String> {
+    let (node, dot) = now.world.history().forgotten()?;
+    let (lesson, record) = (now.protocol, &at(now, node).record);
     let left = record.dots();
     // With plain version vectors, a later write through the same warehouse increments the same
     // entry, so it seems to include the lost write. That happens even with all rules on. Check for
@@ -442,17 +453,17 @@ fn lost(now: &Now) -> Option<String> {
         && left.iter().any(|later| later.who == dot.who && later.count > dot.count);
     let is_covered = record.context().counts.0.get(dot.who) >= dot.count;
     let why = if lesson.scheme == Scheme::LastWriterWins {
-        Loses::LaterTime
+        LossCause::LaterTime
     } else if is_hidden {
-        Loses::SameEntry
-    } else if booked(now).is_some() && !lesson.is_enabled(Line::ReplaceWhatWasRead) {
-        Loses::ReplacedAll
+        LossCause::SameEntry
+    } else if stored_write(now).is_some() && !lesson.is_enabled(Line::ReplaceWhatWasRead) {
+        LossCause::ReplacedAll
     } else if compared(now).is_some() && !is_covered && !lesson.is_enabled(Line::ByEntry) {
-        Loses::SmallerSum
+        LossCause::SmallerSum
     } else {
-        Loses::SeemsIncluded
+        LossCause::SeemsIncluded
     };
-    Some(text::lost(who, dot, &left, why))
+    Some(text::write_lost(node, dot, &left, why))
 }
 
 fn wrong_stock(now: &Now) -> Option<String> {
@@ -460,26 +471,26 @@ fn wrong_stock(now: &Now) -> Option<String> {
         return None;
     }
     let wrong = |id: &NodeId| {
-        let is_wrong = |stock| knows_all(now.world, *id) && stock != due_at(now, *id).stock;
+        let is_wrong = |stock| has_seen_all(now.world, *id) && stock != expected_at(now, *id).stock;
         shows(now, *id).agreed().is_some_and(is_wrong)
     };
-    let who = now.protocol.ids().find(wrong)?;
-    let (opening, due) = (now.protocol.opening, due_at(now, who));
-    Some(text::wrong_stock(who, &movements(now, who), opening, &due, &shows(now, who)))
+    let node = now.protocol.ids().find(wrong)?;
+    let (opening, expected) = (now.protocol.opening, expected_at(now, node));
+    Some(text::wrong_stock(node, &movements(now, node), opening, &expected, &shows(now, node)))
 }
 
-fn by_hand(now: &Now) -> Option<String> {
-    let (who, booking) = booked(now)?;
-    text::by_hand(who, booking)
+fn manual_resolution(now: &Now) -> Option<String> {
+    let (node, booking) = stored_write(now)?;
+    text::manual_resolution(node, booking)
 }
 
 // Clerks.
 
 fn clerk_reads(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
+    now.notes().find_map(|(node, note)| match note {
         Note::HasRead { at, held } => {
-            let says = now.protocol.is_enabled(Line::SayWhatYouRead);
-            Some(text::clerk_reads(now.protocol.writer(who), *at, held, says))
+            let sends_context = now.protocol.is_enabled(Line::SayWhatYouRead);
+            Some(text::clerk_reads(now.protocol.writer(node), *at, held, sends_context))
         }
         _ => None,
     })
@@ -488,8 +499,8 @@ fn clerk_reads(now: &Now) -> Option<String> {
 /// If two clerks have read the same versions, returns the read of one of them.
 fn same_reading<'m>(now: &Now<'m>) -> Option<&'m Reading> {
     // A crashed clerk has lost its cached read.
-    let awake = now.world.nodes().filter(|(id, _)| now.world.slot(*id).status != Status::Down);
-    let readings = awake.filter_map(|(_, node)| match node {
+    let running = now.world.nodes().filter(|(id, _)| now.world.slot(*id).status != Status::Down);
+    let readings = running.filter_map(|(_, node)| match node {
         Node::Clerk(clerk) => clerk.read.as_ref(),
         Node::Warehouse(_) => None,
     });
@@ -510,12 +521,12 @@ fn which_write_stays(now: &Now) -> Option<usize> {
     const BOTH: usize = 0;
     const THE_LATER: usize = 1;
     const THE_EARLIER: usize = 2;
-    let (who, booking) = booked(now)?;
+    let (node, booking) = stored_write(now)?;
     let Writer::Clerk(_) = booking.by else { return None };
     let history = now.world.history();
-    let mut earlier = history
-        .acknowledged()
-        .filter(|dot| dot.who == who && *dot != booking.dot && !history.is_past(*dot, booking.dot));
+    let mut earlier = history.acknowledged().filter(|dot| {
+        dot.who == node && *dot != booking.dot && !history.is_past(*dot, booking.dot)
+    });
     let other = earlier.next_back()?;
     let held = |dot: &Dot| booking.held.dots.contains(dot);
     Some(match (held(&other), held(&booking.dot)) {
@@ -533,16 +544,16 @@ fn split(now: &Now) -> Option<String> {
 }
 
 fn restart(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Booted { held } => Some(text::restart(who, &held.shows, now.protocol.sync_period())),
+    now.notes().find_map(|(node, note)| match note {
+        Note::Booted { held } => Some(text::restart(node, &held.shows, now.protocol.sync_period())),
         _ => None,
     })
 }
 
 fn rejected(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
+    now.notes().find_map(|(node, note)| match note {
         Note::TooFew { asked, known } => {
-            Some(text::rejected(now.protocol.writer(who), *asked, *known))
+            Some(text::rejected(now.protocol.writer(node), *asked, *known))
         }
         _ => None,
     })
@@ -550,10 +561,10 @@ fn rejected(now: &Now) -> Option<String> {
 
 fn oversold(now: &Now) -> Option<String> {
     let below = |id: &NodeId| match shows(now, *id) {
-        Shows::One(stock) => stock < 0,
-        Shows::Open(stocks) => stocks.iter().any(|stock| *stock < 0),
+        ShownStock::One(stock) => stock < 0,
+        ShownStock::Open(stocks) => stocks.iter().any(|stock| *stock < 0),
     };
-    let who = now.protocol.ids().find(below)?;
+    let node = now.protocol.ids().find(below)?;
     // A record can be negative without overselling, because a stock count was merged wrongly or a
     // delivery has not been synced here yet. Require that the true stock is negative too.
     if now.world.history().due(now.protocol.opening) >= 0 {
@@ -568,32 +579,32 @@ fn oversold(now: &Now) -> Option<String> {
         && [Line::CheckStock, Line::SayWhatYouRead]
             .into_iter()
             .all(|it| now.protocol.is_enabled(it));
-    Some(text::oversold(who, &shows(now, who), has_looked))
+    Some(text::oversold(node, &shows(now, node), has_looked))
 }
 
 fn pruned(now: &Now) -> Option<String> {
-    now.notes().find_map(|(who, note)| match note {
-        Note::Pruned { gone, vector } => Some(text::pruned(who, gone, vector)),
+    now.notes().find_map(|(node, note)| match note {
+        Note::Pruned { gone, vector } => Some(text::pruned(node, gone, vector)),
         _ => None,
     })
 }
 
 fn false_conflict(now: &Now) -> Option<String> {
-    let (who, old, new) = now.world.history().false_conflict()?;
+    let (node, old, new) = now.world.history().false_conflict()?;
     let is_pruned =
         !now.protocol.is_enabled(Line::KeepEntries) && now.protocol.is_enabled(Line::NumberOnce);
-    Some(text::false_conflict(who, old, new, is_pruned))
+    Some(text::false_conflict(node, old, new, is_pruned))
 }
 
 /// Describes a user's command as a sentence that says it was carried out. Returns `None` if the
 /// command had no effect. A generic sentence is then used, which only says that it was requested.
-pub(super) fn tell(now: &Now) -> Option<String> {
-    let (who, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
+pub(super) fn caption(now: &Now) -> Option<String> {
+    let (node, command) = now.command().filter(|_| now.step.applied.outcome == Outcome::Done)?;
     let is_done = match command {
         Command::Read | Command::Sync | Command::Look(_) => true,
         Command::Forget => false,
         Command::Book(..) => now.notes().any(|(_, note)| matches!(note, Note::Sends { .. })),
-        _ => booked(now).is_some(),
+        _ => stored_write(now).is_some(),
     };
-    is_done.then(|| asked(now.protocol.writer(who), command))
+    is_done.then(|| command_caption(now.protocol.writer(node), command))
 }

@@ -12,12 +12,15 @@
 
 use super::version::Version;
 use crate::sim::sorted::sort_by_key;
-use crate::sim::{Dot, Listed, LocalTime, NodeId, SortedMap, Span, VectorClock};
+use crate::sim::{Dot, LocalTime, NodeId, OrderedClock, SortedMap, Span, VectorClock};
 use std::cmp::Ordering;
+
+#[doc(hidden)]
+pub use super::compat::renamed::vectors::*;
 
 /// The causal relation of one version vector to another.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Occurred {
+pub enum CausalOrder {
     /// The vectors are equal.
     Same,
     /// The second vector descends from the first.
@@ -29,18 +32,18 @@ pub enum Occurred {
 }
 
 /// Returns the causal relation of `one` to `other`. Missing entries count as 0.
-pub fn occurred<K: Ord + Copy>(one: &VectorClock<K>, other: &VectorClock<K>) -> Occurred {
+pub fn causal_order<K: Ord + Copy>(one: &VectorClock<K>, other: &VectorClock<K>) -> CausalOrder {
     match one.partial_cmp(other) {
-        Some(Ordering::Equal) => Occurred::Same,
-        Some(Ordering::Less) => Occurred::Before,
-        Some(Ordering::Greater) => Occurred::After,
-        None => Occurred::Concurrent,
+        Some(Ordering::Equal) => CausalOrder::Same,
+        Some(Ordering::Less) => CausalOrder::Before,
+        Some(Ordering::Greater) => CausalOrder::After,
+        None => CausalOrder::Concurrent,
     }
 }
 
 /// Builds a vector by incrementing the entry of each key in `increments`, in any order. For
 /// example, the keys `1, 1, 2` give `{1: 2, 2: 1}`.
-pub fn counted<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -> VectorClock<K> {
+pub fn from_increments<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -> VectorClock<K> {
     let mut vector = VectorClock::new();
     for who in increments {
         vector.tick(who);
@@ -81,15 +84,15 @@ pub fn prune<K: Ord + Copy>(
     rule: Pruning,
     keep: impl Fn(K) -> bool,
 ) -> Vec<K> {
-    let counted = |who: &K| ages.get(who).copied().unwrap_or(LocalTime(i64::MIN));
+    let updated_at = |who: &K| ages.get(who).copied().unwrap_or(LocalTime(i64::MIN));
     let mut gone: Vec<K> = vector.entries().map(|(who, _)| who).filter(|who| !keep(*who)).collect();
-    sort_by_key(&mut gone, |who| (counted(who), *who));
-    let stays = |many: usize, who: &K| {
-        let age = now.since(counted(who));
-        many <= rule.small || age < rule.young || (many <= rule.big && age <= rule.old)
+    sort_by_key(&mut gone, |who| (updated_at(who), *who));
+    let stays = |len: usize, who: &K| {
+        let age = now.since(updated_at(who));
+        len <= rule.small || age < rule.young || (len <= rule.big && age <= rule.old)
     };
     let sizes = (0..=vector.len()).rev();
-    let first = sizes.zip(&gone).position(|(many, who)| stays(many, who));
+    let first = sizes.zip(&gone).position(|(len, who)| stays(len, who));
     gone.truncate(first.unwrap_or(gone.len()));
     gone.iter().for_each(|who| vector.set(*who, 0));
     gone
@@ -99,22 +102,22 @@ pub fn prune<K: Ord + Copy>(
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sibling {
     /// The version's causal history, including the version itself.
-    pub vector: Listed,
+    pub vector: OrderedClock,
     /// The version.
     pub version: Version,
 }
 
-/// A function that compares two vectors. The correct one is [`occurred`].
-pub type Compare<K = NodeId> = fn(&VectorClock<K>, &VectorClock<K>) -> Occurred;
+/// A function that compares two vectors. The correct one is [`causal_order`].
+pub type Compare<K = NodeId> = fn(&VectorClock<K>, &VectorClock<K>) -> CausalOrder;
 
 /// The broken comparison that is used if the rule `by-entry` is off. It compares the sums of the
 /// entries, so it never finds two vectors concurrent.
-pub(super) fn by_sum(one: &VectorClock, other: &VectorClock) -> Occurred {
+pub(super) fn by_sum(one: &VectorClock, other: &VectorClock) -> CausalOrder {
     let sum = |vector: &VectorClock| vector.entries().map(|(_, count)| count).sum::<u64>();
     match sum(one).cmp(&sum(other)) {
-        Ordering::Equal => Occurred::Same,
-        Ordering::Less => Occurred::Before,
-        Ordering::Greater => Occurred::After,
+        Ordering::Equal => CausalOrder::Same,
+        Ordering::Less => CausalOrder::Before,
+        Ordering::Greater => CausalOrder::After,
     }
 }
 
@@ -133,7 +136,7 @@ pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorCloc
     let mut vector = context.clone();
     vector.set(who, count);
     siblings.retain(|sibling| !vector.covers(&sibling.vector.0));
-    put(siblings, Sibling { vector: Listed(vector), version });
+    insert_sorted(siblings, Sibling { vector: OrderedClock(vector), version });
 }
 
 /// Returns the versions in `all` that have no descendant, in their original order. Of several
@@ -146,8 +149,8 @@ pub fn newest<K: Ord + Copy, T: Clone>(
 ) -> Vec<T> {
     let found = |at: usize, other: usize| compare(vector(&all[at]), vector(&all[other]));
     let stays = |at: &usize| {
-        let older = (0..all.len()).any(|other| found(*at, other) == Occurred::Before);
-        !older && (0..*at).all(|other| found(*at, other) != Occurred::Same)
+        let older = (0..all.len()).any(|other| found(*at, other) == CausalOrder::Before);
+        !older && (0..*at).all(|other| found(*at, other) != CausalOrder::Same)
     };
     (0..all.len()).filter(stays).map(|at| all[at].clone()).collect()
 }
@@ -160,7 +163,7 @@ pub fn sync(ours: &[Sibling], theirs: &[Sibling], compare: Compare) -> Vec<Sibli
 }
 
 /// Inserts `sibling`, keeping the list sorted by dot.
-fn put(siblings: &mut Vec<Sibling>, sibling: Sibling) {
+fn insert_sorted(siblings: &mut Vec<Sibling>, sibling: Sibling) {
     let at = siblings.partition_point(|other| other.version.dot < sibling.version.dot);
     siblings.insert(at, sibling);
 }

@@ -8,9 +8,9 @@
 
 use crate::patterns::kit::names;
 pub use crate::patterns::kit::words::listed;
-use crate::patterns::kit::words::many;
+use crate::patterns::kit::words::pluralize;
 use crate::sim::vector::{row, short_row};
-use crate::sim::{Dot, Listed, NodeId, SortedMap, VectorClock};
+use crate::sim::{Dot, NodeId, OrderedClock, SortedMap, VectorClock};
 use std::fmt;
 
 /// The stock of the item, and the movements that produced it.
@@ -74,13 +74,13 @@ pub struct Vector {
     /// Number of warehouses.
     pub warehouses: u16,
     /// The nonzero entries.
-    pub counts: Listed,
+    pub counts: OrderedClock,
 }
 
 impl Vector {
     /// Creates a vector from `counts` for the given number of warehouses.
     pub fn new(warehouses: u16, counts: VectorClock) -> Vector {
-        Vector { warehouses, counts: Listed(counts) }
+        Vector { warehouses, counts: OrderedClock(counts) }
     }
 
     /// Returns the entries in warehouse order.
@@ -138,7 +138,7 @@ pub fn dots(all: &[Dot]) -> String {
 
 /// Formats a number of versions, such as "1 version" or "2 versions".
 pub fn versions(count: usize) -> String {
-    many(count as u64, "version")
+    pluralize(count as u64, "version")
 }
 
 /// Formats a stock with a typographic minus sign, such as "130" or "−1".

@@ -9,16 +9,18 @@ use super::algorithm::{Line, switched_off};
 use super::clerk::Clerk;
 use super::guarantees;
 use super::history::History;
-use super::message::{By, Command, Comparison, Held, Message, Note, Revision, Shows, Timer};
+use super::message::{
+    Command, CompareBy, Comparison, Message, Note, RecordSummary, Revision, ShownStock, Timer,
+};
 use super::record::{Kind, Record, Stamped, Tag};
 use super::resolve::{priority, resolve, sum_stocks};
-use super::vectors::{Compare, Occurred, by_sum, occurred};
+use super::vectors::{CausalOrder, Compare, by_sum, causal_order};
 use super::version::{Value, Version, Writer, letter, warehouse};
 use super::{Resolve, Scheme, VersionVectors};
 use crate::sim::fingerprint::fingerprint;
 use crate::sim::{
-    Context, Dot, Input, Lines, NodeId, OpId, Property, Protocol, Role, Routine, SortedMap, Span,
-    Time, World,
+    Context, Dot, Input, Lines, NodeId, OpId, PendingActivity, Property, Protocol, Role, SortedMap,
+    Span, Time, World,
 };
 use std::cmp::Ordering;
 
@@ -124,10 +126,10 @@ impl Protocol for VersionVectors {
     fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
         match node {
             Node::Warehouse(warehouse) => {
-                self.warehouse(warehouse, input, io);
+                self.step_warehouse(warehouse, input, io);
                 self.update_sync_timer(warehouse, io);
             }
-            Node::Clerk(clerk) => self.clerk(clerk, input, io),
+            Node::Clerk(clerk) => self.step_clerk(clerk, input, io),
         }
     }
 
@@ -143,8 +145,8 @@ impl Protocol for VersionVectors {
         guarantees::all()
     }
 
-    fn background(&self, routine: Routine<'_, Self>) -> bool {
-        matches!(routine, Routine::Timer(Timer::Sync))
+    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+        matches!(routine, PendingActivity::Timer(Timer::Sync))
     }
 }
 
@@ -173,18 +175,18 @@ impl VersionVectors {
         self.sync.filter(|_| self.is_enabled(Line::SendAgain))
     }
 
-    fn warehouse(&self, it: &mut Warehouse, input: Input<Self>, io: &mut Context<'_, Self>) {
+    fn step_warehouse(&self, it: &mut Warehouse, input: Input<Self>, io: &mut Context<'_, Self>) {
         match input {
             Input::Boot if it.boots == 0 => {}
             Input::Boot => {
                 io.line(Line::NumberOnce);
-                let held = self.held_with_highlight(it, io);
+                let held = self.summary_with_highlight(it, io);
                 io.note(Note::Booted { held });
             }
-            Input::Command(Command::Receive(pieces)) => self.record_movement(it, pieces, io),
-            Input::Command(Command::Ship(pieces)) => self.record_movement(it, -pieces, io),
+            Input::Command(Command::Receive(amount)) => self.record_movement(it, amount, io),
+            Input::Command(Command::Ship(amount)) => self.record_movement(it, -amount, io),
             Input::Command(Command::Read) => {
-                let held = self.held_with_highlight(it, io);
+                let held = self.summary_with_highlight(it, io);
                 io.note(Note::Said { held });
             }
             Input::Command(Command::Sync) => {
@@ -199,7 +201,7 @@ impl VersionVectors {
             Input::Timer(Timer::Sync) => {
                 it.round = Round::Idle;
                 io.line(Line::SendAgain);
-                let behind = self.behind(it, io.me());
+                let behind = self.stale_peers(it, io.me());
                 self.push(it, behind, io);
             }
             Input::Command(Command::Look(_) | Command::Book(..) | Command::Forget)
@@ -236,20 +238,20 @@ impl VersionVectors {
             }
             Message::Look { op } => self.handle_read(it, from, op, io),
             Message::Book { op, delta, base, context } => {
-                self.book(it, from, (op, delta), base, context, io);
+                self.record_clerk_write(it, from, (op, delta), base, context, io);
             }
             Message::Stock { .. } | Message::Booked { .. } => {}
         }
     }
 
     /// Returns the warehouses that are not known to have the current record.
-    fn behind(&self, it: &Warehouse, me: NodeId) -> Vec<NodeId> {
+    fn stale_peers(&self, it: &Warehouse, me: NodeId) -> Vec<NodeId> {
         let now = it.revision();
         self.others(me).filter(|id| it.known.get(id) != Some(&now)).collect()
     }
 
     fn push(&self, it: &Warehouse, to: Vec<NodeId>, io: &mut Context<'_, Self>) {
-        io.note(Note::Pushed { to: to.clone(), held: self.held(it, io.me()) });
+        io.note(Note::Pushed { to: to.clone(), held: self.summary(it, io.me()) });
         for id in to {
             io.send(id, Message::Sync { record: it.record.clone(), revision: it.revision() });
         }
@@ -267,7 +269,7 @@ impl VersionVectors {
     /// Keeps the sync timer armed while any warehouse is behind, and disarms it otherwise.
     fn update_sync_timer(&self, it: &mut Warehouse, io: &mut Context<'_, Self>) {
         let Some(period) = self.sync_period() else { return };
-        let next = match self.behind(it, io.me()).is_empty() {
+        let next = match self.stale_peers(it, io.me()).is_empty() {
             true => Round::Idle,
             false => Round::Armed,
         };
@@ -302,13 +304,13 @@ impl VersionVectors {
         }
         let comparison = Comparison {
             from,
-            found: compared(theirs, &before, by),
+            found: compare_records(theirs, &before, by),
             by,
             mine: before.newness(),
             theirs: theirs.newness(),
             came: theirs.dots(),
             had,
-            held: self.held_with_highlight(it, io),
+            held: self.summary_with_highlight(it, io),
         };
         self.highlight_merge_lines(&comparison, io);
         io.note(Note::Compared(comparison));
@@ -319,17 +321,17 @@ impl VersionVectors {
 
     /// Returns how the current scheme compares two records, and highlights the pseudocode line that
     /// does so.
-    fn comparison_basis(&self, io: &mut Context<'_, Self>) -> By {
+    fn comparison_basis(&self, io: &mut Context<'_, Self>) -> CompareBy {
         match self.scheme {
             Scheme::LastWriterWins => {
                 io.line(Line::LaterTime);
-                By::Time
+                CompareBy::Time
             }
-            Scheme::VersionVector if !io.line(Line::ByEntry) => By::Sum,
-            Scheme::VersionVector => By::Vector,
+            Scheme::VersionVector if !io.line(Line::ByEntry) => CompareBy::Sum,
+            Scheme::VersionVector => CompareBy::Vector,
             Scheme::Dotted => {
                 io.line(Line::LargerEntries);
-                By::Vector
+                CompareBy::Vector
             }
         }
     }
@@ -338,13 +340,13 @@ impl VersionVectors {
     fn highlight_merge_lines(&self, comparison: &Comparison, io: &mut Context<'_, Self>) {
         let Comparison { found, mine, theirs, came, had, held, .. } = comparison;
         match (self.scheme, found) {
-            (_, Occurred::Same) => {}
+            (_, CausalOrder::Same) => {}
             (Scheme::LastWriterWins, _) => {
                 if matches!(mine, Some(Tag::Time(_))) && mine == theirs {
                     io.line(Line::BreakTies);
                 }
             }
-            (Scheme::VersionVector, Occurred::Concurrent) => {
+            (Scheme::VersionVector, CausalOrder::Concurrent) => {
                 io.line(Line::KeepBoth);
             }
             (Scheme::VersionVector, _) => {
@@ -377,24 +379,28 @@ impl VersionVectors {
     }
 
     /// Returns the stock that the record of warehouse `me` shows.
-    pub fn shows(&self, it: &Warehouse, me: NodeId) -> Shows {
+    pub fn shows(&self, it: &Warehouse, me: NodeId) -> ShownStock {
         let versions = it.record.versions();
         match self.value(me, &versions) {
-            Some(value) => Shows::One(value.stock),
-            None => Shows::Open(versions.iter().map(|version| version.value.stock).collect()),
+            Some(value) => ShownStock::One(value.stock),
+            None => ShownStock::Open(versions.iter().map(|version| version.value.stock).collect()),
         }
     }
 
     /// Summarizes the record of warehouse `me` for a note.
-    pub(super) fn held(&self, it: &Warehouse, me: NodeId) -> Held {
+    pub(super) fn summary(&self, it: &Warehouse, me: NodeId) -> RecordSummary {
         let (dots, vector) = (it.record.dots(), it.record.context());
-        Held { dots, vector, shows: self.shows(it, me) }
+        RecordSummary { dots, vector, shows: self.shows(it, me) }
     }
 
     /// Returns the same result as `summary`. If the record has siblings, also highlights the
     /// pseudocode lines that resolve them.
-    pub(super) fn held_with_highlight(&self, it: &Warehouse, io: &mut Context<'_, Self>) -> Held {
-        let held = self.held(it, io.me());
+    pub(super) fn summary_with_highlight(
+        &self,
+        it: &Warehouse,
+        io: &mut Context<'_, Self>,
+    ) -> RecordSummary {
+        let held = self.summary(it, io.me());
         if held.dots.len() > 1 {
             io.line(self.resolution());
             io.line(Line::SameForAll);
@@ -417,24 +423,24 @@ impl VersionVectors {
 }
 
 /// Returns the received record's relation to the local one.
-fn compared(theirs: &Record, mine: &Record, by: By) -> Occurred {
+fn compare_records(theirs: &Record, mine: &Record, by: CompareBy) -> CausalOrder {
     let (Kind::Newest(theirs), Kind::Newest(mine)) = (&theirs.kind, &mine.kind) else {
         return by.order()(&theirs.context().counts.0, &mine.context().counts.0);
     };
     let key = |one: &Option<Stamped>| one.as_ref().map(|stamped| (stamped.at, stamped.version.dot));
     match key(theirs).cmp(&key(mine)) {
-        Ordering::Less => Occurred::Before,
-        Ordering::Equal => Occurred::Same,
-        Ordering::Greater => Occurred::After,
+        Ordering::Less => CausalOrder::Before,
+        Ordering::Equal => CausalOrder::Same,
+        Ordering::Greater => CausalOrder::After,
     }
 }
 
-impl By {
+impl CompareBy {
     /// Returns the function that compares two vectors on this basis.
     fn order(self) -> Compare {
         match self {
-            By::Time | By::Vector => occurred,
-            By::Sum => by_sum,
+            CompareBy::Time | CompareBy::Vector => causal_order,
+            CompareBy::Sum => by_sum,
         }
     }
 }

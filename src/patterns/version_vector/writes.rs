@@ -7,7 +7,7 @@
 //! read.
 
 use super::algorithm::Line;
-use super::message::{Booking, Message, Note, Read, Shows, What};
+use super::message::{Message, Note, Read, ShownStock, StoredWrite, WriteKind};
 use super::record::Write;
 use super::resolve::merge_movements;
 use super::vectors::Pruning;
@@ -24,7 +24,7 @@ const DEFAULT_MAX_ENTRIES: u16 = 2;
 /// A write that has not been assigned a dot yet.
 struct Draft {
     op: OpId,
-    what: What,
+    what: WriteKind,
     by: Writer,
     read: Read,
     context: Option<VectorClock>,
@@ -52,14 +52,14 @@ impl VersionVectors {
             Some(value) => (Read::Here(it.record.dots()), value),
             None => (Read::Nothing, Value::opening(self.opening)),
         };
-        if let Some(few) = reject_shortage(&base, delta, io) {
-            io.note(few);
+        if let Some(rejection) = reject_shortage(&base, delta, io) {
+            io.note(rejection);
             return;
         }
         if matches!(read, Read::Here(_)) {
             io.line(Line::SayWhatYouRead);
         }
-        self.store(it, What::Movement(delta), read, base, io);
+        self.store(it, WriteKind::Movement(delta), read, base, io);
     }
 
     /// Resolves a conflict manually by keeping one sibling.
@@ -73,7 +73,7 @@ impl VersionVectors {
             io.note(Note::NoSuch { wanted, has: it.record.dots() });
             return;
         };
-        let (what, base) = (What::Picked(wanted), kept.value.clone());
+        let (what, base) = (WriteKind::Picked(wanted), kept.value.clone());
         self.store(it, what, Read::Here(it.record.dots()), base, io);
     }
 
@@ -85,7 +85,7 @@ impl VersionVectors {
             return;
         }
         let base = merge_movements(self.opening, &versions);
-        self.store(it, What::Merged, Read::Here(it.record.dots()), base, io);
+        self.store(it, WriteKind::Merged, Read::Here(it.record.dots()), base, io);
     }
 
     /// Records that a person counted `stock` items on the shelves. The count is stored as one more
@@ -94,13 +94,13 @@ impl VersionVectors {
         let versions = it.record.versions();
         let base = merge_movements(self.opening, &versions);
         let delta = stock.saturating_sub(base.stock);
-        self.store(it, What::Counted(delta), Read::Here(it.record.dots()), base, io);
+        self.store(it, WriteKind::Counted(delta), Read::Here(it.record.dots()), base, io);
     }
 
     fn store(
         &self,
         it: &mut Warehouse,
-        what: What,
+        what: WriteKind,
         read: Read,
         base: Value,
         io: &mut Context<'_, Self>,
@@ -116,7 +116,7 @@ impl VersionVectors {
     }
 
     /// Records a clerk's movement. A duplicate request is acknowledged but not recorded again.
-    pub(super) fn book(
+    pub(super) fn record_clerk_write(
         &self,
         it: &mut Warehouse,
         from: NodeId,
@@ -134,7 +134,7 @@ impl VersionVectors {
             None => {
                 let read = if context.is_some() { Read::Before } else { Read::Nothing };
                 let context = context.map(|context| context.counts.0);
-                let (what, by) = (What::Movement(delta), self.writer(from));
+                let (what, by) = (WriteKind::Movement(delta), self.writer(from));
                 let dot = self.write(it, Draft { op, what, by, read, context, base }, io);
                 it.done.insert(op, dot);
                 dot
@@ -146,16 +146,16 @@ impl VersionVectors {
     /// Assigns a dot to a write and stores it.
     fn write(&self, it: &mut Warehouse, draft: Draft, io: &mut Context<'_, Self>) -> Dot {
         let Draft { op, what, by, read, context, base } = draft;
-        let by_times = self.scheme == Scheme::LastWriterWins;
-        io.line(if by_times { Line::StampWrite } else { Line::CountWrite });
+        let uses_timestamps = self.scheme == Scheme::LastWriterWins;
+        io.line(if uses_timestamps { Line::StampWrite } else { Line::CountWrite });
         // Only highlight the line here. Switching it off takes effect in `boot`, which then resets
         // the write counter after a crash.
         io.line(Line::NumberOnce);
         it.counted += 1;
         let dot = Dot { who: io.me(), count: it.counted };
         let value = match what {
-            What::Movement(delta) | What::Counted(delta) => base.moved(dot, delta),
-            What::Merged | What::Picked(_) => base,
+            WriteKind::Movement(delta) | WriteKind::Counted(delta) => base.moved(dot, delta),
+            WriteKind::Merged | WriteKind::Picked(_) => base,
         };
         let before = it.record.dots();
         let version = Version { dot, by, value };
@@ -169,13 +169,13 @@ impl VersionVectors {
         it.changes += 1;
         io.line(Line::KeepEntries);
         let pruned = self.prune_vectors(it, Some(dot.who), io);
-        let held = self.held_with_highlight(it, io);
+        let held = self.summary_with_highlight(it, io);
         let gone = before.into_iter().filter(|old| !held.dots.contains(old)).collect();
         let tag = it.record.tag(dot).filter(|_| held.dots.contains(&dot));
         if tag.is_none() {
             io.line(Line::LaterTime);
         }
-        io.note(Note::Booked(Booking { op, what, by, dot, tag, read, gone, held }));
+        io.note(Note::Booked(StoredWrite { op, what, by, dot, tag, read, gone, held }));
         pruned.into_iter().for_each(|note| io.note(note));
         dot
     }
@@ -185,20 +185,20 @@ impl VersionVectors {
     pub(super) fn prune_vectors(
         &self,
         it: &mut Warehouse,
-        counted: Option<NodeId>,
+        writer: Option<NodeId>,
         io: &Context<'_, Self>,
     ) -> Option<Note> {
-        let most = match self.is_enabled(Line::KeepEntries) {
+        let max_entries = match self.is_enabled(Line::KeepEntries) {
             true => self.prune?,
             false => self.prune.unwrap_or(DEFAULT_MAX_ENTRIES),
         };
         if self.scheme == Scheme::LastWriterWins {
             return None;
         }
-        if let Some(who) = counted {
+        if let Some(who) = writer {
             it.record.counted(who, io.now());
         }
-        let gone = it.record.prune(Pruning::to(usize::from(most)), io.now());
+        let gone = it.record.prune(Pruning::to(usize::from(max_entries)), io.now());
         let vector = it.record.context();
         (!gone.is_empty()).then_some(Note::Pruned { gone, vector })
     }
@@ -226,8 +226,8 @@ pub(super) fn delivers_into_deficit(now: &Moment<'_, VersionVectors>) -> bool {
     });
     by_clerk
         || now.notes().any(|(_, note)| match note {
-            Note::Booked(Booking { what: What::Movement(1..), held, .. }) => {
-                matches!(held.shows, Shows::One(..0))
+            Note::Booked(StoredWrite { what: WriteKind::Movement(1..), held, .. }) => {
+                matches!(held.shows, ShownStock::One(..0))
             }
             _ => false,
         })

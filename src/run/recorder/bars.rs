@@ -19,37 +19,37 @@ impl Bars {
     /// Updates the intervals of `node` after event `at`, which happened at `time`. `states` lists
     /// the states that the node is in after that event. Opens an interval for each new state, and
     /// closes the intervals of states that have ended.
-    pub(super) fn update(&mut self, now: Vec<Lasting>, node: NodeId, (at, time): (u32, Time)) {
-        if now.is_empty() && !self.open.contains_key(&node) {
+    pub(super) fn update(&mut self, states: Vec<Lasting>, node: NodeId, (at, time): (u32, Time)) {
+        if states.is_empty() && !self.open.contains_key(&node) {
             return;
         }
         let all = &mut self.all;
         let open = self.open.entry(node).or_default();
         // Fast path: usually nothing has changed.
-        let is_unchanged = |(place, what): (&u32, &Lasting)| all[*place as usize].what == *what;
-        if open.len() == now.len() && open.iter().zip(&now).all(is_unchanged) {
+        let is_unchanged = |(index, state): (&u32, &Lasting)| all[*index as usize].what == *state;
+        if open.len() == states.len() && open.iter().zip(&states).all(is_unchanged) {
             return;
         }
-        open.retain(|place| {
-            let bar = &mut all[*place as usize];
+        open.retain(|index| {
+            let bar = &mut all[*index as usize];
             // Close an interval whose expiry time has passed, even if the node now reports the same
             // state with a later expiry.
             let has_expired = bar.what.until.is_some_and(|until| until < time);
-            let goes_on = now.iter().find(|what| !has_expired && bar.what.goes_on_as(what));
-            match goes_on {
-                Some(what) => bar.what.until = what.until,
+            let continued = states.iter().find(|state| !has_expired && bar.what.goes_on_as(state));
+            match continued {
+                Some(state) => bar.what.until = state.until,
                 None => bar.to = Some(at),
             }
-            goes_on.is_some()
+            continued.is_some()
         });
-        let went_on = std::mem::take(open);
-        for what in now {
-            let place = went_on.iter().find(|place| all[**place as usize].what == what);
-            if place.is_none() && what.until.is_some_and(|until| until <= time) {
+        let still_open = std::mem::take(open);
+        for state in states {
+            let index = still_open.iter().find(|index| all[**index as usize].what == state);
+            if index.is_none() && state.until.is_some_and(|until| until <= time) {
                 continue;
             }
-            open.push(place.copied().unwrap_or_else(|| {
-                all.push(Bar { node, from: at, to: None, what });
+            open.push(index.copied().unwrap_or_else(|| {
+                all.push(Bar { node, from: at, to: None, what: state });
                 all.len() as u32 - 1
             }));
         }

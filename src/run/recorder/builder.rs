@@ -2,9 +2,9 @@
 //! not depend on the pattern's types.
 
 use super::bars::Bars;
-use super::links;
 use super::plan;
 use super::step_summary::StepSummary;
+use super::topology;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
 use crate::lesson::inspect::{Symbol, Tone};
@@ -12,13 +12,13 @@ use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::statement::Statements;
 use crate::link::complaint::Complaint;
 use crate::run::cache::Cache;
-use crate::run::clocks::Dials;
+use crate::run::clocks::ClockHistory;
 use crate::run::digest::extend_chain;
 use crate::run::limits::ACTS_MAX;
-use crate::run::timers::Waits;
+use crate::run::timers::CountdownHistory;
 use crate::run::trace::{
-    Actor, Announcement, Ending, Message, NarratedPart, Planned, Record, RecordKind, Source, Stage,
-    Standing, Stretch, Trace, Verdict,
+    Actor, Announcement, Ending, Message, NarratedPart, PlannedIntervention, PropertyStatus,
+    Record, RecordKind, Source, Stage, Stretch, Trace, Verdict,
 };
 use crate::sim::fault::MessageName;
 use crate::sim::simulation::End;
@@ -30,18 +30,18 @@ use crate::sim::world::Outcome;
 pub(super) struct TraceBuilder {
     pub(super) cast: Vec<Actor>,
     pub(super) records: Vec<Record>,
-    pub(super) acts: Vec<Planned>,
+    pub(super) interventions: Vec<PlannedIntervention>,
     /// The parts of the story in declared order, whether or not they have occurred yet.
     pub(super) parts: Vec<NarratedPart>,
     pub(super) stretches: Vec<Stretch>,
-    pub(super) dials: Dials,
+    pub(super) clock_history: ClockHistory,
     pub(super) bars: Bars,
-    pub(super) waits: Waits,
+    pub(super) waits: CountdownHistory,
     pub(super) complaints: Vec<Complaint>,
     pub(super) corrected: Option<u32>,
     /// The symbols for the legend, each once.
     pub(super) symbols: Vec<Symbol>,
-    last_at: Vec<Option<u32>>,
+    last_event_by_node: Vec<Option<u32>>,
     last_global: Option<u32>,
     pub(super) badges: Vec<String>,
 }
@@ -51,7 +51,7 @@ pub(super) struct TraceBuilder {
 pub(super) struct StepDetails {
     pub(super) text: String,
     pub(super) notes: Vec<Announcement>,
-    pub(super) chip: Option<(String, Tone)>,
+    pub(super) badge: Option<(String, Tone)>,
     pub(super) clock: Option<VectorClock>,
     /// A hash of the states of the nodes that the step may have changed.
     pub(super) states: u64,
@@ -60,9 +60,9 @@ pub(super) struct StepDetails {
 /// The pattern-specific details that are collected when a run ends.
 pub(super) struct FinalDetails {
     pub(super) pattern: &'static str,
-    pub(super) letters: Vec<Message>,
+    pub(super) messages: Vec<Message>,
     pub(super) titles: Vec<(MessageName, String)>,
-    pub(super) allowed: Vec<(NodeId, NodeId)>,
+    pub(super) allowed_connections: Vec<(NodeId, NodeId)>,
     /// One verdict for each property.
     pub(super) verdicts: Vec<Verdict>,
     pub(super) costs: Costs,
@@ -72,11 +72,11 @@ pub(super) struct FinalDetails {
     pub(super) tree: Option<&'static str>,
     pub(super) estimated: &'static [&'static str],
     pub(super) end: End,
-    pub(super) keepers: Vec<NodeId>,
+    pub(super) vector_clock_nodes: Vec<NodeId>,
     /// For each node, whether the story can begin without it.
-    pub(super) later: Vec<bool>,
+    pub(super) joins_later: Vec<bool>,
     /// Whether the page opens at the first part of the story instead of at event 0.
-    pub(super) with_story: bool,
+    pub(super) opens_with_story: bool,
     pub(super) statements: Statements,
 }
 
@@ -84,16 +84,16 @@ impl TraceBuilder {
     pub(super) fn new(cast: Vec<Actor>, parts: Vec<NarratedPart>) -> TraceBuilder {
         TraceBuilder {
             records: Vec::new(),
-            acts: Vec::new(),
+            interventions: Vec::new(),
             parts,
             stretches: Vec::new(),
-            dials: Dials::default(),
+            clock_history: ClockHistory::default(),
             bars: Bars::default(),
-            waits: Waits::new(cast.len()),
+            waits: CountdownHistory::new(cast.len()),
             complaints: Vec::new(),
             corrected: None,
             symbols: Vec::new(),
-            last_at: vec![None; cast.len()],
+            last_event_by_node: vec![None; cast.len()],
             last_global: None,
             badges: vec![String::new(); cast.len()],
             cast,
@@ -107,17 +107,24 @@ impl TraceBuilder {
         text: String,
         time: Option<Time>,
     ) -> u32 {
-        let planned =
-            Planned { source, text, time, event: None, void: None, skipped: false, unread: None };
-        self.acts.push(planned);
-        self.acts.len() as u32 - 1
+        let planned = PlannedIntervention {
+            source,
+            text,
+            time,
+            event: None,
+            void: None,
+            skipped: false,
+            unread: None,
+        };
+        self.interventions.push(planned);
+        self.interventions.len() as u32 - 1
     }
 
     /// Adds an intervention whose `text` cannot be parsed, and a complaint that says `why`.
     pub(super) fn add_invalid(&mut self, source: Source, text: &str, why: String) {
         self.complaints.push(Complaint::new(text, &format!("{why}; it is left out")));
         let number = self.add_intervention(source, text.to_string(), None);
-        self.acts[number as usize].unread = Some(why);
+        self.interventions[number as usize].unread = Some(why);
     }
 
     /// Adds a complaint if there are more than `ACTS_MAX` interventions.
@@ -149,18 +156,18 @@ impl TraceBuilder {
     }
 
     /// Records a step.
-    pub(super) fn write(&mut self, step: &StepSummary<'_>, details: StepDetails) {
-        self.stretch(step);
-        let (kind, node) = step.place();
+    pub(super) fn record_step(&mut self, step: &StepSummary<'_>, details: StepDetails) {
+        self.update_stretches(step);
+        let (kind, node) = step.kind_and_node();
         let before = match node {
             // Global events form their own sequence, which begins with the start event.
             None => self.last_global.replace(step.index),
             // No node observes a lost message, so it is not part of any node's history.
             Some(_) if kind == RecordKind::Lost => None,
-            Some(node) => self.last_at[node.index()].replace(step.index).or(Some(0)),
+            Some(node) => self.last_event_by_node[node.index()].replace(step.index).or(Some(0)),
         };
         if let Some(act) = step.act {
-            let act = &mut self.acts[act as usize];
+            let act = &mut self.interventions[act as usize];
             act.event = Some(step.index);
             if let Outcome::Void(why) | Outcome::Lost(why) = step.outcome {
                 act.void = Some(why);
@@ -177,7 +184,7 @@ impl TraceBuilder {
             message: step.flight,
             sent: step.sent.to_vec(),
             notes: details.notes,
-            chip: details.chip,
+            chip: details.badge,
             clock: details.clock,
             act: step.act,
             lines: step.lines,
@@ -186,20 +193,20 @@ impl TraceBuilder {
         });
     }
 
-    fn stretch(&mut self, step: &StepSummary<'_>) {
+    fn update_stretches(&mut self, step: &StepSummary<'_>) {
         for stretch in self.stretches.iter_mut().filter(|stretch| stretch.to.is_none()) {
             if step.ends(&stretch.kind) {
                 stretch.to = Some(step.index);
             }
         }
-        if let Some(kind) = step.begins() {
+        if let Some(kind) = step.begun_stretch() {
             self.stretches.push(Stretch { from: step.index, to: None, kind });
         }
     }
 
     /// Updates the badge of `node` (the short text that sums up its state), and returns the badge
     /// if its text changed.
-    pub(super) fn chip(
+    pub(super) fn update_badge(
         &mut self,
         node: NodeId,
         (badge, tone): (String, Tone),
@@ -212,36 +219,36 @@ impl TraceBuilder {
     /// event.
     pub(super) fn build(mut self, details: FinalDetails, stage: Box<dyn Stage>) -> Trace {
         for (number, verdict) in (0..).zip(&details.verdicts) {
-            if let Standing::Broken(event, _) = verdict.standing {
+            if let PropertyStatus::Broken(event, _) = verdict.standing {
                 self.records[event as usize].breaks.push(number);
             }
         }
         self.parts.retain(|part| part.at.is_some() || !part.text.is_empty());
-        for (place, part) in (0..).zip(&mut self.parts) {
-            part.place = place;
+        for (index, part) in (0..).zip(&mut self.parts) {
+            part.place = index;
         }
         sort_by_key(&mut self.parts, |part| part.at.unwrap_or(u32::MAX));
-        let FinalDetails { letters, allowed, .. } = details;
-        let lost = letters.iter().filter(|message| matches!(message.ending, Ending::Lost(..)));
+        let FinalDetails { messages, allowed_connections: allowed, .. } = details;
+        let lost = messages.iter().filter(|message| matches!(message.ending, Ending::Lost(..)));
         let costs = Costs { lost: lost.count() as u64, ..details.costs };
-        let links = links::links(&allowed, self.cast.len(), &letters);
+        let links = topology::connections(&allowed, self.cast.len(), &messages);
         let first = self.parts.iter().find_map(|part| part.at);
-        let opening = first.filter(|_| details.with_story).unwrap_or(0);
-        let entrances = entrances(&details.later, &self.records, &letters);
+        let opening = first.filter(|_| details.opens_with_story).unwrap_or(0);
+        let entrances = entrances(&details.joins_later, &self.records, &messages);
         Trace {
             pattern: details.pattern,
             cast: self.cast,
             links,
             records: self.records,
-            letters,
+            letters: messages,
             titles: details.titles,
             stretches: self.stretches,
-            dials: self.dials,
+            dials: self.clock_history,
             bars: self.bars.all,
             beats: self.parts,
             verdicts: details.verdicts,
-            acts: self.acts,
-            complaints: shortened(self.complaints),
+            acts: self.interventions,
+            complaints: truncate_complaints(self.complaints),
             algorithm: details.algorithm,
             charts: details.charts,
             tree: details.tree,
@@ -251,13 +258,13 @@ impl TraceBuilder {
             end: details.end,
             opening,
             entrances,
-            corrected: self.corrected,
+            first_corrected_event: self.corrected,
             symbols: self.symbols,
             stage,
-            cache: Cache::new(details.keepers),
-            waits: self.waits,
+            cache: Cache::new(details.vector_clock_nodes),
+            countdowns: self.waits,
             statements: details.statements,
-            recorded: None,
+            imported: None,
         }
     }
 }
@@ -267,10 +274,11 @@ impl TraceBuilder {
 /// The result is event 0 if `joins_later` is false for the node. Otherwise it is the first event
 /// after the start that involves the node: the event happens at the node or sends it a message. If
 /// there is no such event, the result is `u32::MAX`.
-fn entrances(later: &[bool], records: &[Record], letters: &[Message]) -> Vec<u32> {
-    let mut all: Vec<u32> = later.iter().map(|later| if *later { u32::MAX } else { 0 }).collect();
+fn entrances(joins_later: &[bool], records: &[Record], messages: &[Message]) -> Vec<u32> {
+    let mut all: Vec<u32> =
+        joins_later.iter().map(|joins_later| if *joins_later { u32::MAX } else { 0 }).collect();
     let steps = (0..).zip(records).skip(1).filter_map(|(at, record)| Some((record.node?, at)));
-    let sent = letters.iter().map(|message| (message.name.to, message.sent_by.max(1)));
+    let sent = messages.iter().map(|message| (message.name.to, message.sent_by.max(1)));
     for (node, at) in steps.chain(sent) {
         let from = &mut all[node.index()];
         *from = at.min(*from);
@@ -279,7 +287,7 @@ fn entrances(later: &[bool], records: &[Record], letters: &[Message]) -> Vec<u32
 }
 
 /// Truncates a long list of complaints, and says how many were omitted.
-fn shortened(mut complaints: Vec<Complaint>) -> Vec<Complaint> {
+fn truncate_complaints(mut complaints: Vec<Complaint>) -> Vec<Complaint> {
     const MOST: usize = 100;
     if complaints.len() > MOST {
         let more = complaints.len() - MOST;

@@ -13,7 +13,7 @@ use crate::lesson::text;
 use crate::run::trace::{Announcement, Ending, Message};
 use crate::sim::fault::MessageName;
 use crate::sim::fingerprint::fingerprint;
-use crate::sim::simulation::{Envelope, Journey};
+use crate::sim::simulation::{DeliveryStatus, Envelope};
 use crate::sim::sorted::sort_by_key;
 use crate::sim::world::{Event, Outcome, World};
 
@@ -23,22 +23,23 @@ impl<L: Lesson> Recorder<'_, L> {
         moment: &Moment<'_, L>,
         step: &StepSummary<'_>,
     ) -> StepDetails {
-        let (kind, node) = step.place();
+        let (kind, node) = step.kind_and_node();
         let (lesson, world) = (self.lesson, moment.world);
         if step.index == 0 {
             let badges = world.nodes().map(|(id, _)| lesson.badge(world, id).0);
             self.builder.badges = badges.collect();
         }
         let up = node.filter(|id| world.is_up(*id));
-        let chip = up.and_then(|id| self.builder.chip(id, lesson.badge(world, id)));
+        let badge = up.and_then(|id| self.builder.update_badge(id, lesson.badge(world, id)));
         let stepped = node.filter(|_| step.outcome == Outcome::Done && kind.is_a_step());
         let clock = stepped.and_then(|node| lesson.clock(world, node));
         let title = || match &moment.step.event {
             Some(Event::Deliver { message, .. }) => lesson.message_title(world, message),
             _ => None,
         };
-        let text =
-            lesson.tell(moment).unwrap_or_else(|| step.sentence(&self.builder.cast, title()));
+        let text = lesson
+            .tell(moment)
+            .unwrap_or_else(|| step.default_caption(&self.builder.cast, title()));
         let text = match step.crashed {
             Some(id) => {
                 let name = &self.builder.cast[id.index()].name;
@@ -63,7 +64,7 @@ impl<L: Lesson> Recorder<'_, L> {
             .filter(|(id, _)| step.index == 0 || node == Some(*id) || step.crashed == Some(*id));
         let states = changed.map(|(_, state)| L::fingerprint(state));
         let states = states.fold(0, |all, state| fingerprint(&(all, state)));
-        StepDetails { text, notes: notes.collect(), chip, clock, states }
+        StepDetails { text, notes: notes.collect(), badge, clock, states }
     }
 }
 
@@ -91,10 +92,10 @@ pub(super) fn to_message<L: Lesson>(flight: Envelope<L>) -> Message {
         held: flight.held,
         copy_of: flight.copy_of,
         ending: match flight.journey {
-            Journey::Arrived(event) => Ending::Arrived(event),
-            Journey::Lost(event, loss) => Ending::Lost(event, loss),
-            Journey::Due(due) => Ending::Open(Some(due)),
-            Journey::Held | Journey::Waiting => Ending::Open(None),
+            DeliveryStatus::Arrived(event) => Ending::Arrived(event),
+            DeliveryStatus::Lost(event, loss) => Ending::Lost(event, loss),
+            DeliveryStatus::Due(due) => Ending::Open(Some(due)),
+            DeliveryStatus::Held | DeliveryStatus::Waiting => Ending::Open(None),
         },
     }
 }

@@ -3,10 +3,10 @@
 
 #[cfg(test)]
 use super::Recorder;
-use super::judge::Judge;
-use super::ledger::Ledger;
-use super::plan::{Waiting, due, skipped};
-use super::{SEED, begin, cast};
+use super::costs::CostCounter;
+use super::plan::{PendingCue, skipped, take_triggered};
+use super::properties::PropertyMonitor;
+use super::{SEED, cast, new_simulation};
 use crate::lesson::intervention;
 use crate::lesson::metric::Measured;
 use crate::lesson::story::{Cue, Moment};
@@ -27,7 +27,7 @@ use std::rc::Rc;
 pub fn measure<L: Lesson>(link: &Link) -> Measured {
     let (values, _) = L::params().resolve(&link.params);
     let lesson = L::new(&values);
-    Series::new(&lesson, &values, link).run(values.number(SEED).unsigned_abs())
+    SeedRunner::new(&lesson, &values, link).run(values.number(SEED).unsigned_abs())
 }
 
 /// Measures `link` with each of `seeds` in turn, and passes each seed and its result to `take`.
@@ -38,12 +38,12 @@ pub fn measure_each<L: Lesson>(
     take: &mut dyn FnMut(u32, Measured) -> bool,
 ) {
     let (mut values, _) = L::params().resolve(&link.params);
-    let alike = if L::looks_at_seed() { 0 } else { usize::MAX };
+    let extra_seeds = if L::looks_at_seed() { 0 } else { usize::MAX };
     while let Some(first) = seeds.next() {
         values.set(SEED, Value::Number(first.into()));
         let lesson = L::new(&values);
-        let mut series = Series::new(&lesson, &values, link);
-        for seed in std::iter::once(first).chain(seeds.by_ref().take(alike)) {
+        let mut series = SeedRunner::new(&lesson, &values, link);
+        for seed in std::iter::once(first).chain(seeds.by_ref().take(extra_seeds)) {
             if !take(seed, series.run(seed.into())) {
                 return;
             }
@@ -53,37 +53,45 @@ pub fn measure_each<L: Lesson>(
 
 /// A simulator for runs that differ only in their seed. The runs share their setup and reuse their
 /// allocations.
-struct Series<'l, L: Lesson> {
+struct SeedRunner<'l, L: Lesson> {
     lesson: &'l L,
     /// The cluster before its first event.
-    first: World<L>,
+    initial_world: World<L>,
     simulation: Simulation<'l, L>,
     plan: Plan<L>,
-    judge: Judge<'l, L>,
+    monitor: PropertyMonitor<'l, L>,
     /// The verdicts before the first event.
-    unjudged: Vec<Verdict>,
-    ledger: Ledger,
+    initial_verdicts: Vec<Verdict>,
+    cost_counter: CostCounter,
 }
 
-impl<'l, L: Lesson> Series<'l, L> {
+impl<'l, L: Lesson> SeedRunner<'l, L> {
     fn new(lesson: &'l L, values: &Values, link: &Link) -> Self {
-        let simulation = begin(lesson, values, EVENTS_MAX);
-        let judge = Judge::new(lesson);
-        Series {
+        let simulation = new_simulation(lesson, values, EVENTS_MAX);
+        let judge = PropertyMonitor::new(lesson);
+        SeedRunner {
             lesson,
-            first: simulation.world().clone(),
+            initial_world: simulation.world().clone(),
             simulation,
             plan: Plan::new(lesson, link),
-            unjudged: judge.verdicts.clone(),
-            judge,
-            ledger: Ledger::default(),
+            initial_verdicts: judge.verdicts.clone(),
+            monitor: judge,
+            cost_counter: CostCounter::default(),
         }
     }
 
     fn run(&mut self, seed: u64) -> Measured {
-        let Series { lesson, first, simulation, plan, judge, unjudged, ledger } = self;
+        let SeedRunner {
+            lesson,
+            initial_world: first,
+            simulation,
+            plan,
+            monitor: judge,
+            initial_verdicts: unjudged,
+            cost_counter: ledger,
+        } = self;
         simulation.restart(first, seed);
-        let mut waiting = plan.post(simulation);
+        let mut waiting = plan.schedule(simulation);
         judge.verdicts.clone_from(unjudged);
         ledger.clear();
         let end = loop {
@@ -97,7 +105,7 @@ impl<'l, L: Lesson> Series<'l, L> {
                 judge.set(property, standing, world);
             }
             ledger.count(*lesson, &moment);
-            for (act, wait, number) in due(&mut waiting, &moment) {
+            for (act, wait, number) in take_triggered(&mut waiting, &moment) {
                 let at = (step.time.after(wait), Priority::Script);
                 simulation.post(at, act, number, Some(step.index));
             }
@@ -114,9 +122,9 @@ impl<'l, L: Lesson> Series<'l, L> {
 /// the recorder, a plan does not describe the interventions in words. Building those descriptions
 /// can take longer than a whole run.
 pub(super) struct Plan<L: Lesson> {
-    acts: Vec<((Time, Priority), Intervention<L>, u32)>,
+    interventions: Vec<((Time, Priority), Intervention<L>, u32)>,
     /// The script lines that wait for a trigger.
-    waiting: Vec<Waiting<L>>,
+    waiting: Vec<PendingCue<L>>,
 }
 
 impl<L: Lesson> Plan<L> {
@@ -139,16 +147,16 @@ impl<L: Lesson> Plan<L> {
             match cue {
                 _ if is_skipped(line) => {}
                 Cue::At(time, act) => acts.push(((time, Priority::Script), act, number)),
-                cue => waiting.push(Waiting { number, cue: Rc::new(cue) }),
+                cue => waiting.push(PendingCue { number, cue: Rc::new(cue) }),
             }
         }
-        Plan { acts, waiting }
+        Plan { interventions: acts, waiting }
     }
 
     /// Schedules the interventions that have a fixed time, and returns those that wait for a
     /// trigger.
-    pub(super) fn post(&self, simulation: &mut Simulation<'_, L>) -> Vec<Waiting<L>> {
-        for (at, act, number) in &self.acts {
+    pub(super) fn schedule(&self, simulation: &mut Simulation<'_, L>) -> Vec<PendingCue<L>> {
+        for (at, act, number) in &self.interventions {
             simulation.post(*at, act.clone(), *number, None);
         }
         self.waiting.clone()
@@ -161,7 +169,7 @@ impl<L: Lesson> Plan<L> {
 pub fn watch<L: Lesson>(link: &Link, mut visit: impl FnMut(&Moment<'_, L>)) {
     let (values, _) = L::params().resolve(&link.params);
     let lesson = L::new(&values);
-    let mut simulation = begin(&lesson, &values, EVENTS_MAX);
+    let mut simulation = new_simulation(&lesson, &values, EVENTS_MAX);
     let mut recorder = Recorder::new(&lesson, &values);
     recorder.plan_link(link, &mut simulation);
     recorder.plan_script(link, &mut simulation);
@@ -169,8 +177,8 @@ pub fn watch<L: Lesson>(link: &Link, mut visit: impl FnMut(&Moment<'_, L>)) {
         let (world, flights) = (simulation.world(), simulation.flights());
         let moment = Moment { protocol: &lesson, world, step: &step, flights };
         visit(&moment);
-        let due = due(&mut recorder.waiting, &moment);
-        recorder.post(due, &step, &mut simulation);
+        let due = take_triggered(&mut recorder.waiting, &moment);
+        recorder.schedule_triggered(due, &step, &mut simulation);
     }
 }
 

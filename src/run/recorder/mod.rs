@@ -11,17 +11,17 @@
 mod bars;
 mod builder;
 mod describe;
-mod judge;
-mod ledger;
-mod links;
+mod properties;
+mod costs;
+mod topology;
 mod measure;
 mod plan;
 mod probe;
 mod replay;
 mod step_summary;
 
-use super::incremental::{Deriving, SharedProgress, retry_until_complete, yield_now};
-use super::timers::Wait;
+use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
+use super::timers::Countdown;
 use super::trace::{Actor, NarratedPart, Question, Stretch, StretchKind, Trace};
 use crate::lesson::phrase::find;
 use crate::lesson::story::{Beat, Moment};
@@ -33,17 +33,17 @@ use crate::sim::protocol::Role;
 use crate::sim::simulation::{End, Simulation, Step};
 use crate::sim::time::{Clock, NodeId, Time};
 use builder::{FinalDetails, TraceBuilder};
+use costs::CostCounter;
 use describe::{titles, to_message};
-use judge::Judge;
-use ledger::Ledger;
-use plan::{Waiting, due};
+use plan::{PendingCue, take_triggered};
+use properties::PropertyMonitor;
 use replay::Replay;
 use step_summary::StepSummary;
 
 #[cfg(test)]
 pub use measure::watch;
 pub use measure::{measure, measure_each};
-pub use probe::{Glimpse, Letter, Rest, glimpse};
+pub use probe::{OtherMessages, ProbeEvent, ProbeMessage, run_probe};
 
 /// The name of the setting that holds the random seed.
 const SEED: &str = "seed";
@@ -54,20 +54,21 @@ pub fn record_within<L: Lesson>(link: &Link, events: u32) -> Trace {
 }
 
 /// Like `record_within`, but returns a run that the caller advances in time slices.
-pub fn derive<L: Lesson>(link: &Link, events: u32) -> Deriving {
-    let share = SharedProgress::default();
-    Deriving::new(recorded::<L>(link.clone(), events, share.clone()), share)
+pub fn derive<L: Lesson>(link: &Link, events: u32) -> IncrementalRun {
+    let progress = SharedProgress::default();
+    IncrementalRun::new(record_run::<L>(link.clone(), events, progress.clone()), progress)
 }
 
-async fn recorded<L: Lesson>(link: Link, events: u32, share: SharedProgress) -> Trace {
+async fn record_run<L: Lesson>(link: Link, events: u32, progress: SharedProgress) -> Trace {
     let (values, complaints) = L::params().resolve(&link.params);
     let lesson = retry_until_complete(|| L::new(&values)).await;
     let mut recorder = Recorder::new(&lesson, &values);
     recorder.builder.complaints = complaints;
-    let mut simulation = begin(&lesson, &values, events);
+    let mut simulation = new_simulation(&lesson, &values, events);
     recorder.plan_link(&link, &mut simulation);
     recorder.plan_script(&link, &mut simulation);
-    let planned = recorder.builder.acts.iter().filter_map(|act| act.time).max().unwrap_or(Time(0));
+    let planned =
+        recorder.builder.interventions.iter().filter_map(|act| act.time).max().unwrap_or(Time(0));
     let end = loop {
         if lesson.is_slow() {
             retry_until_complete(|| simulation.rehearse()).await;
@@ -76,7 +77,7 @@ async fn recorded<L: Lesson>(link: Link, events: u32, share: SharedProgress) -> 
         match simulation.step() {
             Ok(step) => {
                 yield_now().await;
-                recorder.write(step, &mut simulation).await;
+                recorder.record_step(step, &mut simulation).await;
             }
             Err(end) => break end,
         }
@@ -84,14 +85,14 @@ async fn recorded<L: Lesson>(link: Link, events: u32, share: SharedProgress) -> 
         // and then for the settle time.
         let now = simulation.now();
         let rest = planned.since(now).0 + lesson.settle().0.max(1);
-        share.set(now.0 as f64 / (now.0 + rest) as f64);
+        progress.set(now.0 as f64 / (now.0 + rest) as f64);
         yield_now().await;
     };
     recorder.finish(simulation, end)
 }
 
 /// Creates a simulation that is limited to `events` events.
-fn begin<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) -> Simulation<'l, L> {
+fn new_simulation<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) -> Simulation<'l, L> {
     let mut network = lesson.network();
     network.loss_ppm = values.count("loss") * 1_000;
     network.duplication_ppm = values.count("dup") * 1_000;
@@ -110,9 +111,9 @@ pub(crate) fn cast<L: Lesson>(lesson: &L) -> Vec<Actor> {
 struct Recorder<'l, L: Lesson> {
     lesson: &'l L,
     builder: TraceBuilder,
-    judge: Judge<'l, L>,
-    ledger: Ledger,
-    waiting: Vec<Waiting<L>>,
+    monitor: PropertyMonitor<'l, L>,
+    cost_counter: CostCounter,
+    waiting: Vec<PendingCue<L>>,
     beats: Vec<Beat<L>>,
     replay: Replay<L>,
 }
@@ -124,8 +125,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         Recorder {
             lesson,
             builder: TraceBuilder::new(cast(lesson), parts),
-            judge: Judge::new(lesson),
-            ledger: Ledger::default(),
+            monitor: PropertyMonitor::new(lesson),
+            cost_counter: CostCounter::default(),
             waiting: Vec::new(),
             beats,
             replay: Replay::new(L::new(values)),
@@ -134,13 +135,13 @@ impl<'l, L: Lesson> Recorder<'l, L> {
 
     /// Records one step. This is async because describing the step, narrating it and checking
     /// properties may each be slow.
-    async fn write(&mut self, step: Step<L>, simulation: &mut Simulation<'_, L>) {
+    async fn record_step(&mut self, step: Step<L>, simulation: &mut Simulation<'_, L>) {
         let world = simulation.world();
         let moment =
             Moment { protocol: self.lesson, world, step: &step, flights: simulation.flights() };
         let summary = StepSummary::of(&step);
         let details = retry_until_complete(|| self.describe(&moment, &summary)).await;
-        let nodes = match summary.place().1 {
+        let nodes = match summary.kind_and_node().1 {
             _ if step.index == 0 => (0..).map(NodeId).take(world.slots().len()),
             Some(node) => (node.0..).map(NodeId).take(1),
             None => (0..).map(NodeId).take(0),
@@ -151,7 +152,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             let timer = self.lesson.awaits(world, node);
             let wait = timer.and_then(|timer| {
                 let (start, due) = simulation.armed(node, timer)?;
-                Some(Wait { what: timer.to_string(), start, due })
+                Some(Countdown { what: timer.to_string(), start, due })
             });
             self.builder.waits.update(wait, node, step.index);
         }
@@ -159,27 +160,27 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             apply_update(&mut self.builder.parts[beat], update, step.index);
         }
         yield_now().await;
-        for (property, standing) in retry_until_complete(|| self.judge.evaluate(&moment)).await {
-            self.judge.set(property, standing, world);
+        for (property, standing) in retry_until_complete(|| self.monitor.evaluate(&moment)).await {
+            self.monitor.set(property, standing, world);
         }
-        self.ledger.count(self.lesson, &moment);
+        self.cost_counter.count(self.lesson, &moment);
         if self.builder.corrected.is_none() && self.lesson.is_corrected(&moment) {
             self.builder.corrected = Some(step.index);
         }
-        self.builder.write(&summary, details);
+        self.builder.record_step(&summary, details);
         if step.index == 0 {
-            let clocks = (0..).map(NodeId).zip(world.slots().iter().map(|seat| &seat.clock));
+            let clocks = (0..).map(NodeId).zip(world.slots().iter().map(|slot| &slot.clock));
             for (node, clock) in clocks.filter(|(_, clock)| **clock != Clock::default()) {
                 let kind = StretchKind::Skewed(node);
                 self.builder.stretches.push(Stretch { from: 0, to: None, kind });
-                self.builder.dials.set(node, (0, step.time), clock);
+                self.builder.clock_history.set(node, (0, step.time), clock);
             }
         } else if let Some(node) = summary.clock_set() {
-            self.builder.dials.set(node, (step.index, step.time), &world.slot(node).clock);
+            self.builder.clock_history.set(node, (step.index, step.time), &world.slot(node).clock);
         }
-        let due = due(&mut self.waiting, &moment);
+        let due = take_triggered(&mut self.waiting, &moment);
         self.replay.record(&moment);
-        self.post(due, &step, simulation);
+        self.schedule_triggered(due, &step, simulation);
     }
 
     /// Returns the index and the update of each story part that this step changes.
@@ -209,26 +210,29 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             // Drop a question that the run never answers: playing on would not reveal anything.
             part.predict.take_if(|question| question.answer.is_none());
         }
-        self.judge.close(world, end, last);
-        let (times, costs) = (&self.ledger.times, self.ledger.costs);
+        self.monitor.close(world, end, last);
+        let (times, costs) = (&self.cost_counter.times, self.cost_counter.costs);
         let run = Run { world, flights: simulation.flights(), times, costs };
         let metrics = self.lesson.metrics(&run);
         let ids = || world.nodes().map(|(id, _)| id);
-        self.builder.dials.set_keepers(ids().filter(|id| self.lesson.keeps_time(*id)).collect());
-        let keepers = ids().filter(|id| self.lesson.clock(world, *id).is_some()).collect();
-        let later = ids().map(|id| self.lesson.joins_later(id)).collect();
+        self.builder
+            .clock_history
+            .set_timekeepers(ids().filter(|id| self.lesson.keeps_time(*id)).collect());
+        let vector_clock_nodes =
+            ids().filter(|id| self.lesson.clock(world, *id).is_some()).collect();
+        let joins_later = ids().map(|id| self.lesson.joins_later(id)).collect();
         let titles = titles(self.lesson, world, simulation.flights());
-        let letters = simulation.into_flights().into_iter().map(to_message::<L>).collect();
-        let allowed = links::allowed(self.lesson, self.builder.cast.len());
+        let messages = simulation.into_flights().into_iter().map(to_message::<L>).collect();
+        let allowed = topology::allowed(self.lesson, self.builder.cast.len());
         let (tree, estimated) = (self.lesson.tree_name(), self.lesson.estimated());
         let (pattern, charts) = (L::about().name, self.lesson.charts());
         let algorithm = self.lesson.algorithm();
-        let verdicts = self.judge.verdicts;
+        let verdicts = self.monitor.verdicts;
         let details = FinalDetails {
             pattern,
-            letters,
+            messages,
             titles,
-            allowed,
+            allowed_connections: allowed,
             verdicts,
             costs,
             metrics,
@@ -237,9 +241,9 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             tree,
             estimated,
             end,
-            keepers,
-            later,
-            with_story: self.lesson.opens_with_story(),
+            vector_clock_nodes,
+            joins_later,
+            opens_with_story: self.lesson.opens_with_story(),
             statements: L::statements(),
         };
         self.builder.build(details, Box::new(self.replay))

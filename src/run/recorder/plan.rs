@@ -6,7 +6,7 @@ use super::Recorder;
 use crate::lesson::Lesson;
 use crate::lesson::intervention;
 use crate::lesson::story::{Cue, Moment};
-use crate::lesson::text::words;
+use crate::lesson::text::describe_intervention;
 use crate::link::Link;
 use crate::link::complaint::Complaint;
 use crate::run::limits::ACTS_MAX;
@@ -19,17 +19,20 @@ use std::rc::Rc;
 
 /// A script line that waits for its trigger.
 #[derive(Clone)]
-pub(super) struct Waiting<L: Lesson> {
+pub(super) struct PendingCue<L: Lesson> {
     pub(super) number: u32,
     pub(super) cue: Rc<Cue<L>>,
 }
 
 /// A triggered script line: its intervention, the delay before it applies, and its index in
 /// `Trace::acts`.
-type Due<L> = (Intervention<L>, Span, u32);
+type TriggeredCue<L> = (Intervention<L>, Span, u32);
 
 /// Removes and returns the script lines that `moment` triggers.
-pub(super) fn due<L: Lesson>(waiting: &mut Vec<Waiting<L>>, moment: &Moment<'_, L>) -> Vec<Due<L>> {
+pub(super) fn take_triggered<L: Lesson>(
+    waiting: &mut Vec<PendingCue<L>>,
+    moment: &Moment<'_, L>,
+) -> Vec<TriggeredCue<L>> {
     let mut due = Vec::new();
     waiting.retain(|waiting| match waiting.cue.due(moment) {
         Some((act, wait)) => {
@@ -52,7 +55,7 @@ pub(super) fn skipped(text: &str, count: u32) -> Option<RangeInclusive<u32>> {
 
 impl<L: Lesson> Recorder<'_, L> {
     fn plan(&mut self, source: Source, act: &Intervention<L>, time: Option<Time>) -> u32 {
-        let text = words(act, &self.builder.cast);
+        let text = describe_intervention(act, &self.builder.cast);
         self.builder.add_intervention(source, text, time)
     }
 
@@ -60,10 +63,10 @@ impl<L: Lesson> Recorder<'_, L> {
         let given = (0..).map(Source::Given).zip(&link.given);
         let all: Vec<_> = given.chain((0..).map(Source::Link).zip(&link.acts)).collect();
         for (source, text) in all.iter().copied().take(ACTS_MAX) {
-            match intervention::understand(self.lesson, &self.builder.cast, text) {
-                Ok((time, act, doubt)) => {
-                    let doubt = doubt.map(|doubt| Complaint::new(text, &doubt));
-                    self.builder.complaints.extend(doubt);
+            match intervention::parse_with_warning(self.lesson, &self.builder.cast, text) {
+                Ok((time, act, warning)) => {
+                    let warning = warning.map(|warning| Complaint::new(text, &warning));
+                    self.builder.complaints.extend(warning);
                     let number = self.plan(source, &act, Some(time));
                     simulation.post((time, Priority::Person), act, number, None);
                 }
@@ -81,28 +84,30 @@ impl<L: Lesson> Recorder<'_, L> {
             let number = match &cue {
                 Cue::At(time, act) => self.plan(source, act, Some(*time)),
                 Cue::Once(_, _, act) => self.plan(source, act, None),
-                Cue::Sent(_, _, words) => {
-                    self.builder.add_intervention(source, words.clone(), None)
+                Cue::Sent(_, _, description) => {
+                    self.builder.add_intervention(source, description.clone(), None)
                 }
             };
             match cue {
-                _ if skipped.contains(&line) => self.builder.acts[number as usize].skipped = true,
+                _ if skipped.contains(&line) => {
+                    self.builder.interventions[number as usize].skipped = true
+                }
                 Cue::At(time, act) => simulation.post((time, Priority::Script), act, number, None),
-                cue => self.waiting.push(Waiting { number, cue: Rc::new(cue) }),
+                cue => self.waiting.push(PendingCue { number, cue: Rc::new(cue) }),
             }
         }
     }
 
     /// Schedules the script lines that `step` triggered.
-    pub(super) fn post(
+    pub(super) fn schedule_triggered(
         &mut self,
-        due: Vec<Due<L>>,
+        due: Vec<TriggeredCue<L>>,
         step: &Step<L>,
         simulation: &mut Simulation<'_, L>,
     ) {
         for (act, wait, number) in due {
             let time = step.time.after(wait);
-            self.builder.acts[number as usize].time = Some(time);
+            self.builder.interventions[number as usize].time = Some(time);
             simulation.post((time, Priority::Script), act, number, Some(step.index));
         }
     }

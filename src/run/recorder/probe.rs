@@ -4,8 +4,8 @@
 //! reproduces it. That takes hundreds of runs, so they save time by computing no captions, metrics
 //! or verdicts.
 
-use super::begin;
 use super::measure::Plan;
+use super::new_simulation;
 use super::step_summary::StepSummary;
 use crate::lesson::Lesson;
 use crate::link::Link;
@@ -17,25 +17,25 @@ use crate::sim::time::{NodeId, Time};
 
 /// The treatment of messages that no intervention in the link targets.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Rest {
+pub enum OtherMessages {
     /// They are delivered normally.
-    Free,
+    Delivered,
     /// They are held in the network instead of being delivered.
     Held,
 }
 
 /// The summary of one event.
 #[derive(Copy, Clone, Debug)]
-pub struct Glimpse {
+pub struct ProbeEvent {
     /// The time of the event.
     pub time: Time,
     /// The node and the kind of event, if a timer fired or an fsync completed.
-    pub own: Option<(NodeId, RecordKind)>,
+    pub local_event: Option<(NodeId, RecordKind)>,
 }
 
 /// A message that was sent.
 #[derive(Clone, Debug)]
-pub struct Letter {
+pub struct ProbeMessage {
     /// The message's name.
     pub name: MessageName,
     /// The send time.
@@ -49,29 +49,29 @@ pub struct Letter {
 ///
 /// Returns the messages that nodes have sent so far. Duplicates made by the network or by
 /// interventions are left out.
-pub fn glimpse<L: Lesson>(
+pub fn run_probe<L: Lesson>(
     link: &Link,
-    rest: Rest,
-    keep_going: &mut dyn FnMut(Glimpse) -> bool,
-) -> Vec<Letter> {
+    others: OtherMessages,
+    keep_going: &mut dyn FnMut(ProbeEvent) -> bool,
+) -> Vec<ProbeMessage> {
     let (values, _) = L::params().resolve(&link.params);
     let lesson = L::new(&values);
-    let mut simulation = begin(&lesson, &values, EVENTS_MAX);
-    simulation.hold_rest(rest == Rest::Held);
-    Plan::new(&lesson, link).post(&mut simulation);
+    let mut simulation = new_simulation(&lesson, &values, EVENTS_MAX);
+    simulation.hold_new_messages(others == OtherMessages::Held);
+    Plan::new(&lesson, link).schedule(&mut simulation);
     while let Ok(step) = simulation.step() {
-        let (kind, node) = StepSummary::of(&step).place();
-        let is_own = matches!(kind, RecordKind::Timer | RecordKind::Forced);
-        let own = node.filter(|_| is_own).map(|node| (node, kind));
-        if !keep_going(Glimpse { time: step.time, own }) {
+        let (kind, node) = StepSummary::of(&step).kind_and_node();
+        let is_local = matches!(kind, RecordKind::Timer | RecordKind::Forced);
+        let local_event = node.filter(|_| is_local).map(|node| (node, kind));
+        if !keep_going(ProbeEvent { time: step.time, local_event }) {
             break;
         }
     }
     let sent = simulation.flights().iter().filter(|flight| flight.copy_of.is_none());
-    let letter = |flight: &Envelope<L>| Letter {
+    let summarize = |flight: &Envelope<L>| ProbeMessage {
         name: flight.name,
         sent: flight.sent,
         label: flight.message.to_string(),
     };
-    sent.map(letter).collect()
+    sent.map(summarize).collect()
 }

@@ -22,10 +22,10 @@ use crate::sim::world::{Event, Outcome, Status, World};
 use std::cell::RefCell;
 
 /// Minimum number of events between key frames.
-const FRAME_EVERY: usize = 128;
+const KEY_FRAME_INTERVAL: usize = 128;
 /// Minimum number of events between key frames, per node. A large cluster has large frames, so it
 /// stores them less often. The larger of the two minimums applies.
-const FRAME_EVERY_OF_EACH: usize = 5;
+const KEY_FRAME_INTERVAL_PER_NODE: usize = 5;
 
 /// The data for replay: key frames, and every event with its time and its random draws.
 pub(super) struct Replay<L: Lesson> {
@@ -54,8 +54,8 @@ impl<L: Lesson> Replay<L> {
             let sent = &moment.flights[self.payloads.len()..];
             self.payloads.extend(sent.iter().map(|flight| flight.message.clone()));
         }
-        let event = step.event.clone().filter(|_| step.touched());
-        if self.log.len().is_multiple_of(frame_every(after)) {
+        let event = step.event.clone().filter(|_| step.may_have_changed_world());
+        if self.log.len().is_multiple_of(key_frame_interval(after)) {
             self.frames.push(after.clone());
         }
         self.log.push((event, step.time, step.applied.rolls.clone()));
@@ -72,14 +72,14 @@ impl<L: Lesson> Replay<L> {
     /// necessary.
     fn seek(&self, recent: &mut Vec<(usize, World<L>)>, at: usize) {
         let at = at.min(self.log.len() - 1);
-        let frame = at / frame_every(&self.frames[0]);
-        let key = frame * frame_every(&self.frames[0]);
-        let found = recent.iter().position(|(is, _)| *is == at);
+        let frame = at / key_frame_interval(&self.frames[0]);
+        let key = frame * key_frame_interval(&self.frames[0]);
+        let found = recent.iter().position(|(event, _)| *event == at);
         // If a cached state lies between the key frame and `at`, start from that state. It leaves
         // fewer events to replay.
-        let nearer = || recent.iter().position(|(is, _)| (key..at).contains(is));
-        let (mut is, mut world) = match found.or_else(nearer) {
-            Some(place) => recent.remove(place),
+        let nearer = || recent.iter().position(|(event, _)| (key..at).contains(event));
+        let (mut event, mut world) = match found.or_else(nearer) {
+            Some(index) => recent.remove(index),
             None => {
                 if recent.len() > 1 {
                     recent.remove(0);
@@ -87,11 +87,11 @@ impl<L: Lesson> Replay<L> {
                 (key, self.frames[frame].clone())
             }
         };
-        while is < at {
-            is += 1;
-            self.apply(&mut world, is);
+        while event < at {
+            event += 1;
+            self.apply(&mut world, event);
         }
-        recent.push((is, world));
+        recent.push((event, world));
     }
 
     /// Applies event `at` to `world`, and returns whether it took effect.
@@ -108,7 +108,7 @@ impl<L: Lesson> Replay<L> {
 
     /// Calls `draw` with the `Shot` of event `at`, which has the states before and after that
     /// event.
-    fn shoot<T>(
+    fn with_shot<T>(
         &self,
         trace: &Trace,
         at: u32,
@@ -129,8 +129,8 @@ impl<L: Lesson> Replay<L> {
     }
 }
 
-fn frame_every<L: Lesson>(world: &World<L>) -> usize {
-    FRAME_EVERY.max(FRAME_EVERY_OF_EACH * world.slots().len())
+fn key_frame_interval<L: Lesson>(world: &World<L>) -> usize {
+    KEY_FRAME_INTERVAL.max(KEY_FRAME_INTERVAL_PER_NODE * world.slots().len())
 }
 
 /// A cursor that replays a run forward, one event at a time.
@@ -198,16 +198,16 @@ impl<L: Lesson> Stage for Replay<L> {
     }
 
     fn statuses(&self, at: u32) -> Vec<Status> {
-        self.after(at, |world| world.slots().iter().map(|seat| seat.status).collect())
+        self.after(at, |world| world.slots().iter().map(|slot| slot.status).collect())
     }
 
     fn clocks(&self, at: u32) -> Vec<LocalTime> {
         let now = self.time(at);
-        self.after(at, |world| world.slots().iter().map(|seat| seat.clock.local(now)).collect())
+        self.after(at, |world| world.slots().iter().map(|slot| slot.clock.local(now)).collect())
     }
 
     fn disks(&self, at: u32) -> Vec<Option<Span>> {
-        self.after(at, |world| world.slots().iter().map(|seat| seat.disk).collect())
+        self.after(at, |world| world.slots().iter().map(|slot| slot.disk).collect())
     }
 
     fn cuts(&self, at: u32) -> SortedSet<(NodeId, NodeId)> {
@@ -244,11 +244,11 @@ impl<L: Lesson> Stage for Replay<L> {
 
     fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &Direction) -> Option<Scene> {
         L::storyboard()?;
-        self.shoot(trace, at, direction, |shot| self.lesson.scene(shot, room))
+        self.with_shot(trace, at, direction, |shot| self.lesson.scene(shot, room))
     }
 
     fn poster(&self, trace: &Trace, at: u32) -> Vec<Item> {
-        self.shoot(trace, at, &Direction::default(), |shot| self.lesson.poster(shot))
+        self.with_shot(trace, at, &Direction::default(), |shot| self.lesson.poster(shot))
     }
 
     fn walk(&self, at: u32) -> Box<dyn Walk + '_> {

@@ -3,7 +3,7 @@
 //! pattern.
 
 use crate::lesson::text;
-use crate::run::digest::Facts;
+use crate::run::digest::EventFacts;
 use crate::run::trace::{Actor, RecordKind, StretchKind};
 use crate::sim::fault::{Fault, MessageFault, MessageName};
 use crate::sim::lines::Lines;
@@ -24,31 +24,31 @@ pub(super) struct StepSummary<'m> {
     pub(super) outcome: Outcome,
     pub(super) crashed: Option<NodeId>,
     pub(super) lines: Lines,
-    pub(super) what: StepKind<'m>,
+    pub(super) kind: StepKind<'m>,
 }
 
 pub(super) enum StepKind<'m> {
     Start,
     Deliver(NodeId, NodeId, &'m dyn Display),
     Timer(NodeId, &'m dyn Display),
-    Forced(NodeId),
+    Fsync(NodeId),
     Command(NodeId, &'m dyn Display),
     Fault(&'m Fault),
-    Fate(MessageName, MessageFault),
+    MessageFault(MessageName, MessageFault),
 }
 
 impl<'m> StepSummary<'m> {
     pub(super) fn of<P: Protocol>(step: &'m Step<P>) -> StepSummary<'m> {
-        let what = match (&step.event, step.fate) {
+        let kind = match (&step.event, step.fate) {
             (Some(Event::Start), _) => StepKind::Start,
             (Some(Event::Deliver { from, to, message }), _) => {
                 StepKind::Deliver(*from, *to, message)
             }
             (Some(Event::Timer { node, timer }), _) => StepKind::Timer(*node, timer),
-            (Some(Event::Forced { node, .. }), _) => StepKind::Forced(*node),
+            (Some(Event::Forced { node, .. }), _) => StepKind::Fsync(*node),
             (Some(Event::Command { node, command }), _) => StepKind::Command(*node, command),
             (Some(Event::Fault(fault)), _) => StepKind::Fault(fault),
-            (None, Some((message, fate))) => StepKind::Fate(message, fate),
+            (None, Some((message, fate))) => StepKind::MessageFault(message, fate),
             (None, None) => unreachable!("a step is an event or decides about a message"),
         };
         StepSummary {
@@ -61,26 +61,26 @@ impl<'m> StepSummary<'m> {
             outcome: step.applied.outcome,
             crashed: step.applied.crashed,
             lines: step.applied.lines,
-            what,
+            kind,
         }
     }
 
     /// Whether the step delivered a message.
-    pub(super) fn arrived(&self) -> bool {
-        matches!((&self.what, self.outcome), (StepKind::Deliver(..), Outcome::Done))
+    pub(super) fn is_delivery(&self) -> bool {
+        matches!((&self.kind, self.outcome), (StepKind::Deliver(..), Outcome::Done))
     }
 
     /// Returns the kind of the step, and the node at which it happened.
-    pub(super) fn place(&self) -> (RecordKind, Option<NodeId>) {
-        match self.what {
-            StepKind::Fate(..) => (RecordKind::Fate, None),
+    pub(super) fn kind_and_node(&self) -> (RecordKind, Option<NodeId>) {
+        match self.kind {
+            StepKind::MessageFault(..) => (RecordKind::Fate, None),
             StepKind::Start => (RecordKind::Start, None),
             StepKind::Deliver(_, to, _) => match self.outcome {
                 Outcome::Lost(_) => (RecordKind::Lost, Some(to)),
                 _ => (RecordKind::Deliver, Some(to)),
             },
             StepKind::Timer(node, _) => (RecordKind::Timer, Some(node)),
-            StepKind::Forced(node) => (RecordKind::Forced, Some(node)),
+            StepKind::Fsync(node) => (RecordKind::Forced, Some(node)),
             StepKind::Command(node, _) => (RecordKind::Command, Some(node)),
             StepKind::Fault(fault) => (RecordKind::Fault, fault.node()),
         }
@@ -88,14 +88,14 @@ impl<'m> StepSummary<'m> {
 
     /// Returns the facts about this step that the run's digest hashes. `states` is a hash of the
     /// states of the nodes that the step may have changed.
-    pub(super) fn facts(&self, states: u64) -> Facts<'m> {
-        let (kind, node) = self.place();
-        let (fault, fate) = match self.what {
+    pub(super) fn facts(&self, states: u64) -> EventFacts<'m> {
+        let (kind, node) = self.kind_and_node();
+        let (fault, fate) = match self.kind {
             StepKind::Fault(fault) => (Some(fault), None),
-            StepKind::Fate(_, fate) => (None, Some(fate)),
+            StepKind::MessageFault(_, fate) => (None, Some(fate)),
             _ => (None, None),
         };
-        Facts {
+        EventFacts {
             time: self.time,
             kind,
             node,
@@ -110,35 +110,35 @@ impl<'m> StepSummary<'m> {
     }
 
     /// Returns the default caption. `title` is the pattern's name for the message, if it has one.
-    pub(super) fn sentence(&self, cast: &[Actor], title: Option<String>) -> String {
+    pub(super) fn default_caption(&self, cast: &[Actor], title: Option<String>) -> String {
         let name = |id: NodeId| cast[id.index()].name.as_str();
         let why = match self.outcome {
             Outcome::Done => None,
             Outcome::Lost(why) | Outcome::Void(why) => Some(why),
         };
-        match self.what {
+        match self.kind {
             StepKind::Start => text::START.to_string(),
             StepKind::Deliver(from, to, label) => {
                 let title = title.as_deref().map(text::in_sentence);
                 let message = title.as_ref().map_or(label, |title| title as &dyn Display);
                 match why {
                     None => text::message_delivered(message, name(from), name(to)),
-                    Some(why) => text::is_lost(message, name(from), name(to), why),
+                    Some(why) => text::message_lost(message, name(from), name(to), why),
                 }
             }
             StepKind::Timer(node, timer) => text::timer_fired(name(node), timer),
-            StepKind::Forced(node) => text::fsync_completed(name(node)),
+            StepKind::Fsync(node) => text::fsync_completed(name(node)),
             StepKind::Command(node, command) => text::command_issued(name(node), command, why),
-            StepKind::Fault(fault) => text::with_effect(text::fault_words(fault, cast), why),
-            StepKind::Fate(message, fate) => {
-                text::with_effect(text::fate_words(message, fate, cast), why)
+            StepKind::Fault(fault) => text::with_effect(text::describe_fault(fault, cast), why),
+            StepKind::MessageFault(message, fate) => {
+                text::with_effect(text::describe_message_fault(message, fate, cast), why)
             }
         }
     }
 
     /// Returns the node whose clock this step set, if any.
     pub(super) fn clock_set(&self) -> Option<NodeId> {
-        match (&self.what, self.outcome) {
+        match (&self.kind, self.outcome) {
             (StepKind::Fault(Fault::Clock(node, ..)), Outcome::Done) => Some(*node),
             _ => None,
         }
@@ -146,7 +146,7 @@ impl<'m> StepSummary<'m> {
 
     /// Whether this step ends a fault interval of this kind.
     pub(super) fn ends(&self, kind: &StretchKind) -> bool {
-        let (StepKind::Fault(fault), Outcome::Done) = (&self.what, self.outcome) else {
+        let (StepKind::Fault(fault), Outcome::Done) = (&self.kind, self.outcome) else {
             return false;
         };
         match fault {
@@ -160,8 +160,8 @@ impl<'m> StepSummary<'m> {
     }
 
     /// Returns the fault interval that this step begins, if any.
-    pub(super) fn begins(&self) -> Option<StretchKind> {
-        let (StepKind::Fault(fault), Outcome::Done) = (&self.what, self.outcome) else {
+    pub(super) fn begun_stretch(&self) -> Option<StretchKind> {
+        let (StepKind::Fault(fault), Outcome::Done) = (&self.kind, self.outcome) else {
             return self.crashed.map(StretchKind::Down);
         };
         match fault {

@@ -4,7 +4,7 @@
 
 use crate::exercise::goal_text::verdict;
 use crate::exercise::{Allowed, Goal, noun};
-use crate::lesson::text::capital;
+use crate::lesson::text::capitalize;
 use crate::link::intervention::VERBS;
 use crate::run::trace::{Actor, Trace};
 use crate::session::Session;
@@ -149,7 +149,8 @@ pub struct BudgetRow {
 /// Returns each verb that a budget can allow, with its label in the form.
 pub fn budget_verbs(session: &Session) -> Vec<(&'static str, String)> {
     let commands = &session.declared.commands;
-    let fault = |verb: &&'static str| (*verb, capital(noun(verb, 2, &[]).trim_start_matches("2 ")));
+    let fault =
+        |verb: &&'static str| (*verb, capitalize(noun(verb, 2, &[]).trim_start_matches("2 ")));
     let commands = commands.iter().map(|spec| (spec.verb, spec.label.to_string()));
     VERBS.iter().map(fault).chain(commands).collect()
 }

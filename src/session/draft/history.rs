@@ -167,7 +167,8 @@ impl Draft {
 
     fn of_exercise(session: &Session, exercise: &Exercise) -> Draft {
         let (declared, trace) = (&session.declared, &session.trace);
-        let exact = |text: &String| intervention::exactly(&declared.commands, &trace.cast, text);
+        let exact =
+            |text: &String| intervention::canonicalize(&declared.commands, &trace.cast, text);
         let given: Vec<String> = session.link.given.iter().map(exact).collect();
         let (values, _) = declared.params.resolve(&exercise.start.params);
         let setting = |(name, _)| {

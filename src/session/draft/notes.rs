@@ -5,7 +5,7 @@
 
 use super::Draft;
 use crate::run::Trace;
-use crate::session::notes::{LETTERS_MAX, NO_STORY, NOTES_MAX, Note};
+use crate::session::notes::{CHARS_MAX, NO_STORY, NOTES_MAX, Note};
 use crate::session::{Session, Time};
 use crate::sim::sorted::sort_by_key;
 use serde::{Deserialize, Serialize};
@@ -64,8 +64,8 @@ impl DraftNote {
     /// Returns a sentence that says why a link cannot hold the note, if it cannot.
     pub fn problem(&self) -> Option<String> {
         let count = self.text.trim().chars().count();
-        (count > LETTERS_MAX)
-            .then(|| format!("A note may have {LETTERS_MAX} characters, and this one has {count}."))
+        (count > CHARS_MAX)
+            .then(|| format!("A note may have {CHARS_MAX} characters, and this one has {count}."))
     }
 }
 
@@ -134,12 +134,12 @@ impl Draft {
     /// Returns the notes that have a text, at their events in `trace`.
     pub(super) fn placed_notes(&self, trace: &Trace) -> Vec<Note> {
         let written = self.notes(trace).into_iter().filter(|note| !note.text.trim().is_empty());
-        let place = |note: &DraftNote| Note {
+        let to_note = |note: &DraftNote| Note {
             at: note.event(trace),
             text: note.text.trim().to_string(),
             stops: note.stops,
         };
-        written.map(place).collect()
+        written.map(to_note).collect()
     }
 
     /// Returns the `note=` values for a link to the run `trace`, including the marker that hides

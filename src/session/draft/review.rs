@@ -2,7 +2,7 @@
 //! the draft's exercise can be solved.
 
 use super::Draft;
-use crate::exercise::{Exercise, Words};
+use crate::exercise::{Exercise, Vocabulary};
 use crate::lesson::{Catalog, Param};
 use crate::link::{self, LENGTH_MAX, Link};
 use crate::run::Trace;
@@ -153,7 +153,7 @@ impl Draft {
         let (exercise, declared) = (Exercise::said(link), &session.declared);
         let judge = |link: &Link, trace: &Trace| {
             let (params, commands) = (&declared.params, &declared.commands);
-            exercise.judge(link, trace, &Words { params, commands, cast: &trace.cast })
+            exercise.judge(link, trace, &Vocabulary { params, commands, cast: &trace.cast })
         };
         if judge(&exercise.start, &runs.start).is_solved() {
             return Solvability::AlreadySolved;

@@ -6,7 +6,7 @@ use super::{BudgetRow, Draft, GoalKind, GoalRow, Runs, budget_verbs};
 use crate::exercise::goal_text::verdict;
 use crate::exercise::is_repair;
 use crate::link::intervention::split_time;
-use crate::run::trace::{Standing, Trace, Verdict};
+use crate::run::trace::{PropertyStatus, Trace, Verdict};
 use crate::session::Session;
 
 impl Draft {
@@ -42,13 +42,14 @@ fn suggested_goal(Runs { start, solution }: &Runs) -> Option<GoalRow> {
         let best = solution.statements().most_important(solution.verdicts.iter().filter(is_new))?;
         Some(GoalRow::new(kind, best.id.unwrap_or(best.name)))
     };
-    gained(GoalKind::Break, |it| matches!(it.standing, Standing::Broken(..)))
+    gained(GoalKind::Break, |it| matches!(it.standing, PropertyStatus::Broken(..)))
         .or_else(|| gained(GoalKind::Keep, is_kept))
         .or_else(|| changed_metric(start, solution))
 }
 
 fn is_kept(verdict: &Verdict) -> bool {
-    verdict.promised.is_ok() && matches!(verdict.standing, Standing::Held | Standing::Reached(_))
+    verdict.promised.is_ok()
+        && matches!(verdict.standing, PropertyStatus::Held | PropertyStatus::Reached(_))
 }
 
 /// Returns a goal that bounds a metric so that `solution` meets it and `start` does not. Only

@@ -1,7 +1,7 @@
 //! Formats the results of a survey (metrics over many seeds) as text for the command line.
 
 use super::{Survey, SurveyLine, SurveyRow};
-use crate::lesson::{Plot, Sweep, reading};
+use crate::lesson::{Plot, Sweep, format_rounded};
 use std::fmt::{self, Write};
 
 impl Survey {
@@ -59,8 +59,8 @@ impl Survey {
 /// Formats a cell as "36 (35.1–36.9) = 36": the mean, its 95% confidence interval, and the
 /// theoretical value if there is one. Returns a dash if no run had the metric.
 fn cell(row: &SurveyRow, plot: &Plot) -> String {
-    let Some(seen) = row.summary(plot) else { return "–".to_string() };
-    let [mean, low, high] = [seen.mean, seen.band.0, seen.band.1].map(reading);
-    let theory = row.expected(plot.metric).map(|it| format!(" = {}", reading(it.mean)));
+    let Some(summary) = row.summary(plot) else { return "–".to_string() };
+    let [mean, low, high] = [summary.mean, summary.band.0, summary.band.1].map(format_rounded);
+    let theory = row.expected(plot.metric).map(|it| format!(" = {}", format_rounded(it.mean)));
     format!("{mean} ({low}–{high}){}", theory.unwrap_or_default())
 }

@@ -4,7 +4,7 @@
 use super::{Sample, SurveyRow};
 use crate::lesson::{AnyLesson, Measured, Theory};
 use crate::link::Link;
-use crate::run::trace::Standing;
+use crate::run::trace::PropertyStatus;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -72,7 +72,8 @@ impl Tally {
             self.measures[at].seeds.push(seed);
             self.measures[at].figures.push(value.to_bits());
         }
-        let broken = run.verdicts.iter().filter(|it| matches!(it.standing, Standing::Broken(..)));
+        let broken =
+            run.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
         for verdict in broken {
             match self.broken.iter_mut().find(|(title, ..)| *title == verdict.title) {
                 Some((_, count, _)) => *count += 1,

@@ -29,9 +29,9 @@ fn measurements_match_the_theory() {
                 let seen = row.summary(&Plot::of(theory.metric)).expect("measured");
                 // The theoretical value is itself estimated by sampling, so both values have a
                 // sampling error. Allow four standard errors of their difference.
-                let room = 2.0 * seen.margin() * (1.0 + 2_000.0 / 5_000.0_f64).sqrt() + 0.002;
+                let tolerance = 2.0 * seen.margin() * (1.0 + 2_000.0 / 5_000.0_f64).sqrt() + 0.002;
                 let off = (seen.mean - theory.mean).abs();
-                assert!(off < room, "{query} {}: {seen:?} ≠ {theory:?}", row.value);
+                assert!(off < tolerance, "{query} {}: {seen:?} ≠ {theory:?}", row.value);
             }
         }
     }

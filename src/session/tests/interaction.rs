@@ -16,7 +16,7 @@ fn releasing_a_message_moves_to_its_arrival() {
     );
     let record = session.trace.record(session.cursor);
     assert_eq!(record.kind, crate::run::trace::RecordKind::Deliver);
-    let name = pointer::read(&session.trace, "A-B.1").expect("the message");
+    let name = target_text::read(&session.trace, "A-B.1").expect("the message");
     assert_eq!(record.message.map(Target::Letter), Some(name));
     let back = session.update(&catalog, Action::RemoveAct(2));
     assert_eq!(back.link.acts.len(), 2);
@@ -27,18 +27,18 @@ fn dragging_an_arrow_again_replaces_its_delay() {
     let catalog = catalog();
     let mut session = open("quorum?skip=all&do=6ms.write.A.penicillin");
     let arrival = |session: &Session| {
-        let Some(Target::Letter(letter)) = pointer::read(&session.trace, "A-B.1") else {
+        let Some(Target::Letter(message)) = target_text::read(&session.trace, "A-B.1") else {
             panic!("the message is there");
         };
-        let time = session.trace.end_time(&session.trace.letters[letter as usize]);
-        (letter, time.expect("it arrives"))
+        let time = session.trace.end_time(&session.trace.letters[message as usize]);
+        (message, time.expect("it arrives"))
     };
     let sent = session.trace.letters[arrival(&session).0 as usize].sent;
     for (asked, got) in
         [(Time(50_000), Time(50_000)), (Time(7_500), Time(7_500)), (Time(0), sent.after(Span(1)))]
     {
-        let (letter, _) = arrival(&session);
-        session = session.update(&catalog, Action::Arrive(letter, asked));
+        let (message, _) = arrival(&session);
+        session = session.update(&catalog, Action::Arrive(message, asked));
         assert_eq!(arrival(&session).1, got);
         assert_eq!(session.link.acts.len(), 2, "one order, replaced: {}", session.link);
     }
@@ -69,7 +69,7 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
 }
 
 #[test]
-fn the_past_is_edited_from_the_present() {
+fn editing_a_past_intervention_keeps_the_current_moment() {
     let catalog = catalog();
     let before = after("quorum?do=2ms.pause.B~9ms.resume.B", &[Action::End, Action::Step(-3)]);
     let now = before.trace.record(before.cursor).time;
@@ -128,7 +128,7 @@ fn comparing_two_events_reports_their_relation() {
 }
 
 #[test]
-fn a_cut_is_part_of_the_link_and_of_no_run() {
+fn a_cut_is_stored_in_the_link() {
     let catalog = catalog();
     let session = after("quorum", &[Action::Go(9), Action::ToggleCut]);
     assert_eq!(session.link.to_string(), "/quorum?at=9&cut=9");
@@ -161,7 +161,7 @@ fn a_question_is_asked_only_if_its_premise_holds() {
     {
         let session = open(text);
         let down = session.trace.beats.iter().filter_map(|part| part.predict.as_ref());
-        let about_down = down.filter(|puzzle| puzzle.question.contains("is down")).count();
+        let about_down = down.filter(|question| question.question.contains("is down")).count();
         let crashed = session
             .trace
             .stretches
@@ -204,14 +204,14 @@ fn keys_go_through_nodes_and_messages() {
     }
     let flying: Vec<u32> = session.trace.in_flight(1).map(|(id, _)| id).collect();
     assert!(flying.len() > 1);
-    for letter in flying.iter().chain(&flying) {
+    for message in flying.iter().chain(&flying) {
         now = now.update(&catalog(), Action::Next(Kind::Letter));
-        assert_eq!(now.selected, Some(Target::Letter(*letter)));
+        assert_eq!(now.selected, Some(Target::Letter(*message)));
     }
 }
 
 #[test]
-fn the_change_of_a_step_is_a_sentence() {
+fn a_steps_changes_are_described_in_a_sentence() {
     let session = open("quorum?skip=all&do=6ms.write.A.penicillin");
     let (mut changed, mut quiet) = (0, 0);
     for at in 1..=session.trace.last() {

@@ -3,7 +3,7 @@
 //! surveys.
 
 use super::*;
-use crate::lesson::text::{capital, split_vectors};
+use crate::lesson::text::{capitalize, split_vectors};
 use crate::session::blame::Blame;
 use crate::session::survey::Survey;
 use crate::session::variants::{Outcome, Variants};
@@ -31,14 +31,14 @@ fn banner(text: &str, off: &[&str]) -> Option<Violation> {
 fn a_violation_is_reported_from_its_event_on() {
     let violation = banner(STALE, &[]).expect("a stale read");
     let statements = catalog().get("quorum").expect("a pattern").statements();
-    assert_eq!(violation.headline, capital(statements.happened("fresh").expect("a statement")));
+    assert_eq!(violation.headline, capitalize(statements.happened("fresh").expect("a statement")));
     assert!(violation.unpromised.is_some() && violation.culprit.is_none());
     let at = |event| after(STALE, &[Action::Go(event)]);
     assert_eq!(at(violation.event).violation(&Blame::default()).as_ref(), Some(&violation));
     let before = at(violation.event - 1);
     assert_eq!(before.violation(&Blame::default()), None);
     let fresh = &before.trace.verdicts[0];
-    let absent = capital(statements.absent("fresh").expect("a statement"));
+    let absent = capitalize(statements.absent("fresh").expect("a statement"));
     assert_eq!(before.stands(fresh).words, format!("{absent} yet"));
 }
 

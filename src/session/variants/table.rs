@@ -4,7 +4,7 @@ use super::{Cell, Line, Variants};
 use std::fmt;
 
 /// Width of the label column. A longer label gets a row of its own.
-const LABEL: usize = 32;
+const LABEL_WIDTH: usize = 32;
 
 /// A table with one column per value. A star marks the current value.
 impl fmt::Display for Variants {
@@ -21,11 +21,11 @@ impl fmt::Display for Variants {
         };
         let widths: Vec<usize> = (0..all.len()).map(widest).collect();
         let row = |f: &mut fmt::Formatter<'_>, label: &str, cells: &[String]| {
-            if width(label) > LABEL {
+            if width(label) > LABEL_WIDTH {
                 writeln!(f, "{label}")?;
             }
-            let label = if width(label) > LABEL { "" } else { label };
-            write!(f, "{label:<LABEL$}")?;
+            let label = if width(label) > LABEL_WIDTH { "" } else { label };
+            write!(f, "{label:<LABEL_WIDTH$}")?;
             for (cell, wide) in cells.iter().zip(&widths) {
                 write!(f, "  {cell:>wide$}")?;
             }

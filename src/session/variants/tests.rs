@@ -73,7 +73,7 @@ fn every_column_is_the_run_of_its_link() {
             let first = says(&format!("{} at the end", trace.cast[0].name));
             assert!(first.is_some_and(|(text, _)| text.starts_with(&badge)), "{first:?}");
             for verdict in &trace.verdicts {
-                if let Standing::Broken(event, _) = verdict.standing {
+                if let PropertyStatus::Broken(event, _) = verdict.standing {
                     let (text, shown) = says(verdict.title).expect("a verdict");
                     assert!(text.starts_with("broken") && shown == Some(event), "{text}");
                 }

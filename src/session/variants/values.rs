@@ -2,10 +2,10 @@
 
 use crate::lesson::{Kind, Param, Value, Values};
 
-/// A range with at most `MOST` values is listed in full. From a larger one, up to `HANDFUL` values
+/// A range with at most `FULL_RANGE_MAX` values is listed in full. From a larger one, up to `PICKED_MAX` values
 /// are picked.
-const MOST: i64 = 9;
-const HANDFUL: usize = 5;
+const FULL_RANGE_MAX: i64 = 9;
+const PICKED_MAX: usize = 5;
 
 /// Returns the values of `param` to compare, given the current values `present`. For a choice,
 /// these are all available options. For a small range, they are all of its numbers. For a large
@@ -30,7 +30,7 @@ pub fn of(param: &Param, present: &Values) -> Vec<Value> {
         Value::Choice(_) | Value::Off | Value::Several(_) => None,
     };
     let amounts = match now {
-        _ if most.saturating_sub(least) < MOST => (least..=most).collect(),
+        _ if most.saturating_sub(least) < FULL_RANGE_MAX => (least..=most).collect(),
         Some(0) => ladder(unit(param), most),
         Some(now) => around(now, least, most),
         None => powers(least.max(1), most),
@@ -62,16 +62,16 @@ fn around(now: i64, least: i64, most: i64) -> Vec<i64> {
     let doubles = |from: i64| from.checked_mul(2).filter(fits);
     let below: Vec<i64> = std::iter::successors(halves(now), |at| halves(*at)).take(4).collect();
     let above: Vec<i64> = std::iter::successors(doubles(now), |at| doubles(*at)).take(4).collect();
-    let down = below.len().min(2.max((HANDFUL - 1).saturating_sub(above.len())));
-    let up = above.len().min(HANDFUL - 1 - down);
+    let down = below.len().min(2.max((PICKED_MAX - 1).saturating_sub(above.len())));
+    let up = above.len().min(PICKED_MAX - 1 - down);
     let mut all: Vec<i64> = below[..down].iter().rev().copied().collect();
     all.push(now);
     all.extend(&above[..up]);
     all
 }
 
-/// Returns up to `HANDFUL` values that start at `least` and grow tenfold, without exceeding `most`.
+/// Returns up to `PICKED_MAX` values that start at `least` and grow tenfold, without exceeding `most`.
 fn powers(least: i64, most: i64) -> Vec<i64> {
     let next = |at: &i64| at.checked_mul(10).filter(|at| *at <= most);
-    std::iter::successors(Some(least), next).take(HANDFUL).collect()
+    std::iter::successors(Some(least), next).take(PICKED_MAX).collect()
 }

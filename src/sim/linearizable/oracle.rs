@@ -1,7 +1,7 @@
 //! Test oracle for the linearizability checker: tries every order of a small history, without
 //! pruning or memoization.
 
-use super::{History, Model, Operation, Verdict, judge};
+use super::{History, Model, Operation, Verdict, check_linearizable};
 use crate::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 
@@ -46,15 +46,18 @@ where
     for number in 0..runs {
         let mut rng = Random::stream(0x11ea, Tag::Test, [number, 0, 0]);
         let history = random_history(model, &call, &mut rng);
-        let verdict = judge(model, &history, 1_000_000);
+        let verdict = check_linearizable(model, &history, 1_000_000);
         let expected = has_order(model, &history);
         let context = format!("history {number}: {verdict:?}: {history:?}");
         match &verdict {
             Verdict::Linearizable => assert!(expected, "{context}"),
             Verdict::Not(set) => {
                 assert!(!expected, "{context}");
-                assert!(!has_order(model, &only(&history, set, None)), "too small: {context}");
-                let enough = |one| has_order(model, &only(&history, set, Some(one)));
+                assert!(
+                    !has_order(model, &relax_except(&history, set, None)),
+                    "too small: {context}"
+                );
+                let enough = |one| has_order(model, &relax_except(&history, set, Some(one)));
                 assert!(set.iter().all(enough), "too large: {context}");
             }
             Verdict::Unknown => panic!("{context}"),
@@ -67,15 +70,15 @@ where
 /// Returns a copy of `history` with relaxed operations. The operations in `set` stay unchanged,
 /// except for the one with index `removed`. Every other operation loses its timing and its
 /// response, so it may take effect at any time or never.
-fn only<C: Clone, A: Clone>(
+fn relax_except<C: Clone, A: Clone>(
     history: &[Operation<C, A>],
     set: &[usize],
-    one: Option<&usize>,
+    removed: Option<&usize>,
 ) -> Vec<Operation<C, A>> {
-    let keep = |at: &usize| set.contains(at) && one != Some(at);
-    let whenever = |op: &Operation<C, A>| Operation { invoked: 0, returned: None, ..op.clone() };
+    let keep = |at: &usize| set.contains(at) && removed != Some(at);
+    let relaxed = |op: &Operation<C, A>| Operation { invoked: 0, returned: None, ..op.clone() };
     let all = (0..).zip(history);
-    all.map(|(at, op)| if keep(&at) { op.clone() } else { whenever(op) }).collect()
+    all.map(|(at, op)| if keep(&at) { op.clone() } else { relaxed(op) }).collect()
 }
 
 /// Generates a linearizable history of two to six calls, each answered at a linearization point
@@ -105,7 +108,7 @@ fn random_history<M: Model>(
         let op = &mut history[below(rng, count.into()) as usize];
         let state = &states[below(rng, states.len() as u64) as usize];
         let answer = model.step(state, &op.call).1;
-        op.returned = op.returned.take().map(|(place, _)| (place, answer));
+        op.returned = op.returned.take().map(|(position, _)| (position, answer));
     }
     for op in &mut history {
         if below(rng, 6) == 0 {

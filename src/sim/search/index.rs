@@ -14,15 +14,15 @@ use std::rc::Rc;
 /// A fast non-cryptographic hasher: one rotation and one multiplication per word. Its input is not
 /// adversarial, and values with equal hashes are compared in full.
 #[derive(Default)]
-pub struct Quick(u64);
+pub struct FastHasher(u64);
 
-impl Quick {
+impl FastHasher {
     fn mix(&mut self, word: u64) {
         self.0 = (self.0.rotate_left(5) ^ word).wrapping_mul(0x517c_c1b7_2722_0a95);
     }
 }
 
-impl Hasher for Quick {
+impl Hasher for FastHasher {
     fn write(&mut self, bytes: &[u8]) {
         let (words, rest) = bytes.as_chunks();
         for word in words {
@@ -64,14 +64,14 @@ impl Hasher for Quick {
 /// Returns the hash of `of`. The digests in shared links depend on this function, so its output
 /// must never change.
 pub fn hash(of: &(impl Hash + ?Sized)) -> u64 {
-    let mut hasher = Quick::default();
+    let mut hasher = FastHasher::default();
     of.hash(&mut hasher);
     hasher.finish()
 }
 
 /// Hashes the key of an interned state.
 pub(super) fn hash_key(numbers: &[u32]) -> u64 {
-    let mut hasher = Quick::default();
+    let mut hasher = FastHasher::default();
     numbers.iter().for_each(|number| hasher.write_u32(*number));
     hasher.finish()
 }
@@ -105,7 +105,7 @@ impl Key for u32 {
 
 impl Key for (u32, u32) {
     fn bucket_hash(self) -> usize {
-        let mut hasher = Quick::default();
+        let mut hasher = FastHasher::default();
         hasher.mix(u64::from(self.0) << 32 | u64::from(self.1));
         hasher.finish() as usize
     }
@@ -228,11 +228,11 @@ impl<T: Eq + Hash> Interner<T> {
     /// Returns the id of `item`, and assigns one if the value is new. `previous` is the id that
     /// this part had in the previous state. Usually the part is unchanged, so a pointer comparison
     /// with that entry is enough.
-    pub(super) fn intern(&mut self, item: &Rc<T>, was: Option<u32>) -> u32 {
+    pub(super) fn intern(&mut self, item: &Rc<T>, previous: Option<u32>) -> u32 {
         let all = &self.all;
         let is_match = |number: u32| Rc::ptr_eq(&all[number as usize], item);
-        if let Some(was) = was.filter(|was| is_match(*was)) {
-            return was;
+        if let Some(previous) = previous.filter(|previous| is_match(*previous)) {
+            return previous;
         }
         let address = address_hash(item);
         // The interner keeps a clone of each `Rc` that it stores. So an `Rc` with a single owner

@@ -17,7 +17,7 @@
 
 use super::index::{Index, PairMap};
 use super::parts::Parts;
-use super::{Following, Move, Space, Start, State, hash};
+use super::{Move, Space, Start, State, Successors, hash};
 use crate::sim::protocol::Protocol;
 use crate::sim::random::{Odometer, Random};
 use crate::sim::time::Time;
@@ -55,7 +55,7 @@ pub(in crate::sim) fn compute_successors<S: Local>(
         let mut next = state.clone();
         let applied = match mv {
             Move::Event(event) => next.world.apply(space.protocol(), event, now, random),
-            _ => Applied::nothing(Outcome::Done),
+            _ => Applied::without_effects(Outcome::Done),
         };
         debug_assert!(!matches!(applied.outcome, Outcome::Void(_)), "only enabled moves are made");
         space.post(&mut next, mv, &applied);
@@ -64,11 +64,11 @@ pub(in crate::sim) fn compute_successors<S: Local>(
 }
 
 /// Calls `run` for every sequence of rolls and collects the results.
-fn for_all_rolls<T>(mut one: impl FnMut(&mut Random) -> T) -> Vec<T> {
+fn for_all_rolls<T>(mut run: impl FnMut(&mut Random) -> T) -> Vec<T> {
     let mut random = Random::Exhaustive(Odometer::default());
     let mut all = Vec::new();
     loop {
-        all.push(one(&mut random));
+        all.push(run(&mut random));
         let Random::Exhaustive(odometer) = &mut random else { unreachable!() };
         if !odometer.turn() {
             return all;
@@ -77,14 +77,14 @@ fn for_all_rolls<T>(mut one: impl FnMut(&mut Random) -> T) -> Vec<T> {
 }
 
 /// A wrapper that memoizes the transitions of a space, which makes the search faster.
-pub struct Recalling<S: Local> {
+pub struct Memoized<S: Local> {
     space: S,
     cache: RefCell<Cache<S::Protocol>>,
 }
 
 struct Cache<P: Protocol> {
     /// Every move seen so far with its time, indexed by id.
-    seen_moves: Vec<(Move<P>, Time)>,
+    moves: Vec<(Move<P>, Time)>,
     index: Index,
     outcomes: Vec<CachedOutcome<P>>,
     /// Maps (slot id, move id) to an index into `ranges`. That range locates the move's possible
@@ -110,11 +110,11 @@ struct CachedOutcome<P: Protocol> {
 /// Placeholder slot id for moves that affect no node.
 const NO_SLOT: u32 = u32::MAX;
 
-impl<S: Local> Recalling<S> {
+impl<S: Local> Memoized<S> {
     /// Wraps `space`, with an empty cache.
     pub fn new(space: S) -> Self {
         let cache = Cache {
-            seen_moves: Vec::new(),
+            moves: Vec::new(),
             index: Index::default(),
             outcomes: Vec::new(),
             steps: PairMap::default(),
@@ -123,7 +123,7 @@ impl<S: Local> Recalling<S> {
             mails: PairMap::default(),
             rests: PairMap::default(),
         };
-        Recalling { space, cache: RefCell::new(cache) }
+        Memoized { space, cache: RefCell::new(cache) }
     }
 
     /// Computes every outcome of a move in the state `key`.
@@ -134,7 +134,7 @@ impl<S: Local> Recalling<S> {
         (mv, now): &(Move<S::Protocol>, Time),
     ) -> Vec<CachedOutcome<S::Protocol>> {
         let (Move::Event(event), Some(node)) = (mv, mv.node()) else {
-            let applied = Applied::nothing(Outcome::Done);
+            let applied = Applied::without_effects(Outcome::Done);
             return vec![CachedOutcome {
                 slot: NO_SLOT,
                 applied,
@@ -161,35 +161,35 @@ impl<S: Local> Recalling<S> {
         key: &mut [u32],
         (mv, outcome): (u32, u32),
     ) {
-        let (mv, now) = &cache.seen_moves[mv as usize];
+        let (mv, now) = &cache.moves[mv as usize];
         let CachedOutcome { slot, applied, affects_history, spends } =
             &cache.outcomes[outcome as usize];
         if let Some(node) = mv.node() {
             key[node.index()] = *slot;
         }
-        let [history, mail, rest] = [3, 2, 1].map(|place| key.len() - place);
+        let [history, mail, rest] = [3, 2, 1].map(|from_end| key.len() - from_end);
         if let (Move::Event(event), true) = (mv, affects_history) {
-            let was = key[history];
-            key[history] = cache.histories.get(was, outcome).unwrap_or_else(|| {
-                let mut updated = parts.histories.get(was);
+            let previous = key[history];
+            key[history] = cache.histories.get(previous, outcome).unwrap_or_else(|| {
+                let mut updated = parts.histories.get(previous);
                 applied.update_history(event, *now, &mut updated);
-                let updated = parts.histories.intern(&updated, Some(was));
-                cache.histories.insert(was, outcome, updated);
+                let updated = parts.histories.intern(&updated, Some(previous));
+                cache.histories.insert(previous, outcome, updated);
                 updated
             });
         }
-        let was = (key[mail], key[rest]);
-        let spent = if *spends { cache.rests.get(was.1, outcome) } else { Some(was.1) };
-        (key[mail], key[rest]) = match (cache.mails.get(was.0, outcome), spent) {
+        let previous = (key[mail], key[rest]);
+        let spent = if *spends { cache.rests.get(previous.1, outcome) } else { Some(previous.1) };
+        (key[mail], key[rest]) = match (cache.mails.get(previous.0, outcome), spent) {
             (Some(mail), Some(rest)) => (mail, rest),
             _ => {
                 let mut state = parts.state(key);
                 self.space.post(&mut state, mv, applied);
-                let mail = parts.mails.intern(&state.mail, Some(was.0));
-                let rest = parts.rests.intern(&state.rest, Some(was.1));
-                cache.mails.insert(was.0, outcome, mail);
+                let mail = parts.mails.intern(&state.mail, Some(previous.0));
+                let rest = parts.rests.intern(&state.rest, Some(previous.1));
+                cache.mails.insert(previous.0, outcome, mail);
                 if *spends {
-                    cache.rests.insert(was.1, outcome, rest);
+                    cache.rests.insert(previous.1, outcome, rest);
                 }
                 (mail, rest)
             }
@@ -201,15 +201,15 @@ impl<P: Protocol> Cache<P> {
     /// Returns the id of a move, and assigns one if the move is new.
     fn intern(&mut self, mv: (Move<P>, Time)) -> u32 {
         let hash = hash(&mv);
-        let known = self.index.find(hash, |number| self.seen_moves[number as usize] == mv);
+        let known = self.index.find(hash, |number| self.moves[number as usize] == mv);
         known.unwrap_or_else(|| {
-            self.seen_moves.push(mv);
+            self.moves.push(mv);
             self.index.add(hash)
         })
     }
 }
 
-impl<S: Local> Space for Recalling<S> {
+impl<S: Local> Space for Memoized<S> {
     type Protocol = S::Protocol;
     type Mail = S::Mail;
     type Rest = S::Rest;
@@ -230,7 +230,7 @@ impl<S: Local> Space for Recalling<S> {
         self.space.successors(state, mv)
     }
 
-    fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Following) -> bool {
+    fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Successors) -> bool {
         let state = parts.state(key);
         let moves = self.space.moves(&state);
         let is_quiet = moves.iter().all(|mv| self.space.is_idle(mv));
@@ -241,7 +241,7 @@ impl<S: Local> Space for Recalling<S> {
             let mv = cache.intern((mv, now));
             let step = cache.steps.get(slot, mv).unwrap_or_else(|| {
                 let first = cache.outcomes.len() as u32;
-                cache.outcomes.extend(self.outcomes(parts, key, &cache.seen_moves[mv as usize]));
+                cache.outcomes.extend(self.outcomes(parts, key, &cache.moves[mv as usize]));
                 let step = cache.ranges.len() as u32;
                 cache.ranges.push(first..cache.outcomes.len() as u32);
                 cache.steps.insert(slot, mv, step);

@@ -22,10 +22,10 @@ impl<P: Protocol> Move<P> {
     pub fn code(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let code = |id: &NodeId| cast[id.index()].code.clone();
-        let between = |what: &str, from, to, message: &dyn Display| {
+        let between = |verb: &str, from, to, message: &dyn Display| {
             let label = message.to_string();
             let name = label.split(' ').next().unwrap_or_default();
-            format!("{what}.{}-{}.{name}", code(from), code(to))
+            format!("{verb}.{}-{}.{name}", code(from), code(to))
         };
         match self {
             Move::Drop(from, to, message) => between("drop", from, to, message),
@@ -48,8 +48,8 @@ impl<P: Protocol> Move<P> {
     pub fn words(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let name = |id: &NodeId| cast[id.index()].name.clone();
-        let between = |what: &str, from, to, message: &dyn Display| {
-            format!("{} → {}: {message} {what}", name(from), name(to))
+        let between = |predicate: &str, from, to, message: &dyn Display| {
+            format!("{} → {}: {message} {predicate}", name(from), name(to))
         };
         match self {
             Move::Drop(from, to, message) => between("is lost", from, to, message),

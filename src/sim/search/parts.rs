@@ -1,6 +1,6 @@
 //! Defines the two forms of a state in a model checker's search.
 //!
-//! The full form is `Place`. It consists of parts, such as one node's state or the messages in
+//! The full form is `SearchState`. It consists of parts, such as one node's state or the messages in
 //! flight. `Parts` stores each distinct part once and gives it an id. The compact form, called a
 //! key, is the list of the ids of a state's parts.
 
@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 /// A search state: the cluster, the messages in flight and any remaining state. Clones share their
 /// parts (copy-on-write).
-pub struct Place<P: Protocol, M, R> {
+pub struct SearchState<P: Protocol, M, R> {
     /// The cluster.
     pub world: World<P>,
     /// The messages in flight.
@@ -23,19 +23,19 @@ pub struct Place<P: Protocol, M, R> {
 }
 
 /// A state of the space `S`.
-pub type State<S> = Place<<S as Space>::Protocol, <S as Space>::Mail, <S as Space>::Rest>;
+pub type State<S> = SearchState<<S as Space>::Protocol, <S as Space>::Mail, <S as Space>::Rest>;
 
-impl<P: Protocol, M, R> Clone for Place<P, M, R> {
+impl<P: Protocol, M, R> Clone for SearchState<P, M, R> {
     fn clone(&self) -> Self {
         let (mail, rest) = (Rc::clone(&self.mail), Rc::clone(&self.rest));
-        Place { world: self.world.clone(), mail, rest }
+        SearchState { world: self.world.clone(), mail, rest }
     }
 }
 
-impl<P: Protocol, M: Clone + Default, R: Clone + Default> Place<P, M, R> {
+impl<P: Protocol, M: Clone + Default, R: Clone + Default> SearchState<P, M, R> {
     /// Returns the state before the nodes have booted.
     pub fn start(protocol: &P) -> Self {
-        Place { world: World::new(protocol), mail: Rc::default(), rest: Rc::default() }
+        SearchState { world: World::new(protocol), mail: Rc::default(), rest: Rc::default() }
     }
 
     /// Returns the messages in flight for modification, and copies them first if they are shared.
@@ -54,7 +54,7 @@ impl<P: Protocol, M: Clone + Default, R: Clone + Default> Place<P, M, R> {
 pub struct Parts<S: Space> {
     /// The initial world. Keys do not store which network links are cut, because a search never
     /// cuts any. A rebuilt world copies its cuts from here.
-    first: World<S::Protocol>,
+    initial_world: World<S::Protocol>,
     pub(super) slots: Interner<NodeSlot<S::Protocol>>,
     pub(super) histories: Interner<<S::Protocol as Protocol>::History>,
     pub(super) mails: Interner<S::Mail>,
@@ -65,25 +65,31 @@ impl<S: Space> Parts<S> {
     pub(super) fn new(protocol: &S::Protocol) -> Self {
         let (slots, histories) = (Interner::new(), Interner::new());
         let first = World::new(protocol);
-        Parts { first, slots, histories, mails: Interner::new(), rests: Interner::new() }
+        Parts {
+            initial_world: first,
+            slots,
+            histories,
+            mails: Interner::new(),
+            rests: Interner::new(),
+        }
     }
 
     /// Returns the length of a key: one id per node, and one each for the history, the mail and the
     /// rest.
     pub(super) fn width(&self) -> usize {
-        self.first.slots().len() + 3
+        self.initial_world.slots().len() + 3
     }
 
     /// Interns `state` and returns its key. `previous` is the key of its predecessor, used as a
     /// hint.
-    pub(super) fn intern(&mut self, state: &State<S>, was: Option<&[u32]>) -> Vec<u32> {
-        debug_assert!(state.world.cuts() == self.first.cuts(), "links are never cut");
-        let at = |place: usize| was.map(|was| was[place]);
+    pub(super) fn intern(&mut self, state: &State<S>, previous: Option<&[u32]>) -> Vec<u32> {
+        debug_assert!(state.world.cuts() == self.initial_world.cuts(), "links are never cut");
+        let at = |index: usize| previous.map(|previous| previous[index]);
         let (slots, history) = state.world.parts();
         let others = slots.len();
         let mut key = Vec::with_capacity(self.width());
-        for (place, slot) in slots.iter().enumerate() {
-            key.push(self.slots.intern(slot, at(place)));
+        for (index, slot) in slots.iter().enumerate() {
+            key.push(self.slots.intern(slot, at(index)));
         }
         key.push(self.histories.intern(history, at(others)));
         key.push(self.mails.intern(&state.mail, at(others + 1)));
@@ -94,13 +100,17 @@ impl<S: Space> Parts<S> {
     /// Rebuilds the state that `key` stands for.
     pub(super) fn state(&self, key: &[u32]) -> State<S> {
         let [mail, rest] = [key[key.len() - 2], key[key.len() - 1]];
-        Place { world: self.world(key), mail: self.mails.get(mail), rest: self.rests.get(rest) }
+        SearchState {
+            world: self.world(key),
+            mail: self.mails.get(mail),
+            rest: self.rests.get(rest),
+        }
     }
 
     /// Rebuilds only the cluster of the state `key`.
     pub(super) fn world(&self, key: &[u32]) -> World<S::Protocol> {
         let (slots, others) = key.split_at(key.len() - 3);
         let slots = slots.iter().map(|slot| self.slots.get(*slot)).collect();
-        self.first.with_parts(slots, self.histories.get(others[0]))
+        self.initial_world.with_parts(slots, self.histories.get(others[0]))
     }
 }

@@ -36,7 +36,7 @@ pub(in crate::sim) trait Reduction<S: Space> {
 pub(in crate::sim) type Rename<S, T> = fn(&mut T, &Symmetry<<S as Space>::Protocol>, &Renaming);
 
 /// The reduction by all permutations of one set of nodes.
-pub(in crate::sim) struct Orbits<S: Space> {
+pub(in crate::sim) struct SymmetryReduction<S: Space> {
     symmetry: Symmetry<S::Protocol>,
     /// The index of each interchangeable node in `symmetry.nodes`, by id.
     indices: Vec<Option<usize>>,
@@ -53,7 +53,7 @@ pub(in crate::sim) struct Orbits<S: Space> {
     key: Vec<u32>,
 }
 
-impl<S: Space> Orbits<S> {
+impl<S: Space> SymmetryReduction<S> {
     /// Creates the reduction for `symmetry`, which must have at least two nodes.
     pub(in crate::sim) fn new(
         symmetry: Symmetry<S::Protocol>,
@@ -62,7 +62,7 @@ impl<S: Space> Orbits<S> {
     ) -> Self {
         let ids = 0..symmetry.nodes.iter().map(|id| id.index() + 1).max().unwrap_or(0);
         let indices = ids.map(|at| symmetry.nodes.iter().position(|id| id.index() == at)).collect();
-        Orbits {
+        SymmetryReduction {
             indices,
             slots: Memo::new(|slot: &mut NodeSlot<_>, symmetry, names| {
                 slot.rename(symmetry, names)
@@ -80,18 +80,19 @@ impl<S: Space> Orbits<S> {
     }
 
     /// Computes the signature of each interchangeable node in the state `key`.
-    fn sign(&mut self, parts: &Parts<S>, key: &[u32]) {
+    fn compute_signatures(&mut self, parts: &Parts<S>, key: &[u32]) {
         let (symmetry, signatures) = (&self.symmetry, &mut self.signatures);
         let (slots, &[history, mail, rest]) = key.split_last_chunk().expect("three more parts");
         signatures.fill(0);
-        for (place, slot) in slots.iter().enumerate() {
+        for (slot_index, slot) in slots.iter().enumerate() {
             let profile = self.slots.profile(symmetry, &parts.slots, *slot);
-            let own = self.indices.get(place).copied().flatten();
+            let node_index = self.indices.get(slot_index).copied().flatten();
             // Interchangeable nodes share one salt, so that a signature does not depend on which
             // slot a node occupies.
-            profile.add_to(signatures, if own.is_some() { 0 } else { 4 + place });
-            if let Some(own) = own {
-                signatures[own] = signatures[own].wrapping_add(profile.of(own));
+            profile.add_to(signatures, if node_index.is_some() { 0 } else { 4 + slot_index });
+            if let Some(node_index) = node_index {
+                signatures[node_index] =
+                    signatures[node_index].wrapping_add(profile.of(node_index));
             }
         }
         self.histories.profile(symmetry, &parts.histories, history).add_to(signatures, 1);
@@ -100,9 +101,9 @@ impl<S: Space> Orbits<S> {
     }
 }
 
-impl<S: Space> Reduction<S> for Orbits<S> {
+impl<S: Space> Reduction<S> for SymmetryReduction<S> {
     fn canonical(&mut self, parts: &mut Parts<S>, key: &[u32]) -> &[u32] {
-        self.sign(parts, key);
+        self.compute_signatures(parts, key);
         // An insertion sort, which is stable and needs no allocation.
         self.order.clear();
         for (node, signature) in (0..).zip(&self.signatures) {

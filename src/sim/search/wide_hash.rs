@@ -9,12 +9,12 @@
 use std::hash::{Hash, Hasher};
 
 /// Two independent 64-bit lanes, each mixed by a folded multiplication.
-struct Wide([u64; 2]);
+struct WideHasher([u64; 2]);
 
 const SEEDS: [u64; 2] = [0x243f_6a88_85a3_08d3, 0x1319_8a2e_0370_7344];
 const FACTORS: [u64; 2] = [0x9e37_79b9_7f4a_7c15, 0xd6e8_feb8_6659_fd93];
 
-impl Hasher for Wide {
+impl Hasher for WideHasher {
     fn write(&mut self, bytes: &[u8]) {
         let (words, rest) = bytes.as_chunks();
         words.iter().for_each(|word| self.write_u64(u64::from_le_bytes(*word)));
@@ -59,7 +59,7 @@ impl Hasher for Wide {
 
 /// Returns the 128-bit hash of `value`.
 pub(super) fn wide_hash(value: &impl Hash) -> u128 {
-    let mut hasher = Wide(SEEDS);
+    let mut hasher = WideHasher(SEEDS);
     value.hash(&mut hasher);
     // One more round, so that the last word affects every bit.
     hasher.write_u64(0);

@@ -10,7 +10,7 @@
 use super::index::{Index, Interner, keys_equal};
 use super::tree::{Batch, Candidate, Ending, Finding, Origin, Tree, bucket_hash};
 use super::wide_hash::{append, wide_hash};
-use super::{Explored, Following, Move, Search, Space, Violation};
+use super::{Explored, Move, Search, Space, Successors, Violation};
 use crate::sim::protocol::{Scope, When};
 use std::hash::Hash;
 
@@ -83,7 +83,7 @@ impl<S: Space> Worker<S> {
                 Some(finding(Some(successor), violated))
             })
         });
-        self.search.following = next;
+        self.search.successors = next;
         batch.expanded.push((id, first..batch.candidates.len() as u32));
         if found.is_some() {
             batch.finding = batch.finding.take().into_iter().chain(found).min();
@@ -120,8 +120,8 @@ impl<S: Space> Worker<S> {
     }
 
     /// Returns the successors of the key at `position`, and whether that state is quiescent.
-    fn follow(&mut self, position: u32) -> (Following, bool) {
-        let Search { space, parts, keys, following, .. } = &mut self.search;
+    fn follow(&mut self, position: u32) -> (Successors, bool) {
+        let Search { space, parts, keys, successors: following, .. } = &mut self.search;
         let mut next = std::mem::take(following);
         next.moves.clear();
         next.keys.clear();
@@ -155,7 +155,7 @@ impl<S: Space> Worker<S> {
                     self.positions[sibling as usize] = self.store(key);
                 }
             }
-            self.search.following = next;
+            self.search.successors = next;
             at = child;
         }
         self.positions[id as usize]

@@ -22,7 +22,7 @@ pub enum Loss {
 
 /// A message's delivery status.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Journey {
+pub enum DeliveryStatus {
     /// In flight, and due at this time.
     Due(Time),
     /// Held by a user.
@@ -35,10 +35,10 @@ pub enum Journey {
     Lost(u32, Loss),
 }
 
-impl Journey {
+impl DeliveryStatus {
     /// Whether the message has neither arrived nor been lost.
     pub(crate) fn is_in_flight(self) -> bool {
-        !matches!(self, Journey::Arrived(_) | Journey::Lost(..))
+        !matches!(self, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..))
     }
 }
 
@@ -58,8 +58,8 @@ pub struct Envelope<P: Protocol> {
     /// For a duplicate, the index of the original.
     pub copy_of: Option<u32>,
     /// The delivery status.
-    pub journey: Journey,
-    pub(super) doom: Option<Loss>,
+    pub journey: DeliveryStatus,
+    pub(super) pending_loss: Option<Loss>,
     pub(super) key: Option<Key>,
 }
 
@@ -77,12 +77,12 @@ impl<P: Protocol> Simulation<'_, P> {
         let key = [u64::from(from.0), u64::from(to.0), u64::from(name.ordinal)];
         let mut rng = Random::stream(self.seed, Tag::Message, key);
         let is_lost = below(&mut rng, 1_000_000) < u64::from(self.network.loss_ppm);
-        let twice = below(&mut rng, 1_000_000) < u64::from(self.network.duplication_ppm);
+        let is_duplicated = below(&mut rng, 1_000_000) < u64::from(self.network.duplication_ppm);
         let delay = self.network.leg(self.protocol.leg(message));
-        let took = delay.draw(&mut rng);
-        let again = twice.then(|| delay.draw(&mut rng));
+        let latency = delay.draw(&mut rng);
+        let duplicate_latency = is_duplicated.then(|| delay.draw(&mut rng));
         let cut = !self.world.reaches(from, to);
-        let doom = if cut { Some(Loss::Cut) } else { is_lost.then_some(Loss::Weather) };
+        let pending_loss = if cut { Some(Loss::Cut) } else { is_lost.then_some(Loss::Weather) };
         let id = self.flights.len() as u32;
         self.flights.push(Envelope {
             name,
@@ -91,24 +91,25 @@ impl<P: Protocol> Simulation<'_, P> {
             sent: self.now,
             held: None,
             copy_of: None,
-            journey: Journey::Held,
-            doom,
+            journey: DeliveryStatus::Held,
+            pending_loss,
             key: None,
         });
         sent.push(id);
-        self.schedule_delivery(id, self.now.after(took));
-        if let Some(again) = again {
+        self.schedule_delivery(id, self.now.after(latency));
+        if let Some(duplicate_latency) = duplicate_latency {
             let copy = self.copy(id);
-            self.flights[copy as usize].doom = cut.then_some(Loss::Cut);
-            self.schedule_delivery(copy, self.now.after(again));
+            self.flights[copy as usize].pending_loss = cut.then_some(Loss::Cut);
+            self.schedule_delivery(copy, self.now.after(duplicate_latency));
             sent.push(copy);
         }
-        let rest = if self.holds_rest { vec![MessageFault::Hold] } else { Vec::new() };
-        for fate in self.pending_faults.remove(&name).unwrap_or(rest) {
+        let default_faults =
+            if self.holds_new_messages { vec![MessageFault::Hold] } else { Vec::new() };
+        for fate in self.pending_faults.remove(&name).unwrap_or(default_faults) {
             if fate == MessageFault::Drop {
-                self.flights[id as usize].doom = Some(Loss::Dropped);
+                self.flights[id as usize].pending_loss = Some(Loss::Dropped);
             } else {
-                sent.extend(self.redirect(id, fate));
+                sent.extend(self.apply_fault_to_copy(id, fate));
             }
         }
     }
@@ -116,9 +117,9 @@ impl<P: Protocol> Simulation<'_, P> {
     pub(super) fn arrive(&mut self, id: u32) -> Step<P> {
         let flight = &self.flights[id as usize];
         let MessageName { from, to, .. } = flight.name;
-        let (cause, doom) = (Some(flight.sent_by), flight.doom);
+        let (cause, pending_loss) = (Some(flight.sent_by), flight.pending_loss);
         let event = Event::Deliver { from, to, message: flight.message.clone() };
-        let (applied, loss) = match doom {
+        let (applied, loss) = match pending_loss {
             Some(loss) => (lost(loss), Some(loss)),
             None if !self.world.reaches(from, to) => (lost(Loss::Cut), Some(Loss::Cut)),
             None => {
@@ -130,8 +131,8 @@ impl<P: Protocol> Simulation<'_, P> {
         let flight = &mut self.flights[id as usize];
         flight.key = None;
         flight.journey = match loss {
-            Some(loss) => Journey::Lost(self.steps, loss),
-            None => Journey::Arrived(self.steps),
+            Some(loss) => DeliveryStatus::Lost(self.steps, loss),
+            None => DeliveryStatus::Arrived(self.steps),
         };
         self.finish(Some(event), Some(id), cause, None, applied)
     }
@@ -154,11 +155,12 @@ impl<P: Protocol> Simulation<'_, P> {
             self.pending_faults.entry(name).or_default().push(fate);
             return (Outcome::Done, Vec::new());
         }
-        let on_the_way = |flight: &Envelope<P>| {
-            flight.name == name && matches!(flight.journey, Journey::Due(_) | Journey::Held)
+        let is_pending = |flight: &Envelope<P>| {
+            flight.name == name
+                && matches!(flight.journey, DeliveryStatus::Due(_) | DeliveryStatus::Held)
         };
         let ids: Vec<u32> =
-            (0..).zip(&self.flights).filter(|(_, f)| on_the_way(f)).map(|(id, _)| id).collect();
+            (0..).zip(&self.flights).filter(|(_, f)| is_pending(f)).map(|(id, _)| id).collect();
         if ids.is_empty() {
             return (Outcome::Void("it is no longer on its way"), Vec::new());
         }
@@ -166,13 +168,17 @@ impl<P: Protocol> Simulation<'_, P> {
         // one. Otherwise each such fault would double the copies, and twenty of them would create a
         // million messages.
         let most = if fate == MessageFault::Duplicate { 1 } else { ids.len() };
-        let copies = ids.into_iter().take(most).filter_map(|id| self.redirect(id, fate)).collect();
+        let copies = ids
+            .into_iter()
+            .take(most)
+            .filter_map(|id| self.apply_fault_to_copy(id, fate))
+            .collect();
         (Outcome::Done, copies)
     }
 
     /// Applies the fault `fate` to the in-flight message with index `id`. Returns the index of the
     /// duplicate, if it makes one.
-    pub(super) fn redirect(&mut self, id: u32, fate: MessageFault) -> Option<u32> {
+    pub(super) fn apply_fault_to_copy(&mut self, id: u32, fate: MessageFault) -> Option<u32> {
         let now = self.now;
         let old = self.flights[id as usize].clone();
         if fate != MessageFault::Duplicate
@@ -182,24 +188,24 @@ impl<P: Protocol> Simulation<'_, P> {
         }
         match fate {
             MessageFault::Drop => {
-                self.flights[id as usize].journey = Journey::Lost(self.steps, Loss::Dropped);
+                self.flights[id as usize].journey = DeliveryStatus::Lost(self.steps, Loss::Dropped);
             }
             MessageFault::Hold => {
                 let flight = &mut self.flights[id as usize];
-                flight.journey = Journey::Held;
+                flight.journey = DeliveryStatus::Held;
                 flight.held.get_or_insert(now);
             }
             MessageFault::Deliver => self.redeliver(id, now),
             MessageFault::Delay(span) => self.redeliver(id, now.after(span)),
             MessageFault::Duplicate => {
-                let took = match old.journey {
-                    Journey::Due(due) => due.since(old.sent),
+                let latency = match old.journey {
+                    DeliveryStatus::Due(due) => due.since(old.sent),
                     _ => Span(0),
                 };
                 let copy = self.copy(id);
                 self.flights[copy as usize].sent = now;
                 self.flights[copy as usize].sent_by = self.steps;
-                self.schedule_delivery(copy, now.after(took));
+                self.schedule_delivery(copy, now.after(latency));
                 return Some(copy);
             }
         }
@@ -209,8 +215,8 @@ impl<P: Protocol> Simulation<'_, P> {
     /// Reschedules a message at the user's request. If random loss was going to drop the message,
     /// it now arrives.
     pub(super) fn redeliver(&mut self, id: u32, due: Time) {
-        let doom = &mut self.flights[id as usize].doom;
-        *doom = doom.filter(|loss| *loss != Loss::Weather);
+        let pending_loss = &mut self.flights[id as usize].pending_loss;
+        *pending_loss = pending_loss.filter(|loss| *loss != Loss::Weather);
         self.schedule_delivery(id, due);
     }
 
@@ -226,7 +232,7 @@ impl<P: Protocol> Simulation<'_, P> {
     pub(super) fn schedule_delivery(&mut self, id: u32, due: Time) {
         let key = self.schedule(due, Priority::Protocol, Item::Message(id));
         let flight = &mut self.flights[id as usize];
-        flight.journey = Journey::Due(due);
+        flight.journey = DeliveryStatus::Due(due);
         flight.key = Some(key);
     }
 }
@@ -238,7 +244,7 @@ fn lost<P: Protocol>(loss: Loss) -> Applied<P> {
         Loss::Down => "the node is down",
         Loss::Dropped => "dropped by hand",
     };
-    Applied::nothing(Outcome::Lost(why))
+    Applied::without_effects(Outcome::Lost(why))
 }
 
 /// The old name of [`Envelope`].

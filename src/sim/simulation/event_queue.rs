@@ -56,9 +56,9 @@ impl<T> EventQueue<T> {
     pub(super) fn take(&mut self, wanted: impl Fn(&T) -> bool) -> Vec<T> {
         let planned = self.heap.iter().map(|Reverse(key)| key.2 as usize);
         let wanted = |at: &usize| self.items[*at].as_ref().is_some_and(&wanted);
-        let mut places: Vec<usize> = planned.filter(wanted).collect();
-        sort_by_key(&mut places, |at| *at);
-        places.into_iter().filter_map(|at| self.items[at].take()).collect()
+        let mut indices: Vec<usize> = planned.filter(wanted).collect();
+        sort_by_key(&mut indices, |at| *at);
+        indices.into_iter().filter_map(|at| self.items[at].take()).collect()
     }
 
     /// Returns the earliest item and its key, without removing it.

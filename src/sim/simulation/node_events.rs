@@ -3,7 +3,7 @@
 //! This file also manages a node's backlog, which holds the events that are deferred while the node
 //! is paused.
 
-use super::{Armed, Item, Journey, Priority, Simulation, Write};
+use super::{ArmedTimer, DeliveryStatus, Item, PendingFsync, Priority, Simulation};
 use crate::sim::protocol::Protocol;
 use crate::sim::random::{Tag, below};
 use crate::sim::time::{LocalTime, NodeId, Span};
@@ -20,12 +20,12 @@ impl<P: Protocol> Simulation<'_, P> {
         let deadline = LocalTime(clock.stopwatch(self.now).0.saturating_add_unsigned(wait.0));
         let at = clock.passes(deadline, self.now);
         let key = Some(self.schedule(at, Priority::Protocol, Item::Timer { node, timer }));
-        let armed = Armed { key, start: self.now, deadline, cause: self.steps };
+        let armed = ArmedTimer { key, start: self.now, deadline, cause: self.steps };
         self.timers.insert((node, timer), armed);
     }
 
     pub(super) fn disarm(&mut self, node: NodeId, timer: P::Timer) {
-        if let Some(Armed { key: Some(key), .. }) = self.timers.remove(&(node, timer)) {
+        if let Some(ArmedTimer { key: Some(key), .. }) = self.timers.remove(&(node, timer)) {
             self.queue.remove(&key);
         }
     }
@@ -34,13 +34,13 @@ impl<P: Protocol> Simulation<'_, P> {
         match &item {
             Item::Message(id) => {
                 let flight = &mut self.flights[*id as usize];
-                flight.journey = Journey::Waiting;
+                flight.journey = DeliveryStatus::Waiting;
                 flight.key = None;
             }
             Item::Timer { node, timer } => {
                 self.timers.get_mut(&(*node, *timer)).expect("armed").key = None;
             }
-            Item::Forced(_) | Item::Intervention { .. } => {}
+            Item::Fsync(_) | Item::Intervention { .. } => {}
         }
         self.backlogs[node.index()].push(item);
     }
@@ -62,48 +62,49 @@ impl<P: Protocol> Simulation<'_, P> {
             let alive = self.world.is_up(node);
             match &item {
                 Item::Timer { timer, .. } if !self.timers.contains_key(&(node, *timer)) => continue,
-                Item::Forced(_) if !alive => continue,
+                Item::Fsync(_) if !alive => continue,
                 _ => {}
             }
             let key = self.schedule(self.now, Priority::Protocol, item.clone());
             match item {
                 Item::Message(id) => {
                     let flight = &mut self.flights[id as usize];
-                    flight.journey = Journey::Due(self.now);
+                    flight.journey = DeliveryStatus::Due(self.now);
                     flight.key = Some(key);
                 }
                 Item::Timer { timer, .. } => {
                     self.timers.get_mut(&(node, timer)).expect("armed").key = Some(key);
                 }
-                Item::Forced(_) | Item::Intervention { .. } => {}
+                Item::Fsync(_) | Item::Intervention { .. } => {}
             }
         }
     }
 
-    pub(super) fn force(&mut self, node: NodeId, token: u64) {
+    pub(super) fn request_fsync(&mut self, node: NodeId, token: u64) {
         // Draw a latency even if a disk fault overrides it, so that the fault does not change the
         // node's later random draws.
         let mut rng = self.draw(Tag::Force, node);
-        let usual = self.network.force.draw(&mut rng);
-        let write = Write { node, token, cause: self.steps, asked: self.now, usual };
+        let default_latency = self.network.force.draw(&mut rng);
+        let write =
+            PendingFsync { node, token, cause: self.steps, requested: self.now, default_latency };
         self.schedule_write(write);
     }
 
-    fn schedule_write(&mut self, write: Write) {
-        let takes = self.world.slot(write.node).disk.unwrap_or(write.usual);
-        let at = write.asked.after(takes).max(self.now);
-        self.schedule(at, Priority::Protocol, Item::Forced(write));
+    fn schedule_write(&mut self, write: PendingFsync) {
+        let latency = self.world.slot(write.node).disk.unwrap_or(write.default_latency);
+        let at = write.requested.after(latency).max(self.now);
+        self.schedule(at, Priority::Protocol, Item::Fsync(write));
     }
 
     /// Removes a node's pending writes from the queue and returns them, oldest first.
     fn take_writes(&mut self, node: NodeId) -> Vec<Item<P>> {
-        self.queue.take(|item| matches!(item, Item::Forced(write) if write.node == node))
+        self.queue.take(|item| matches!(item, Item::Fsync(write) if write.node == node))
     }
 
     /// Reschedules a node's pending writes after its disk latency has changed.
     pub(super) fn reschedule_writes(&mut self, node: NodeId) {
         for item in self.take_writes(node) {
-            let Item::Forced(write) = item else { unreachable!("only writes are taken back") };
+            let Item::Fsync(write) = item else { unreachable!("only writes are taken back") };
             self.schedule_write(write);
         }
     }
@@ -111,18 +112,18 @@ impl<P: Protocol> Simulation<'_, P> {
     /// Reschedules a node's timers after its clock has changed. Their deadlines are in monotonic
     /// local time.
     pub(super) fn reschedule_timers(&mut self, node: NodeId) {
-        let mine: Vec<P::Timer> = self
+        let timers: Vec<P::Timer> = self
             .timers
             .iter()
             .filter(|(key, armed)| key.0 == node && armed.key.is_some())
             .map(|(key, _)| key.1)
             .collect();
-        for timer in mine {
+        for timer in timers {
             let armed = self.timers[&(node, timer)].clone();
             self.queue.remove(&armed.key.expect("filtered"));
             let at = self.world.slot(node).clock.passes(armed.deadline, self.now);
             let key = self.schedule(at, Priority::Protocol, Item::Timer { node, timer });
-            self.timers.insert((node, timer), Armed { key: Some(key), ..armed });
+            self.timers.insert((node, timer), ArmedTimer { key: Some(key), ..armed });
         }
     }
 }

@@ -2,25 +2,25 @@
 //! (measurements over many runs) and theoretical models produce.
 
 /// Number of bits per digit.
-const DIGIT: u32 = 11;
+const DIGIT_BITS: u32 = 11;
 
 /// Sorts `numbers` with an LSD radix sort. It makes no comparisons, so its running time does not
 /// depend on the input order.
 pub fn sort_numbers(numbers: &mut Vec<u64>) {
     let mut sorted = vec![0; numbers.len()];
     let bits = u64::BITS - numbers.iter().fold(0, |all, number| all | number).leading_zeros();
-    for shift in (0..bits).step_by(DIGIT as usize) {
-        let digit = |number: u64| (number >> shift) as usize % (1 << DIGIT);
-        let mut places = [0; 1 << DIGIT];
-        numbers.iter().for_each(|number| places[digit(*number)] += 1);
+    for shift in (0..bits).step_by(DIGIT_BITS as usize) {
+        let digit = |number: u64| (number >> shift) as usize % (1 << DIGIT_BITS);
+        let mut offsets = [0; 1 << DIGIT_BITS];
+        numbers.iter().for_each(|number| offsets[digit(*number)] += 1);
         let mut next = 0;
-        for place in &mut places {
-            next += std::mem::replace(place, next);
+        for offset in &mut offsets {
+            next += std::mem::replace(offset, next);
         }
         for number in &*numbers {
-            let place = &mut places[digit(*number)];
-            sorted[*place] = *number;
-            *place += 1;
+            let offset = &mut offsets[digit(*number)];
+            sorted[*offset] = *number;
+            *offset += 1;
         }
         std::mem::swap(numbers, &mut sorted);
     }

@@ -82,11 +82,11 @@ impl<T: Ord> SortedSet<T> {
 
     /// Inserts `item`. Returns false if it was already present.
     pub fn insert(&mut self, item: T) -> bool {
-        let place = self.find(&item);
-        if let Err(at) = place {
+        let position = self.find(&item);
+        if let Err(at) = position {
             self.items.insert(at, item);
         }
-        place.is_err()
+        position.is_err()
     }
 
     /// Removes `item`. Returns false if it was not present.
@@ -94,11 +94,11 @@ impl<T: Ord> SortedSet<T> {
     where
         T: Borrow<Q>,
     {
-        let place = self.find(item);
-        if let Ok(at) = place {
+        let position = self.find(item);
+        if let Ok(at) = position {
             self.items.remove(at);
         }
-        place.is_ok()
+        position.is_ok()
     }
 
     /// Iterates in order over the items that are not in `other`.

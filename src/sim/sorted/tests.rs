@@ -2,7 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use super::{SortedMap, SortedSet, sort_by_key, sort_numbers};
-use crate::property::check;
+use crate::property_test::check;
 use proptest::collection::vec;
 use proptest::prelude::any;
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,107 +3,109 @@
 //! shaded.
 
 use crate::lesson::chart::Distribution;
-use crate::lesson::figure;
+use crate::lesson::format_number;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Point, Scene, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Number of bins.
 const BINS: usize = 32;
-const ROOF: f64 = 6.0;
-const FOOT: f64 = 15.0;
-const SIDE: f64 = 3.0;
+const MARGIN_TOP: f64 = 6.0;
+const MARGIN_BOTTOM: f64 = 15.0;
+const MARGIN_SIDE: f64 = 3.0;
 
 /// Draws the distribution at the given size.
-pub fn histogram(it: &Distribution, width: f64, height: f64) -> Scene {
+pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene {
     let (width, height) = (width.max(40.0), height.max(40.0));
-    let (from, to) = it.axis;
-    let (floor, bin) = (height - FOOT, (to - from) / BINS as f64);
-    let heights = bars(it, bin);
-    let fitted = it.fit.iter().map(|(_, density)| *density);
+    let (from, to) = distribution.axis;
+    let (floor, bin) = (height - MARGIN_BOTTOM, (to - from) / BINS as f64);
+    let heights = densities(distribution, bin);
+    let fitted = distribution.fit.iter().map(|(_, density)| *density);
     let top = heights.iter().copied().chain(fitted).fold(0.0, f64::max).max(1e-12);
-    let x =
-        |value: f64| SIDE + (width - 2.0 * SIDE) * ((value - from) / (to - from)).clamp(0.0, 1.0);
-    let y = |density: f64| floor - (floor - ROOF) * (density / top).clamp(0.0, 1.0);
-    let mut path = Stroke::with_capacity(5 * BINS);
+    let x = |value: f64| {
+        MARGIN_SIDE + (width - 2.0 * MARGIN_SIDE) * ((value - from) / (to - from)).clamp(0.0, 1.0)
+    };
+    let y = |density: f64| floor - (floor - MARGIN_TOP) * (density / top).clamp(0.0, 1.0);
+    let mut path = PathData::with_capacity(5 * BINS);
     for (at, high) in (0..).zip(&heights).filter(|(_, high)| **high > 0.0) {
         let (left, right) = (x(from + bin * f64::from(at)), x(from + bin * f64::from(at + 1)));
         let (side, up) = (right - left - 0.6, floor - y(*high));
-        path = path.moved(left + 0.3, floor).down(-up).right(side).down(up).closed();
+        path = path.move_to(left + 0.3, floor).down(-up).right(side).down(up).closed();
     }
-    let place = |(value, density): &(f64, f64)| Point::new(x(*value), y(*density));
+    let to_point = |(value, density): &(f64, f64)| Point::new(x(*value), y(*density));
     let inside = |(value, _): &&(f64, f64)| (from..=to).contains(value);
-    let curve: Vec<Point> = it.fit.iter().filter(inside).map(place).collect();
+    let curve: Vec<Point> = distribution.fit.iter().filter(inside).map(to_point).collect();
     let mut shapes = vec![Shape::path(path, "bins")];
-    if let Some(tail) = it.tail {
+    if let Some(tail) = distribution.tail {
         shapes.push(Shape::path(area(&curve, x(tail), floor), "tail"));
     }
-    shapes.push(Shape::path(Stroke::through(&curve), "fit"));
+    shapes.push(Shape::path(PathData::through(&curve), "fit"));
     shapes.push(Shape::line(Point::new(0.0, floor), Point::new(width, floor), "rail"));
-    let foot = |at: f64, anchor: Anchor, text: String| {
+    let axis_label = |at: f64, anchor: Anchor, text: String| {
         Shape::text(Point::new(at, height - 3.0), anchor, text, "tick")
     };
-    let ends = [from, to].map(|end| format!("{}{}", figure(Some(end)), it.unit));
-    if let Some(tail) = it.tail {
+    let ends = [from, to].map(|end| format!("{}{}", format_number(Some(end)), distribution.unit));
+    if let Some(tail) = distribution.tail {
         let at = x(tail);
         let (head, low) = (Point::new(at, 0.0), Point::new(at, floor));
         shapes.push(Shape::line(head, low, "tail-line"));
         // Round the label to about 1/500 of the axis range, which is as precisely as a position can
         // be read off the axis.
         let digit = crate::view::diagram::x_axis::nice((to - from) * 1e6 / 500.0) / 1e6;
-        let text = format!("{}{}", figure(Some((tail / digit).round() * digit)), it.unit);
+        let text =
+            format!("{}{}", format_number(Some((tail / digit).round() * digit)), distribution.unit);
         let half = text_width(&text, SMALL, Face::Sans) / 2.0;
         let used = ends.each_ref().map(|end| text_width(end, SMALL, Face::Sans) + 5.0);
         if at - half > used[0] && at + half < width - used[1] {
-            shapes.push(foot(at, Anchor::Middle, text));
+            shapes.push(axis_label(at, Anchor::Middle, text));
         }
     }
     let [left, right] = ends;
-    shapes.push(foot(0.0, Anchor::Start, left));
-    shapes.push(foot(width, Anchor::End, right));
-    let beyond = match heights.is_empty() {
+    shapes.push(axis_label(0.0, Anchor::Start, left));
+    shapes.push(axis_label(width, Anchor::End, right));
+    let description = match heights.is_empty() {
         true => "nothing observed yet",
         false => "bars for what was observed, a line for what was fitted to it",
     };
-    let label = format!("{}: {beyond}. {}", it.title, it.words);
+    let label = format!("{}: {description}. {}", distribution.title, distribution.words);
     Scene { width, height, label, shapes }
 }
 
 /// Returns the density of each bin, or nothing if there are no samples. Samples beyond the axis
 /// count toward the total, but are in no bin.
-fn bars(it: &Distribution, bin: f64) -> Vec<f64> {
-    if it.samples.is_empty() {
+fn densities(distribution: &Distribution, bin: f64) -> Vec<f64> {
+    if distribution.samples.is_empty() {
         return Vec::new();
     }
     let mut counts = [0_u32; BINS];
-    for sample in &it.samples {
-        let at = (sample - it.axis.0) / bin;
+    for sample in &distribution.samples {
+        let at = (sample - distribution.axis.0) / bin;
         // The upper end of the axis belongs to the last bin.
-        let at = if *sample == it.axis.1 { at - 0.5 } else { at };
+        let at = if *sample == distribution.axis.1 { at - 0.5 } else { at };
         if at >= 0.0
             && let Some(count) = counts.get_mut(at as usize)
         {
             *count += 1;
         }
     }
-    let whole = it.samples.len() as f64 * bin;
+    let whole = distribution.samples.len() as f64 * bin;
     counts.iter().map(|count| f64::from(*count) / whole).collect()
 }
 
 /// Returns the area under `curve` to the right of `left`.
-fn area(curve: &[Point], left: f64, floor: f64) -> Stroke {
+fn area(curve: &[Point], left: f64, floor: f64) -> PathData {
     let after = curve.partition_point(|point| point.x < left);
     let Some(last) = curve.last().filter(|_| after < curve.len()) else {
-        return Stroke::default();
+        return PathData::default();
     };
-    let mut path = Stroke::default().moved(left.max(curve[0].x), floor);
+    let mut path = PathData::default().move_to(left.max(curve[0].x), floor);
     if let Some(before) = after.checked_sub(1) {
         let (a, b) = (curve[before], curve[after]);
         let cut = a.toward(b, (left - a.x) / (b.x - a.x));
-        path = path.to(cut.x, cut.y);
+        path = path.line_to(cut.x, cut.y);
     }
-    path = curve[after..].iter().fold(path, |path, point| path.to(point.x, point.y));
-    path.to(last.x, floor).closed()
+    path = curve[after..].iter().fold(path, |path, point| path.line_to(point.x, point.y));
+    path.line_to(last.x, floor).closed()
 }
 
 #[cfg(test)]
@@ -132,7 +134,7 @@ mod tests {
     #[test]
     fn bars_are_densities() {
         let it = gaps(&[0.0, 0.5, 3.0, 31.9, 32.0, 40.0, -1.0, 1e300], 8.0);
-        let bars = bars(&it, 1.0);
+        let bars = densities(&it, 1.0);
         let share = |count: f64| count / 8.0;
         assert_eq!((bars[0], bars[3], bars[31]), (share(2.0), share(1.0), share(2.0)));
         assert_eq!(bars.iter().sum::<f64>(), share(5.0));

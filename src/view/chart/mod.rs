@@ -13,19 +13,19 @@ pub mod sweep;
 pub(super) mod y_axis;
 
 use crate::lesson::chart::{Chart, Curve, Level, Line};
-use crate::lesson::figure;
+use crate::lesson::format_number;
 use crate::run::trace::{Bar, Trace};
 use crate::sim::time::Time;
 use crate::view::diagram::layout;
 use crate::view::diagram::playhead;
-use crate::view::diagram::tags::{Placer, Space};
+use crate::view::diagram::tags::{BoundingBox, Placer};
 use crate::view::diagram::viewport::moment;
 use crate::view::diagram::x_axis::Scale;
 use crate::view::diagram::{SpacetimeOptions, scale_of};
 use crate::view::labels::{Face, SMALL, fit, text_width, tone_class};
 use crate::view::shapes::{Anchor, Group, Point, Scene, Shape, Target};
-use crate::view::svg::path::Stroke;
-use y_axis::{ROW, ROWS_MAX, Rise, TIMES, step};
+use crate::view::svg::path::PathData;
+use y_axis::{ROW_HEIGHT, ROWS_MAX, TIME_LABELS_HEIGHT, YAxis, step};
 
 /// Horizontal distance between the samples of a curve.
 const COLUMN: f64 = 2.0;
@@ -74,7 +74,7 @@ struct Frame<'t> {
     trace: &'t Trace,
     chart: &'t Chart,
     scale: Scale,
-    rise: Rise,
+    y_axis: YAxis,
     options: &'t SpacetimeOptions,
     view: &'t ChartOptions,
     /// The x-coordinate of the playhead.
@@ -91,7 +91,7 @@ pub fn chart(
 ) -> Scene {
     let scale = scale_of(trace, options);
     let (chart, now) = (&trace.charts[view.chart], scale.x_event(trace, cursor));
-    let frame = Frame { trace, chart, scale, rise: Rise::new(trace, view), options, view, now };
+    let frame = Frame { trace, chart, scale, y_axis: YAxis::new(trace, view), options, view, now };
     let mut placer = Placer::default();
     let mut shapes = frame.axes(&mut placer);
     let lines = || chart.lines.iter().zip(curves).enumerate();
@@ -105,12 +105,14 @@ pub fn chart(
     for (at, (line, curve)) in lines().filter(|(at, _)| chosen(at)) {
         shapes.push(frame.line(at, line, curve));
     }
-    shapes.extend(frame.veil());
+    shapes.extend(frame.future_overlay());
     shapes.extend(chart.levels.iter().map(|level| frame.level(level, &mut placer)));
     if !options.discreet && options.until.is_none_or(|until| until >= trace.last()) {
         let first = lines().filter(|(at, _)| chosen(at));
         let names = first.chain(lines().filter(|(at, _)| !chosen(at)));
-        shapes.extend(names.filter_map(|(at, (line, it))| frame.name(at, line, it, &mut placer)));
+        shapes.extend(
+            names.filter_map(|(at, (line, it))| frame.line_label(at, line, it, &mut placer)),
+        );
     }
     shapes.extend(frame.playhead(cursor));
     let label = frame.label(cursor);
@@ -119,7 +121,7 @@ pub fn chart(
 
 impl Frame<'_> {
     fn axes(&self, placer: &mut Placer) -> Vec<Shape> {
-        let (left, right, rise) = (self.scale.left, self.scale.right, &self.rise);
+        let (left, right, rise) = (self.scale.left, self.scale.right, &self.y_axis);
         let unit = if self.chart.unit.is_empty() { "" } else { ", " };
         let title = format!("{}{unit}{}", self.chart.title, self.chart.unit);
         let title = fit(&title, right, SIZE, Face::Sans);
@@ -132,7 +134,7 @@ impl Frame<'_> {
             let class = if value == 0.0 { "rail" } else { "grid" };
             shapes.push(Shape::line(Point::new(left, y), Point::new(right, y), class));
             let at = Point::new(left - 12.0, y + 4.2);
-            shapes.push(Shape::text(at, Anchor::End, figure(Some(value)), "tick"));
+            shapes.push(Shape::text(at, Anchor::End, format_number(Some(value)), "tick"));
         }
         for (x, text) in self.scale.ticks() {
             let (top, low) = (Point::new(x, rise.roof), Point::new(x, rise.floor));
@@ -142,12 +144,12 @@ impl Frame<'_> {
             shapes.push(Shape::text(at, Anchor::Middle, text, "tick"));
         }
         // Keep line names out of the title row.
-        placer.take(Space { left: 0.0, top: 0.0, right, bottom: 12.0 });
+        placer.take(BoundingBox { left: 0.0, top: 0.0, right, bottom: 12.0 });
         shapes
     }
 
     /// Splits a curve into polylines at the points where it has no value.
-    fn pieces(&self, curve: &Curve) -> Vec<Vec<Point>> {
+    fn polylines(&self, curve: &Curve) -> Vec<Vec<Point>> {
         let mut pieces = vec![Vec::new()];
         for dot in &curve.dots {
             let Some(value) = dot.value else {
@@ -155,7 +157,7 @@ impl Frame<'_> {
                 continue;
             };
             let x = self.scale.x_after(self.trace, dot.after, dot.time);
-            let point = Point::new(x, self.rise.y(value));
+            let point = Point::new(x, self.y_axis.y(value));
             if let Some(piece) = pieces.last_mut()
                 && piece.last() != Some(&point)
             {
@@ -174,8 +176,9 @@ impl Frame<'_> {
             Some(_) => " aside",
             None => "",
         });
-        let pieces = self.pieces(curve);
-        let path = pieces.iter().fold(Stroke::default(), |path, it| path.and(Stroke::through(it)));
+        let pieces = self.polylines(curve);
+        let path =
+            pieces.iter().fold(PathData::default(), |path, it| path.and(PathData::through(it)));
         let mut shapes = vec![Shape::path(path, "curve-line")];
         shapes.extend(self.row(at).map(|y| self.ticks(curve, y)));
         Shape::Group(Group {
@@ -195,16 +198,16 @@ impl Frame<'_> {
             true if self.view.chosen.is_none_or(|chosen| chosen == at) => 0,
             true => return None,
         };
-        Some(self.rise.floor + 1.0 + ROW * row as f64)
+        Some(self.y_axis.floor + 1.0 + ROW_HEIGHT * row as f64)
     }
 
     fn ticks(&self, curve: &Curve, y: f64) -> Shape {
-        let mut path = Stroke::default();
+        let mut path = PathData::default();
         let mut last = f64::NEG_INFINITY;
         for at in &curve.ticks {
             let x = self.scale.x_event(self.trace, *at);
             if x - last >= 1.0 {
-                path = path.moved(x, y).down(ROW - 1.5);
+                path = path.move_to(x, y).down(ROW_HEIGHT - 1.5);
                 last = x;
             }
         }
@@ -220,7 +223,7 @@ impl Frame<'_> {
             };
             line.shades.iter().find(same).is_some()
         };
-        let pieces = self.pieces(curve);
+        let pieces = self.polylines(curve);
         let x = |event: u32| self.scale.x_event(self.trace, event);
         let mut shapes = Vec::new();
         for bar in self.trace.bars.iter().filter(shaded) {
@@ -230,12 +233,12 @@ impl Frame<'_> {
                 continue;
             }
             let areas = pieces.iter().map(|piece| self.area(piece, left, right));
-            let path = areas.fold(Stroke::default(), Stroke::and);
+            let path = areas.fold(PathData::default(), PathData::and);
             let mut inner = vec![Shape::path(path, "shade-area")];
             inner.extend(self.row(at).map(|y| Shape::Rect {
                 at: Point::new(left, y),
                 width: (right - left).max(1.0),
-                height: ROW - 1.5,
+                height: ROW_HEIGHT - 1.5,
                 r: 1.0,
                 class: "bar-box".into(),
             }));
@@ -252,19 +255,19 @@ impl Frame<'_> {
     }
 
     /// Returns the area under a polyline between `left` and `right`.
-    fn area(&self, piece: &[Point], left: f64, right: f64) -> Stroke {
+    fn area(&self, piece: &[Point], left: f64, right: f64) -> PathData {
         let points = clip(piece, left, right);
         let (Some(first), Some(last)) = (points.first(), points.last()) else {
-            return Stroke::default();
+            return PathData::default();
         };
-        let path = Stroke::default().moved(first.x, self.rise.floor);
-        let path = points.iter().fold(path, |path, point| path.to(point.x, point.y));
-        path.to(last.x, self.rise.floor).closed()
+        let path = PathData::default().move_to(first.x, self.y_axis.floor);
+        let path = points.iter().fold(path, |path, point| path.line_to(point.x, point.y));
+        path.line_to(last.x, self.y_axis.floor).closed()
     }
 
     /// Draws the overlay that covers the time after the playhead. It is opaque over the part of the
     /// run that is not revealed yet. While the story asks a question, all of it is opaque.
-    fn veil(&self) -> Vec<Shape> {
+    fn future_overlay(&self) -> Vec<Shape> {
         let left = self.now.max(self.scale.left) + 0.7;
         let known = match self.options.until.filter(|until| *until < self.trace.last()) {
             _ if self.options.discreet => left,
@@ -274,25 +277,26 @@ impl Frame<'_> {
         let end = self.scale.right + 2.0;
         let over = |(from, to, class): (f64, f64, &'static str)| {
             (from + 2.0 < to).then(|| Shape::Rect {
-                at: Point::new(from, self.rise.roof - 2.0),
+                at: Point::new(from, self.y_axis.roof - 2.0),
                 width: to - from,
-                height: self.view.height - TIMES - self.rise.roof + 2.0,
+                height: self.view.height - TIME_LABELS_HEIGHT - self.y_axis.roof + 2.0,
                 r: 0.0,
                 class: class.into(),
             })
         };
-        let veils = [(left, known.min(end), "veil"), (known, end, "veil discreet")];
-        veils.into_iter().filter_map(over).collect()
+        let overlays = [(left, known.min(end), "veil"), (known, end, "veil discreet")];
+        overlays.into_iter().filter_map(over).collect()
     }
 
     fn level(&self, level: &Level, placer: &mut Placer) -> Shape {
-        let y = self.rise.y(level.value);
-        let text = format!("{} {}", level.label, figure(Some(level.value)));
+        let y = self.y_axis.y(level.value);
+        let text = format!("{} {}", level.label, format_number(Some(level.value)));
         let width = text_width(&text, SIZE, Face::Sans);
         let x = self.scale.left + 8.0;
-        let space = |y: f64| Space::around(Point::new(x + width / 2.0, y - 3.5), width, SIZE + 1.0);
-        let places = [y - 3.0, y + 11.0, y - 14.0];
-        let at = placer.place(places.map(space)).map_or(places[0], |at| places[at]);
+        let space =
+            |y: f64| BoundingBox::around(Point::new(x + width / 2.0, y - 3.5), width, SIZE + 1.0);
+        let candidates = [y - 3.0, y + 11.0, y - 14.0];
+        let at = placer.place(candidates.map(space)).map_or(candidates[0], |at| candidates[at]);
         Shape::Group(Group {
             class: format!("level {}", tone_class(level.tone)).into(),
             shapes: vec![
@@ -308,20 +312,27 @@ impl Frame<'_> {
     }
 
     /// Labels a line at its right end, if there is room.
-    fn name(&self, at: usize, line: &Line, curve: &Curve, placer: &mut Placer) -> Option<Shape> {
-        let point = *self.pieces(curve).last()?.last()?;
+    fn line_label(
+        &self,
+        at: usize,
+        line: &Line,
+        curve: &Curve,
+        placer: &mut Placer,
+    ) -> Option<Shape> {
+        let point = *self.polylines(curve).last()?.last()?;
         let width = text_width(&line.name, SIZE, Face::Sans);
         let x = (point.x - 4.0).min(self.scale.right - 2.0);
-        let places = [-4.0, 7.0, -15.0, 18.0, -26.0].map(|by| point.y + by);
-        let spaces =
-            places.map(|y| Space::around(Point::new(x - width / 2.0, y - 3.5), width, SIZE + 1.0));
-        let fits =
-            |space: &Space| space.left > self.scale.left && space.bottom < self.rise.floor + 1.0;
-        let free: Vec<Space> = spaces.into_iter().filter(fits).collect();
-        let place = free[placer.place(free.iter().copied())?];
+        let candidates = [-4.0, 7.0, -15.0, 18.0, -26.0].map(|by| point.y + by);
+        let spaces = candidates
+            .map(|y| BoundingBox::around(Point::new(x - width / 2.0, y - 3.5), width, SIZE + 1.0));
+        let fits = |space: &BoundingBox| {
+            space.left > self.scale.left && space.bottom < self.y_axis.floor + 1.0
+        };
+        let free: Vec<BoundingBox> = spaces.into_iter().filter(fits).collect();
+        let chosen = free[placer.place(free.iter().copied())?];
         let class = format!("{} end", line_class(at));
         let text = Shape::text(
-            Point::new(place.right, place.bottom - 2.0),
+            Point::new(chosen.right, chosen.bottom - 2.0),
             Anchor::End,
             line.name.clone(),
             "curve-name",
@@ -331,8 +342,8 @@ impl Frame<'_> {
 
     fn playhead(&self, cursor: u32) -> Option<Shape> {
         let line = Shape::line(
-            Point::new(0.0, self.rise.roof - 4.0),
-            Point::new(0.0, self.view.height - TIMES),
+            Point::new(0.0, self.y_axis.roof - 4.0),
+            Point::new(0.0, self.view.height - TIME_LABELS_HEIGHT),
             "playhead-line",
         );
         self.scale.shows(self.now).then(|| {
@@ -350,10 +361,11 @@ impl Frame<'_> {
         let values = self.trace.values_at(self.view.chart, cursor);
         let now = self.trace.record(cursor).time;
         let value = |(line, value): (&Line, Option<f64>)| {
-            format!("{} {}", line.name, self.rise.reading(value))
+            format!("{} {}", line.name, self.y_axis.reading(value))
         };
         let values: Vec<String> = self.chart.lines.iter().zip(values).map(value).collect();
-        let level = |level: &Level| format!("; {} at {}", level.label, figure(Some(level.value)));
+        let level =
+            |level: &Level| format!("; {} at {}", level.label, format_number(Some(level.value)));
         let levels: String = self.chart.levels.iter().map(level).collect();
         format!("{} over time. At {now}: {}{levels}.", self.chart.title, values.join(", "))
     }

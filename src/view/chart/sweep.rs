@@ -8,15 +8,15 @@
 
 use super::line_class;
 use super::y_axis::step;
-use crate::lesson::{Spacing, figure, reading};
+use crate::lesson::{Spacing, format_number, format_rounded};
 use crate::run::Summary;
 use crate::view::labels::{Face, SMALL, fit, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Scene, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
-const ROOF: f64 = 22.0;
+const MARGIN_TOP: f64 = 22.0;
 /// Height of the bottom margin, which holds the x-axis labels and the parameter's name.
-const FOOT: f64 = 34.0;
+const MARGIN_BOTTOM: f64 = 34.0;
 /// Padding between the ends of the x-axis and the outermost values.
 const PAD: f64 = 12.0;
 /// Minimum distance between labels on the y-axis.
@@ -67,17 +67,24 @@ struct Frame<'g> {
     left: f64,
     right: f64,
     floor: f64,
-    least: f64,
-    most: f64,
+    y_min: f64,
+    y_max: f64,
 }
 
 /// Draws `graph` at the given size.
 pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
     let (width, height) = (width.max(120.0), height.max(90.0));
     let (least, most) = y_range(graph);
-    let floor = height - FOOT;
-    let mut frame =
-        Frame { graph, xs: Vec::new(), left: 0.0, right: width - 2.0, floor, least, most };
+    let floor = height - MARGIN_BOTTOM;
+    let mut frame = Frame {
+        graph,
+        xs: Vec::new(),
+        left: 0.0,
+        right: width - 2.0,
+        floor,
+        y_min: least,
+        y_max: most,
+    };
     let ticks = frame.ticks();
     let wide = ticks.iter().map(|(_, text)| text_width(text, SIZE, Face::Sans));
     frame.left = wide.fold(0.0, f64::max) + 8.0;
@@ -88,8 +95,10 @@ pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
     }
     let mut marks = Vec::new();
     for (number, line) in graph.lines.iter().enumerate() {
-        for (value, (seen, _)) in line.dots.iter().enumerate() {
-            marks.extend(seen.map(|seen| (number, value, frame.place(value, seen.mean))));
+        for (value, (measured, _)) in line.dots.iter().enumerate() {
+            marks.extend(
+                measured.map(|measured| (number, value, frame.point(value, measured.mean))),
+            );
         }
     }
     Plotted { scene: Scene { width, height, label: label(graph), shapes }, marks }
@@ -107,7 +116,7 @@ pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
         let (y, from) = (at.y + 8.0, at.x);
         let line = [Point::new(from, y), Point::new(from + 22.0, y)];
         let kind = if marked.is_some() { "curve-line" } else { "curve-theory" };
-        let mut inner = vec![Shape::path(Stroke::through(&line), kind)];
+        let mut inner = vec![Shape::path(PathData::through(&line), kind)];
         inner.extend(marked.map(|number| mark(number, Point::new(from + 11.0, y))));
         inner.push(Shape::text(
             Point::new(from + 27.0, y + 3.5),
@@ -131,11 +140,12 @@ pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
 /// Returns the range of the y-axis.
 fn y_range(graph: &Graph) -> (f64, f64) {
     let dots = || graph.lines.iter().flat_map(|line| &line.dots);
-    let seen = || dots().filter_map(|(seen, _)| *seen);
+    let measured = || dots().filter_map(|(measured, _)| *measured);
     let theory = || dots().filter_map(|(_, theory)| *theory);
-    let tops = seen().map(|seen| seen.band.1).chain(theory());
+    let tops = measured().map(|measured| measured.band.1).chain(theory());
     let most = tops.fold(1e-9, f64::max);
-    let lows = seen().map(|seen| seen.mean).chain(theory()).filter(|value| *value > 0.0);
+    let lows =
+        measured().map(|measured| measured.mean).chain(theory()).filter(|value| *value > 0.0);
     match graph.upward {
         Spacing::Linear => (0.0, most * 1.04),
         Spacing::Log => {
@@ -172,32 +182,32 @@ fn x_positions(graph: &Graph, left: f64, right: f64) -> Vec<f64> {
 impl Frame<'_> {
     fn y(&self, value: f64) -> f64 {
         let share = match self.graph.upward {
-            Spacing::Linear => value / self.most,
+            Spacing::Linear => value / self.y_max,
             Spacing::Log if value <= 0.0 => 0.0,
-            Spacing::Log => libm::log10(value / self.least) / libm::log10(self.most / self.least),
+            Spacing::Log => libm::log10(value / self.y_min) / libm::log10(self.y_max / self.y_min),
         };
-        self.floor - (self.floor - ROOF) * share.clamp(0.0, 1.0)
+        self.floor - (self.floor - MARGIN_TOP) * share.clamp(0.0, 1.0)
     }
 
-    fn place(&self, at: usize, value: f64) -> Point {
+    fn point(&self, at: usize, value: f64) -> Point {
         Point::new(self.xs[at], self.y(value))
     }
 
     /// Returns the round values on the y-axis, with their labels.
     fn ticks(&self) -> Vec<(f64, String)> {
-        let text = |value: f64| (value, figure(Some(value)));
+        let text = |value: f64| (value, format_number(Some(value)));
         match self.graph.upward {
             Spacing::Linear => {
-                let step = step(self.most * VALUE_GAP / (self.floor - ROOF));
+                let step = step(self.y_max * VALUE_GAP / (self.floor - MARGIN_TOP));
                 let values = (0..32).map(|k| f64::from(k) * step);
-                values.take_while(|value| *value <= self.most).map(text).collect()
+                values.take_while(|value| *value <= self.y_max).map(text).collect()
             }
             Spacing::Log => {
-                let decades = libm::log10(self.most / self.least).round().max(1.0);
+                let decades = libm::log10(self.y_max / self.y_min).round().max(1.0);
                 // Number of decades per tick, chosen so that the labels fit.
-                let gap = (decades * VALUE_GAP / (self.floor - ROOF)).ceil().max(1.0);
-                let values = (0..32).map(|k| self.least * power(f64::from(k) * gap));
-                values.take_while(|value| *value <= self.most * 1.001).map(text).collect()
+                let gap = (decades * VALUE_GAP / (self.floor - MARGIN_TOP)).ceil().max(1.0);
+                let values = (0..32).map(|k| self.y_min * power(f64::from(k) * gap));
+                values.take_while(|value| *value <= self.y_max * 1.001).map(text).collect()
             }
         }
     }
@@ -232,27 +242,31 @@ impl Frame<'_> {
     }
 
     fn line(&self, number: usize, line: &GraphLine) -> Shape {
-        let seen = || {
-            let seen = |(at, (seen, _)): (usize, &(Option<Summary>, _))| Some((at, (*seen)?));
-            line.dots.iter().enumerate().filter_map(seen)
+        let measured = || {
+            let measured =
+                |(at, (measured, _)): (usize, &(Option<Summary>, _))| Some((at, (*measured)?));
+            line.dots.iter().enumerate().filter_map(measured)
         };
         let theory = line.dots.iter().enumerate();
         let theory: Vec<Point> =
-            theory.filter_map(|(at, (_, mean))| Some(self.place(at, (*mean)?))).collect();
-        let high: Vec<Point> = seen().map(|(at, one)| self.place(at, one.band.1)).collect();
-        let low: Vec<Point> = seen().map(|(at, one)| self.place(at, one.band.0)).collect();
-        let means: Vec<Point> = seen().map(|(at, one)| self.place(at, one.mean)).collect();
+            theory.filter_map(|(at, (_, mean))| Some(self.point(at, (*mean)?))).collect();
+        let high: Vec<Point> = measured().map(|(at, one)| self.point(at, one.band.1)).collect();
+        let low: Vec<Point> = measured().map(|(at, one)| self.point(at, one.band.0)).collect();
+        let means: Vec<Point> = measured().map(|(at, one)| self.point(at, one.mean)).collect();
         let around: Vec<Point> = high.iter().chain(low.iter().rev()).copied().collect();
-        let band =
-            if around.is_empty() { Stroke::default() } else { Stroke::through(&around).closed() };
+        let band = if around.is_empty() {
+            PathData::default()
+        } else {
+            PathData::through(&around).closed()
+        };
         let whiskers = high.iter().zip(&low);
-        let whiskers = whiskers.fold(Stroke::default(), |stroke, (high, low)| {
-            stroke.moved(high.x, high.y).down(low.y - high.y)
+        let whiskers = whiskers.fold(PathData::default(), |stroke, (high, low)| {
+            stroke.move_to(high.x, high.y).down(low.y - high.y)
         });
         let mut shapes = vec![
             Shape::path(band, "band"),
-            Shape::path(Stroke::through(&theory), "curve-theory"),
-            Shape::path(Stroke::through(&means), "curve-line"),
+            Shape::path(PathData::through(&theory), "curve-theory"),
+            Shape::path(PathData::through(&means), "curve-line"),
             Shape::path(whiskers, "whiskers"),
         ];
         shapes.extend(means.iter().map(|at| mark(number, *at)));
@@ -268,9 +282,9 @@ impl Frame<'_> {
 /// Draws a line's marker: a disc, square, triangle or diamond.
 fn mark(number: usize, at: Point) -> Shape {
     let corners = |all: &[(f64, f64)]| {
-        let place = |(x, y): &(f64, f64)| Point::new(at.x + x * MARK, at.y + y * MARK);
-        let all: Vec<Point> = all.iter().map(place).collect();
-        Shape::path(Stroke::through(&all).closed(), "dot")
+        let to_point = |(x, y): &(f64, f64)| Point::new(at.x + x * MARK, at.y + y * MARK);
+        let all: Vec<Point> = all.iter().map(to_point).collect();
+        Shape::path(PathData::through(&all).closed(), "dot")
     };
     match number % 4 {
         0 => Shape::Circle { at, r: MARK, class: "dot".into() },
@@ -284,9 +298,10 @@ fn mark(number: usize, at: Point) -> Shape {
 fn label(graph: &Graph) -> String {
     let mut text = format!("{} over {}.", graph.title, graph.over);
     for line in &graph.lines {
-        let readings = graph.values.iter().zip(&line.dots).filter_map(|((value, _), (seen, _))| {
-            Some(format!("{value}: {}", reading((*seen)?.mean)))
-        });
+        let readings =
+            graph.values.iter().zip(&line.dots).filter_map(|((value, _), (measured, _))| {
+                Some(format!("{value}: {}", format_rounded((*measured)?.mean)))
+            });
         let readings: Vec<String> = readings.collect();
         let name = if line.name.is_empty() { "Measured" } else { &line.name };
         text.push_str(&format!(" {name}: {}.", readings.join("; ")));

@@ -15,18 +15,18 @@ use crate::run::trace::Trace;
 use crate::view::diagram::x_axis::nice;
 
 /// Height of the top margin, which holds the title.
-const ROOF: f64 = 18.0;
+const MARGIN_TOP: f64 = 18.0;
 /// The height of a row of event marks.
-pub const ROW: f64 = 6.0;
+pub const ROW_HEIGHT: f64 = 6.0;
 /// Height of the time labels at the bottom.
-pub const TIMES: f64 = 17.0;
+pub const TIME_LABELS_HEIGHT: f64 = 17.0;
 /// Maximum number of rows of event marks. A chart with more lines has a single row, which shows the
 /// marks of the highlighted line, or of all lines if none is highlighted.
 pub const ROWS_MAX: usize = 4;
 
 /// The y-axis of a chart.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Rise {
+pub struct YAxis {
     /// The value at the top of the axis. The value at the bottom is 0.
     pub top: f64,
     /// The y-coordinate of the top.
@@ -35,9 +35,9 @@ pub struct Rise {
     pub floor: f64,
 }
 
-impl Rise {
+impl YAxis {
     /// Returns the y-axis of the chart that `options` selects.
-    pub fn new(trace: &Trace, options: &ChartOptions) -> Rise {
+    pub fn new(trace: &Trace, options: &ChartOptions) -> YAxis {
         let chart = &trace.charts[options.chart];
         let levels = chart.levels.iter().map(|level| level.value).fold(0.0, f64::max);
         let top = match options.top.or(chart.top) {
@@ -47,8 +47,8 @@ impl Rise {
             // dragged up.
             None => trace.reach(options.chart).max(levels) * 1.08,
         };
-        let floor = options.height - TIMES - ROW * rows(chart) as f64;
-        Rise { top: top.max(1e-9), roof: ROOF, floor: floor.max(ROOF + 20.0) }
+        let floor = options.height - TIME_LABELS_HEIGHT - ROW_HEIGHT * rows(chart) as f64;
+        YAxis { top: top.max(1e-9), roof: MARGIN_TOP, floor: floor.max(MARGIN_TOP + 20.0) }
     }
 
     /// Returns the y-coordinate of a value, clamped to the axis.

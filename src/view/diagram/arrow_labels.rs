@@ -2,8 +2,8 @@
 //! current part of the story get a label.
 
 use super::layout::Plot;
-use super::routes::{self, between, route};
-use super::tags::{Placer, Space};
+use super::routes::{self, clip, route};
+use super::tags::{BoundingBox, Placer};
 use crate::view::labels::{Face, look_class, text_width};
 use crate::view::shapes::{Anchor, Group, Shape};
 use std::ops::RangeInclusive;
@@ -28,7 +28,7 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
     let near = routes::near_window(plot).map(|id| &plot.trace.letters[id as usize]);
     let sent = near.filter(|message| events.contains(&message.sent_by));
     let mut sent: Vec<_> = sent.filter(|message| message.sent_by <= plot.cursor).collect();
-    let is_crowded = plot.rows == 0 && plot.lanes.shown >= CROWDED_LANES;
+    let is_crowded = plot.chip_rows == 0 && plot.lanes.shown >= CROWDED_LANES;
     let (mut right, mut padding) = (plot.scale.right, (4.0, 2.0));
     if is_crowded {
         sent.reverse();
@@ -40,8 +40,8 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
         }
         let title = plot.trace.message_title(message);
         let broadcast = (if is_crowded { 0 } else { message.sent_by }, title);
-        let ways = route(plot, message).ways;
-        let shown = between(&ways[0], plot.scale.left, plot.edge.min(plot.now));
+        let paths = route(plot, message).paths;
+        let shown = clip(&paths[0], plot.scale.left, plot.revealed_x.min(plot.now));
         let (Some(from), Some(to)) = (shown.first(), shown.last()) else { continue };
         let width = text_width(title, SIZE, Face::Mono);
         if labeled.contains(&broadcast) || to.x - from.x < 30.0 {
@@ -52,13 +52,13 @@ pub fn labels(plot: &Plot<'_>, events: RangeInclusive<u32>, placer: &mut Placer)
             at.x = at.x.min(right - width / 2.0).max(plot.scale.left + width / 2.0);
             at
         });
-        let Some(place) =
-            placer.place(centers.map(|at| Space::around(at, width + padding.0, SIZE + padding.1)))
+        let Some(index) = placer
+            .place(centers.map(|at| BoundingBox::around(at, width + padding.0, SIZE + padding.1)))
         else {
             continue;
         };
         labeled.push(broadcast);
-        let at = centers[place].offset(0.0, 4.0);
+        let at = centers[index].offset(0.0, 4.0);
         shapes.push(Shape::Group(Group {
             class: look_class(message.look).into(),
             shapes: vec![Shape::text(at, Anchor::Middle, title, "arrow-label")],

@@ -2,13 +2,13 @@
 //! current playback position), and faint after it.
 
 use super::layout::Plot;
-use super::routes::{self, between, route};
-use crate::run::trace::{Ending, Look, Message};
+use super::routes::{self, clip, route};
+use crate::run::trace::{Ending, Message, MessageRole};
 use crate::sim::time::Time;
 use crate::view::labels;
 use crate::view::marks;
 use crate::view::shapes::{Anchor, Grip, Group, Point, Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Distance from an arrowhead's tip to the center of its target event.
 const HEAD_STOP: f64 = 5.0;
@@ -19,7 +19,7 @@ const HIT_RADIUS: f64 = 9.0;
 
 /// An arrow's level of detail.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Care {
+pub enum ArrowDetail {
     /// A line with an accessible label, a wide invisible hit area and a separate, draggable
     /// arrowhead.
     Full,
@@ -29,19 +29,19 @@ pub enum Care {
 
 /// Whether the arrival or loss of a message lies in the revealed part of the run. If the message
 /// neither arrives nor is lost, returns whether the whole run is revealed.
-pub fn ends(plot: &Plot<'_>, letter: &Message) -> bool {
-    match letter.ending {
-        Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.known,
-        Ending::Open(_) => plot.knows_all(),
+pub fn is_end_revealed(plot: &Plot<'_>, message: &Message) -> bool {
+    match message.ending {
+        Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.last_revealed,
+        Ending::Open(_) => plot.is_fully_revealed(),
     }
 }
 
 /// Draws the arrow of message `id`, or returns `None` if it is outside the window.
-pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
-    let letter = &plot.trace.letters[id as usize];
-    let route = route(plot, letter);
-    let sent = letter.sent_by <= plot.past;
-    let ended = match letter.ending {
+pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
+    let message = &plot.trace.letters[id as usize];
+    let route = route(plot, message);
+    let sent = message.sent_by <= plot.past;
+    let ended = match message.ending {
         Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.past,
         Ending::Open(_) => false,
     };
@@ -52,25 +52,25 @@ pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
         (true, false) => plot.now,
         (true, true) => f64::INFINITY,
     };
-    let ends = ends(plot, letter);
-    let mut pen = Pen::new(plot, now, care);
+    let ends = is_end_revealed(plot, message);
+    let mut pen = Pen::new(plot, now, detail);
     if !ends {
-        pen.until = plot.edge;
+        pen.until = plot.revealed_x;
     }
-    for way in &route.ways {
-        pen.line(way, "arrow");
+    for path in &route.paths {
+        pen.line(path, "arrow");
     }
     if let Some(wait) = &route.wait {
         pen.line(wait, "arrow wait");
     }
-    if let (Ending::Arrived(_), Some(last), true) = (letter.ending, route.ways.last(), ends) {
-        pen.head(last, letter.look, ended, Some(id));
+    if let (Ending::Arrived(_), Some(last), true) = (message.ending, route.paths.last(), ends) {
+        pen.head(last, message.look, ended, Some(id));
     }
-    if let (Ending::Lost(event, _), Some(last), true) = (letter.ending, route.ways.last(), ends) {
+    if let (Ending::Lost(event, _), Some(last), true) = (message.ending, route.paths.last(), ends) {
         // If the loss is an event of its own, that event draws the cross. Draw a cross here only
         // for a message that the user dropped.
-        let by_hand = plot.trace.record(event).message != Some(id);
-        if by_hand {
+        let is_dropped_by_user = plot.trace.record(event).message != Some(id);
+        if is_dropped_by_user {
             pen.cross(last, ended);
         }
     }
@@ -78,21 +78,21 @@ pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
     if shapes.is_empty() {
         return None;
     }
-    if care == Care::Full {
-        shapes.insert(0, Shape::path(pen.whole, "hit"));
+    if detail == ArrowDetail::Full {
+        shapes.insert(0, Shape::path(pen.hit_path, "hit"));
     }
     if plot.focus.is_orphan(id) {
-        shapes.extend(route.ways.last().and_then(|way| orphan_mark(plot, way)));
+        shapes.extend(route.paths.last().and_then(|path| orphan_mark(plot, path)));
     }
     let target = Target::Letter(id);
     Some(Group {
-        class: class(plot, id, letter).into(),
+        class: class(plot, id, message).into(),
         target: Some(target),
-        label: (care == Care::Full).then(|| match ends {
-            true => labels::letter(plot.trace, letter),
+        label: (detail == ArrowDetail::Full).then(|| match ends {
+            true => labels::message_label(plot.trace, message),
             false => {
-                let now = plot.trace.record(plot.known).time;
-                labels::letter_so_far(plot.trace, letter, now, false)
+                let now = plot.trace.record(plot.last_revealed).time;
+                labels::message_label_so_far(plot.trace, message, now, false)
             }
         }),
         shapes,
@@ -100,34 +100,34 @@ pub fn arrow(plot: &Plot<'_>, id: u32, care: Care) -> Option<Group> {
     })
 }
 
-fn class(plot: &Plot<'_>, id: u32, letter: &Message) -> String {
-    let mut class = format!("letter {}", labels::look_class(letter.look));
-    if matches!(letter.ending, Ending::Lost(..)) && ends(plot, letter) {
+fn class(plot: &Plot<'_>, id: u32, message: &Message) -> String {
+    let mut class = format!("letter {}", labels::look_class(message.look));
+    if matches!(message.ending, Ending::Lost(..)) && is_end_revealed(plot, message) {
         class.push_str(" lost");
     }
-    if letter.held.is_some() {
+    if message.held.is_some() {
         class.push_str(" held");
-    } else if letter.ending == Ending::Open(None) && plot.knows_all() {
+    } else if message.ending == Ending::Open(None) && plot.is_fully_revealed() {
         class.push_str(" waiting");
     }
-    if letter.copy_of.is_some() {
+    if message.copy_of.is_some() {
         class.push_str(" copy");
     }
-    if letter.is_routine {
+    if message.is_routine {
         class.push_str(" routine");
     }
     if plot.options.dragged.is_some_and(|(dragged, _)| dragged == id) {
         class.push_str(" leaving");
     }
-    plot.focus.mark_letter(&mut class, id, letter);
-    let relation = plot.letter_relation(letter);
-    plot.states(&mut class, Target::Letter(id), letter.sent_by, relation);
+    plot.focus.mark_message(&mut class, id, message);
+    let relation = plot.message_relation(message);
+    plot.push_state_classes(&mut class, Target::Letter(id), message.sent_by, relation);
     class
 }
 
 /// Draws a crossed ring on an orphan message, which is received inside the cut but sent outside it.
-fn orphan_mark(plot: &Plot<'_>, way: &[Point]) -> Option<Shape> {
-    let shown = between(way, plot.scale.left, plot.scale.right);
+fn orphan_mark(plot: &Plot<'_>, path: &[Point]) -> Option<Shape> {
+    let shown = clip(path, plot.scale.left, plot.scale.right);
     let at = shown.first()?.toward(*shown.last()?, 0.5);
     let ring = Shape::Circle { at: Point::default(), r: 6.0, class: "orphan-ring".into() };
     Some(Shape::Group(Group {
@@ -141,19 +141,19 @@ fn orphan_mark(plot: &Plot<'_>, way: &[Point]) -> Option<Shape> {
 
 /// Draws the preview of message `id` arriving at `time`, while its arrowhead is dragged.
 pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
-    let letter = plot.trace.letters.get(id as usize)?;
-    let time = time.max(letter.sent);
+    let message = plot.trace.letters.get(id as usize)?;
+    let time = time.max(message.sent);
     let scale = &plot.scale;
-    let start = Point::new(routes::span(plot, letter).0, plot.lane(letter.name.from));
+    let start = Point::new(routes::span(plot, message).0, plot.lane(message.name.from));
     let x = scale.x_time(plot.trace, time).max(start.x);
-    let goal = Point::new(x, plot.lane(letter.name.to));
-    let way = match letter.name.from == letter.name.to {
+    let goal = Point::new(x, plot.lane(message.name.to));
+    let path = match message.name.from == message.name.to {
         true => routes::arc(plot, start, goal, false),
         false => vec![start, goal],
     };
-    let mut pen = Pen::new(plot, f64::INFINITY, Care::Full);
-    pen.line(&way, "arrow");
-    pen.head(&way, letter.look, true, None);
+    let mut pen = Pen::new(plot, f64::INFINITY, ArrowDetail::Full);
+    pen.line(&path, "arrow");
+    pen.head(&path, message.look, true, None);
     let mut shapes = pen.shapes;
     let text = labels::rounded(time).to_string();
     let width = labels::text_width(&text, labels::SMALL, labels::Face::Mono);
@@ -164,29 +164,29 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let at = Point::new(middle, goal.y + up);
     shapes.push(Shape::text(at, Anchor::Middle, text, "dragged-time"));
     Some(Group {
-        class: format!("letter dragged {}", labels::look_class(letter.look)).into(),
-        label: Some(format!("{} would arrive at {time}", plot.trace.message_title(letter))),
+        class: format!("letter dragged {}", labels::look_class(message.look)).into(),
+        label: Some(format!("{} would arrive at {time}", plot.trace.message_title(message))),
         shapes,
         ..Group::default()
     })
 }
 
 /// Returns the position, shape and width of the note beside an arrow: "held" or "×2".
-pub fn remark(plot: &Plot<'_>, letter: &Message) -> Option<(Point, Shape, f64)> {
-    let route = route(plot, letter);
-    let (at, text, class) = if let (Some(_), Some([from, to])) = (letter.held, route.wait) {
+pub fn note(plot: &Plot<'_>, message: &Message) -> Option<(Point, Shape, f64)> {
+    let route = route(plot, message);
+    let (at, text, class) = if let (Some(_), Some([from, to])) = (message.held, route.wait) {
         let shown = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
         let x = (shown(from.x) + shown(to.x)) / 2.0;
         (Point::new(x, from.y - 5.0), "held", "held-label")
-    } else if letter.copy_of.is_some() {
-        let way = route.ways.last()?;
-        let at = way.first()?.toward(*way.last()?, 0.72);
+    } else if message.copy_of.is_some() {
+        let path = route.paths.last()?;
+        let at = path.first()?.toward(*path.last()?, 0.72);
         (Point::new(at.x, at.y - 5.0), "×2", "copy-label")
     } else {
         return None;
     };
     let width = labels::text_width(text, labels::SMALL, labels::Face::Mono);
-    let fits = plot.scale.shows(at.x - width) && at.x + width <= plot.edge;
+    let fits = plot.scale.shows(at.x - width) && at.x + width <= plot.revealed_x;
     fits.then(|| (at, Shape::text(at, Anchor::Middle, text, class), width))
 }
 
@@ -197,21 +197,21 @@ struct Pen<'p> {
     now: f64,
     /// The x-coordinate at which the arrow is clipped on the right.
     until: f64,
-    care: Care,
+    detail: ArrowDetail,
     shapes: Vec<Shape>,
-    whole: String,
+    hit_path: String,
 }
 
 impl<'p> Pen<'p> {
-    fn new(plot: &'p Plot<'p>, now: f64, care: Care) -> Pen<'p> {
+    fn new(plot: &'p Plot<'p>, now: f64, detail: ArrowDetail) -> Pen<'p> {
         let until = plot.scale.right;
-        Pen { plot, now, until, care, shapes: Vec::new(), whole: String::new() }
+        Pen { plot, now, until, detail, shapes: Vec::new(), hit_path: String::new() }
     }
 
     fn line(&mut self, points: &[Point], class: &'static str) {
         let (left, right) = (self.plot.scale.left, self.until);
-        let before = between(points, left, right.min(self.now));
-        let after = between(points, left.max(self.now), right);
+        let before = clip(points, left, right.min(self.now));
+        let after = clip(points, left.max(self.now), right);
         let later = match class {
             "arrow wait" => "arrow wait future",
             _ => "arrow future",
@@ -221,9 +221,9 @@ impl<'p> Pen<'p> {
         let after = if before == after { Vec::new() } else { after };
         for (points, class) in [(after, later), (before, class)] {
             if points.len() > 1 {
-                let d: String = Stroke::through(&points).into();
-                if self.care == Care::Full {
-                    self.whole.push_str(&d);
+                let d: String = PathData::through(&points).into();
+                if self.detail == ArrowDetail::Full {
+                    self.hit_path.push_str(&d);
                 }
                 self.shapes.push(Shape::path(d, class));
             }
@@ -240,16 +240,16 @@ impl<'p> Pen<'p> {
         self.shapes.get_mut(at)
     }
 
-    fn cross(&mut self, way: &[Point], ended: bool) {
-        if let Some(end) = way.last().filter(|end| self.plot.scale.shows(end.x)) {
+    fn cross(&mut self, path: &[Point], ended: bool) {
+        if let Some(end) = path.last().filter(|end| self.plot.scale.shows(end.x)) {
             let class = if ended { "cross" } else { "cross future" };
             self.shapes.push(marks::cross(*end, 4.0, class));
         }
     }
 
     /// Draws an arrowhead. With a message `id`, it is draggable.
-    fn head(&mut self, way: &[Point], look: Look, ended: bool, id: Option<u32>) {
-        let [.., before, tip] = way else { return };
+    fn head(&mut self, path: &[Point], look: MessageRole, ended: bool, id: Option<u32>) {
+        let [.., before, tip] = path else { return };
         if !self.plot.scale.shows(tip.x) {
             return;
         }
@@ -264,12 +264,14 @@ impl<'p> Pen<'p> {
         };
         let back = HEAD_STOP + HEAD_LENGTH;
         let corners = [along(back, HEAD_WIDTH), along(HEAD_STOP, 0.0), along(back, -HEAD_WIDTH)];
-        let mut d: String = Stroke::through(&corners).into();
-        if let (Care::Plain, Some(Shape::Path { d: line, .. })) = (self.care, self.last_line()) {
+        let mut d: String = PathData::through(&corners).into();
+        if let (ArrowDetail::Plain, Some(Shape::Path { d: line, .. })) =
+            (self.detail, self.last_line())
+        {
             line.push_str(&d);
             return;
         }
-        if look != Look::Answer {
+        if look != MessageRole::Answer {
             d.push('Z');
         }
         let head = Shape::path(d, if ended { "head" } else { "head future" });

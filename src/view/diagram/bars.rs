@@ -16,12 +16,12 @@
 //! ```
 
 use super::layout::Plot;
-use super::tags::{Placer, Space};
+use super::tags::{BoundingBox, Placer};
 use crate::run::trace::Bar;
 use crate::sim::time::Time;
 use crate::view::labels::{self, Face, SMALL, fit, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Maximum number of bars. The first ones within the window are drawn.
 pub const BARS_MAX: usize = 200;
@@ -48,7 +48,7 @@ const LABELED_GAP: f64 = 40.0;
 const FULL_HEIGHT_GAP: f64 = 46.0;
 
 /// A bar that is at least partly within the window.
-pub struct Drawn<'t> {
+pub struct VisibleBar<'t> {
     bar: &'t Bar,
     row: usize,
     /// Its end time, if that is already revealed.
@@ -60,19 +60,19 @@ pub struct Drawn<'t> {
 }
 
 /// Returns the bars that are at least partly within the window.
-pub fn drawn<'t>(plot: &Plot<'t>) -> Vec<Drawn<'t>> {
+pub fn visible_bars<'t>(plot: &Plot<'t>) -> Vec<VisibleBar<'t>> {
     let rows = rows(&plot.trace.bars, plot.trace.cast.len());
     let all = plot.trace.bars.iter().zip(rows);
-    all.filter_map(|(bar, row)| place(plot, bar, row)).take(BARS_MAX).collect()
+    all.filter_map(|(bar, row)| visible_bar(plot, bar, row)).take(BARS_MAX).collect()
 }
 
-fn place<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<Drawn<'t>> {
+fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<VisibleBar<'t>> {
     let (scale, discreet) = (&plot.scale, plot.options.discreet);
     plot.lanes.row(bar.node)?;
     // While a question is open (`discreet`), reveal nothing after the cursor, not even when the bar
     // ends.
-    let known = if discreet { plot.cursor } else { plot.known };
-    let whole = !discreet && plot.knows_all();
+    let known = if discreet { plot.cursor } else { plot.last_revealed };
+    let whole = !discreet && plot.is_fully_revealed();
     if !whole && bar.from > known {
         return None;
     }
@@ -91,31 +91,31 @@ fn place<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<Drawn<'t>> {
     };
     let right = right.min(scale.right);
     let now = plot.now.clamp(left, right.max(left));
-    (right > left).then_some(Drawn { bar, row, end, left, now, right })
+    (right > left).then_some(VisibleBar { bar, row, end, left, now, right })
 }
 
-impl Drawn<'_> {
+impl VisibleBar<'_> {
     /// Returns the bounding box.
-    pub fn space(&self, plot: &Plot<'_>) -> Space {
+    pub fn space(&self, plot: &Plot<'_>) -> BoundingBox {
         let (left, right) = (self.left, self.right);
         if self.bar.what.strands.is_empty() {
-            let (top, high) = row_of(plot, self.bar, self.row);
-            return Space { left, top, right, bottom: top + high };
+            let (top, height) = row_of(plot, self.bar, self.row);
+            return BoundingBox { left, top, right, bottom: top + height };
         }
         let (first, step, count) = strands(plot.gap, self.bar);
         let top = plot.lane(self.bar.node);
-        Space { left, top, right, bottom: top + first + step * (count - 1) as f64 }
+        BoundingBox { left, top, right, bottom: top + first + step * (count - 1) as f64 }
     }
 }
 
 /// Draws the bars, with labels wherever `placer` has room.
-pub fn bars(plot: &Plot<'_>, bars: &[Drawn<'_>], placer: &mut Placer) -> Vec<Shape> {
+pub fn bars(plot: &Plot<'_>, bars: &[VisibleBar<'_>], placer: &mut Placer) -> Vec<Shape> {
     bars.iter().map(|bar| Shape::Group(bar_group(plot, bar, placer))).collect()
 }
 
 /// Returns the number of shapes needed to draw `bar`, assuming that the playhead does not split it
 /// into a past and a future part.
-pub fn cost(bar: &Bar) -> usize {
+pub fn shape_count(bar: &Bar) -> usize {
     match bar.what.strands.len().min(STRANDS) {
         0 => 4,
         strands => 2 + 3 * strands,
@@ -142,13 +142,13 @@ fn rows(bars: &[Bar], nodes: usize) -> Vec<usize> {
     bars.iter().map(row).collect()
 }
 
-fn bar_group(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Group {
-    let Drawn { bar, end, left, now, right, .. } = drawn;
+fn bar_group(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> Group {
+    let VisibleBar { bar, end, left, now, right, .. } = visible;
     let mut shapes = match bar.what.strands.as_slice() {
-        [] => boxed(row_of(plot, bar, drawn.row), (*left, *now, *right)),
-        _ => fork(plot, drawn),
+        [] => bar_rects(row_of(plot, bar, visible.row), (*left, *now, *right)),
+        _ => fork(plot, visible),
     };
-    shapes.extend(labels_of(plot, drawn, placer));
+    shapes.extend(labels_of(plot, visible, placer));
     let name = plot.trace.name(bar.node);
     let (begins, what) = (plot.trace.record(bar.from).time, &bar.what.words);
     let beside = match bar.what.strands.as_slice() {
@@ -162,7 +162,7 @@ fn bar_group(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Group {
     let mut label = format!("{name}: {what}{beside}, from {begins} {until}");
     if let Some(until) = expected_end(plot, bar) {
         label.push_str(&format!("; now it is to last until {until}"));
-        shapes.extend(bracket(plot, drawn, until));
+        shapes.extend(bracket(plot, visible, until));
     }
     let kind = if bar.what.strands.is_empty() { "bar" } else { "bar fork" };
     let mut class = format!("{kind} {}", labels::tone_class(bar.what.tone));
@@ -178,15 +178,15 @@ fn bar_group(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Group {
 }
 
 /// Labels a bar, or each strand of a fork, if the lanes are far enough apart.
-fn labels_of(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Vec<Shape> {
-    let Drawn { bar, row, left, right, .. } = drawn;
+fn labels_of(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> Vec<Shape> {
+    let VisibleBar { bar, row, left, right, .. } = visible;
     let mut shapes = Vec::new();
     match bar.what.strands.as_slice() {
         [] if plot.gap >= LABELED_GAP => {
-            let (top, high) = row_of(plot, bar, *row);
-            let at = Point::new(left + 4.0, top + high - 3.0);
-            let words = Label { whole: &bar.what.words, more: "", at, end: right - 4.0 };
-            shapes.extend(words.free(placer).or(words.at(0)));
+            let (top, height) = row_of(plot, bar, *row);
+            let at = Point::new(left + 4.0, top + height - 3.0);
+            let label = Label { text: &bar.what.words, suffix: "", at, end: right - 4.0 };
+            shapes.extend(label.at_free_position(placer).or(label.at(0)));
         }
         all if plot.gap >= FORK_LABELED_GAP => {
             let (first, step, count) = strands(plot.gap, bar);
@@ -198,7 +198,9 @@ fn labels_of(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Vec<Sha
                 let y = plot.lane(bar.node) + first + step * k as f64 - 1.6;
                 let (at, end) =
                     (Point::new(left + BRANCH_WIDTH + 3.0, y), right - BRANCH_WIDTH - 1.0);
-                shapes.extend(Label { whole: strand, more: &more, at, end }.free(placer));
+                shapes.extend(
+                    Label { text: strand, suffix: &more, at, end }.at_free_position(placer),
+                );
             }
         }
         _ => {}
@@ -208,9 +210,9 @@ fn labels_of(plot: &Plot<'_>, drawn: &Drawn<'_>, placer: &mut Placer) -> Vec<Sha
 
 /// The label of a bar or a strand.
 struct Label<'w> {
-    whole: &'w str,
+    text: &'w str,
     /// A suffix, such as ", and 2 more".
-    more: &'w str,
+    suffix: &'w str,
     /// The start position.
     at: Point,
     /// The x-coordinate by which the text must end.
@@ -222,17 +224,17 @@ impl Label<'_> {
     /// little of it would be left to be meaningful.
     fn at(&self, step: u32) -> Option<Shape> {
         let at = Point::new(self.at.x + STEP * f64::from(step), self.at.y);
-        let text = fit(&format!("{}{}", self.whole, self.more), self.end - at.x, TEXT_SIZE, FACE);
-        let enough = text.chars().count() >= self.whole.chars().count().min(8);
+        let text = fit(&format!("{}{}", self.text, self.suffix), self.end - at.x, TEXT_SIZE, FACE);
+        let enough = text.chars().count() >= self.text.chars().count().min(8);
         enough.then(|| Shape::text(at, Anchor::Start, text, "bar-text"))
     }
 
     /// Returns the label at the first position that is free of other text.
-    fn free(&self, placer: &mut Placer) -> Option<Shape> {
+    fn at_free_position(&self, placer: &mut Placer) -> Option<Shape> {
         let space = |shape: &Shape| match shape {
             Shape::Text { at, text, .. } => {
                 let right = at.x + text_width(text, TEXT_SIZE, FACE);
-                Space { left: at.x, top: at.y - 9.0, right, bottom: at.y + 2.0 }
+                BoundingBox { left: at.x, top: at.y - 9.0, right, bottom: at.y + 2.0 }
             }
             _ => unreachable!("words are a text"),
         };
@@ -256,29 +258,29 @@ fn expected_end(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
 }
 
 /// Draws a bracket from the playhead to a bar's expected end.
-fn bracket(plot: &Plot<'_>, drawn: &Drawn<'_>, until: Time) -> Option<Shape> {
-    let (top, high) = row_of(plot, drawn.bar, drawn.row);
+fn bracket(plot: &Plot<'_>, visible: &VisibleBar<'_>, until: Time) -> Option<Shape> {
+    let (top, height) = row_of(plot, visible.bar, visible.row);
     let x = plot.scale.x_time(plot.trace, until);
     let (from, to) = (plot.now.max(plot.scale.left), x.min(plot.scale.right));
     // Run along the bottom of the bar, clear of its label.
-    let stroke = Stroke::default().moved(from, top + high).to(to, top + high);
+    let stroke = PathData::default().move_to(from, top + height).line_to(to, top + height);
     let ends = plot.scale.shows(x);
-    let stroke = if ends { stroke.moved(to, top - 1.0).down(high + 2.0) } else { stroke };
+    let stroke = if ends { stroke.move_to(to, top - 1.0).down(height + 2.0) } else { stroke };
     (to > from).then(|| Shape::path(stroke, "bar-until"))
 }
 
 /// Returns the y-coordinate of the top of `bar` in the given row, and its height.
 fn row_of(plot: &Plot<'_>, bar: &Bar, row: usize) -> (f64, f64) {
-    let high = match plot.gap {
+    let height = match plot.gap {
         FULL_HEIGHT_GAP.. => 14.0,
         LABELED_GAP.. => 11.0,
         gap => (gap * 0.16).clamp(2.0, 5.0),
     };
-    (plot.lane(bar.node) + BAR_TOP + row as f64 * (high + 1.5), high)
+    (plot.lane(bar.node) + BAR_TOP + row as f64 * (height + 1.5), height)
 }
 
 /// Draws a bar from `left` to `right`, faint after `now`.
-fn boxed((top, height): (f64, f64), (left, now, right): (f64, f64, f64)) -> Vec<Shape> {
+fn bar_rects((top, height): (f64, f64), (left, now, right): (f64, f64, f64)) -> Vec<Shape> {
     let halves = [(left, now, "bar-box"), (now, right, "bar-box future")];
     let halves = halves.into_iter().filter(|(from, to, _)| to > from);
     let rect = |(from, to, class): (f64, f64, &'static str)| {
@@ -298,15 +300,15 @@ fn strands(gap: f64, bar: &Bar) -> (f64, f64, usize) {
 }
 
 /// Draws a fork: strands that branch off the lane at its start and rejoin it at its end.
-fn fork(plot: &Plot<'_>, drawn: &Drawn<'_>) -> Vec<Shape> {
-    let Drawn { bar, end, left, now, right, .. } = drawn;
+fn fork(plot: &Plot<'_>, visible: &VisibleBar<'_>) -> Vec<Shape> {
+    let VisibleBar { bar, end, left, now, right, .. } = visible;
     let (left, now, right) = (*left, *now, *right);
     let lane = plot.lane(bar.node);
     // A fork that begins or ends outside the window does not meet the lane at the window's edge.
     let begins = plot.scale.x_event(plot.trace, bar.from) >= left;
     let ends = end.is_some() && right < plot.scale.right;
     let (first, step, count) = strands(plot.gap, bar);
-    let parting = BRANCH_WIDTH.min((right - left) / 2.0);
+    let branch_width = BRANCH_WIDTH.min((right - left) / 2.0);
     let height = first + step * (count - 1) as f64;
     let (at, width) = (Point::new(left, lane), right - left);
     let mut shapes = vec![Shape::Rect { at, width, height, r: 2.0, class: "fork-box".into() }];
@@ -314,14 +316,14 @@ fn fork(plot: &Plot<'_>, drawn: &Drawn<'_>) -> Vec<Shape> {
         let y = lane + first + step * k as f64;
         let whole = [
             Point::new(left, if begins { lane } else { y }),
-            Point::new(left + parting, y),
-            Point::new(right - parting, y),
+            Point::new(left + branch_width, y),
+            Point::new(right - branch_width, y),
             Point::new(right, if ends { lane } else { y }),
         ];
-        let (past, future) = cut(&whole, now);
+        let (past, future) = split_at_x(&whole, now);
         for (points, class) in [(past, "strand"), (future, "strand future")] {
             if points.len() > 1 {
-                shapes.push(Shape::path(Stroke::through(&points), class));
+                shapes.push(Shape::path(PathData::through(&points), class));
             }
         }
     }
@@ -329,7 +331,7 @@ fn fork(plot: &Plot<'_>, drawn: &Drawn<'_>) -> Vec<Shape> {
 }
 
 /// Splits a left-to-right polyline at `x`.
-fn cut(points: &[Point], x: f64) -> (Vec<Point>, Vec<Point>) {
+fn split_at_x(points: &[Point], x: f64) -> (Vec<Point>, Vec<Point>) {
     let (mut past, mut future) = (Vec::new(), Vec::new());
     for (k, point) in points.iter().enumerate() {
         if point.x <= x {

@@ -2,21 +2,21 @@
 //! cut) and a future. It is drawn as a line across the nodes' lanes. On each lane, the line passes
 //! just right of the last event inside the cut.
 
-use super::lanes::DIFFERS_WIDE;
+use super::lanes::DIVERGENCE_FLAG_WIDTH;
 use super::layout::{Plot, RAIL};
 use crate::run::cut::Cut;
 use crate::sim::time::NodeId;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Grip, Group, Point, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Maximum distance from the last event inside the cut to the line.
-const BESIDE: f64 = 14.0;
+const OFFSET_MAX: f64 = 14.0;
 /// Hit radius of a handle.
 const HIT_RADIUS: f64 = 11.0;
 const HANDLE: f64 = 5.0;
 /// Length of the vertical segment on each side of a lane, as a fraction of the lane spacing.
-const UPRIGHT: f64 = 0.22;
+const VERTICAL_FRACTION: f64 = 0.22;
 const TEXT_SIZE: f64 = SMALL;
 
 /// Draws the cut with a drag handle on each lane, and a label that says whether it is consistent.
@@ -24,7 +24,7 @@ const TEXT_SIZE: f64 = SMALL;
 pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let cut = plot.options.cut.as_ref()?;
     let judged = plot.focus.judged.as_ref()?;
-    let places = places(plot, cut);
+    let places = crossings(plot, cut);
     let (class, text) = match judged.consistent {
         true => ("cut consistent", "consistent"),
         false => ("cut inconsistent", "not consistent"),
@@ -45,13 +45,14 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let width = text_width(text, TEXT_SIZE, Face::Sans) + 6.0;
     // Prefer to put the label left of the line, unless the "run changes here" flag is in the way.
     let differs = plot.options.differs.map(|at| plot.scale.x_event(plot.trace, at));
-    let taken = |x: f64| foot > x && foot - width < x + DIFFERS_WIDE;
+    let taken = |x: f64| foot > x && foot - width < x + DIVERGENCE_FLAG_WIDTH;
     let left = foot - width > plot.scale.left && !differs.is_some_and(taken);
     let beside = match differs.filter(|x| taken(*x)) {
-        Some(x) => (x + DIFFERS_WIDE).max(foot) + 6.0,
+        Some(x) => (x + DIVERGENCE_FLAG_WIDTH).max(foot) + 6.0,
         None => foot + 6.0,
     };
-    let both = differs.map_or(foot, |x| foot.min(x - DIFFERS_WIDE)).max(plot.scale.left + width);
+    let both =
+        differs.map_or(foot, |x| foot.min(x - DIVERGENCE_FLAG_WIDTH)).max(plot.scale.left + width);
     let (x, anchor) = match left {
         true => (foot - 6.0, Anchor::End),
         // If the text does not fit on the right either, put it left of both the line and the flag.
@@ -82,7 +83,7 @@ fn handle(plot: &Plot<'_>, cut: &Cut, node: NodeId, x: f64) -> Shape {
 
 /// Returns the x-coordinate at which the cut crosses each lane: right of the last event inside, but
 /// at most halfway to the lane's next event.
-fn places(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
+fn crossings(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     let trace = plot.trace;
     let nodes = trace.cast.len();
     let mut next: Vec<Option<u32>> = vec![None; nodes];
@@ -103,7 +104,7 @@ fn places(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     let place = |(node, next): (NodeId, Option<u32>)| {
         let last = x(cut.event(node));
         let room = next.map_or(f64::INFINITY, |next| (x(next) - last) / 2.0);
-        (node, last + room.min(BESIDE))
+        (node, last + room.min(OFFSET_MAX))
     };
     let shown = ids.zip(next).filter(|(node, _)| plot.lanes.row(*node).is_some());
     shown.map(place).collect()
@@ -111,16 +112,16 @@ fn places(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
 
 /// Returns the cut's path from the axis line at the top (the rail) to the bottom of the diagram.
 /// The path is vertical where it crosses a lane, and is clamped to the visible window.
-fn line(plot: &Plot<'_>, places: &[(NodeId, f64)]) -> Stroke {
+fn line(plot: &Plot<'_>, crossings: &[(NodeId, f64)]) -> PathData {
     let inside = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
-    let up = (plot.gap * UPRIGHT).min(9.0);
-    let mut points = Vec::with_capacity(2 * places.len() + 2);
-    for (row, (node, x)) in places.iter().enumerate() {
+    let up = (plot.gap * VERTICAL_FRACTION).min(9.0);
+    let mut points = Vec::with_capacity(2 * crossings.len() + 2);
+    for (row, (node, x)) in crossings.iter().enumerate() {
         let y = plot.lane(*node);
         let first = points.is_empty().then_some(RAIL);
-        let last = (row + 1 == places.len()).then_some(plot.bottom());
+        let last = (row + 1 == crossings.len()).then_some(plot.bottom());
         points.push(Point::new(inside(*x), first.unwrap_or(y - up)));
         points.push(Point::new(inside(*x), last.unwrap_or(y + up)));
     }
-    Stroke::through(&points)
+    PathData::through(&points)
 }

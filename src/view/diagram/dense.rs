@@ -7,7 +7,7 @@ use crate::run::trace::{Ending, Message, RecordKind, Relation};
 use crate::sim::sorted::SortedMap;
 use crate::view::labels::look_class;
 use crate::view::shapes::Shape;
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// The width of one histogram bucket, in drawing units.
 const COLUMN: f64 = 3.0;
@@ -19,24 +19,24 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
     type Key = (i64, bool, &'static str, bool);
     let mut paths: SortedMap<Key, Vec<i64>> = SortedMap::new();
     for event in events {
-        let place = plot.place(*event);
+        let point = plot.position(*event);
         let state = relation_class(plot.relation(*event));
         let lost = plot.trace.record(*event).kind == RecordKind::Lost;
-        let key = (place.y.round() as i64, *event > plot.past, state, lost);
+        let key = (point.y.round() as i64, *event > plot.past, state, lost);
         let columns = paths.entry(key).or_default();
         // The events are in order, so those that round to the same x-coordinate are adjacent.
-        let column = place.x.round() as i64;
+        let column = point.x.round() as i64;
         if columns.last() != Some(&column) {
             columns.push(column);
         }
     }
-    let high = (plot.gap * 0.3).clamp(2.0, 7.0);
+    let height = (plot.gap * 0.3).clamp(2.0, 7.0);
     let mut shapes = Vec::with_capacity(paths.len());
     for ((y, future, state, lost), columns) in paths {
-        let mut d = Stroke::with_capacity(columns.len());
-        let top = y as f64 - high / 2.0;
+        let mut d = PathData::with_capacity(columns.len());
+        let top = y as f64 - height / 2.0;
         for x in columns {
-            d = d.moved(x as f64, top).down(high);
+            d = d.move_to(x as f64, top).down(height);
         }
         let lost = if lost { " lost" } else { "" };
         let future = if future { " future" } else { "" };
@@ -47,22 +47,22 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
 
 /// Draws, on each lane, a histogram of when the messages to that node arrive or are lost. Each
 /// message style has its own bars, and so do lost messages.
-pub fn density<'l>(plot: &Plot<'_>, letters: impl Iterator<Item = &'l Message>) -> Vec<Shape> {
+pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>) -> Vec<Shape> {
     type Key = (u16, bool, &'static str);
     let mut bars: SortedMap<Key, Vec<u32>> = SortedMap::new();
     let columns = ((plot.scale.right - plot.scale.left) / COLUMN) as usize + 1;
     let mut most = 1;
-    for letter in letters {
-        let (event, class) = match letter.ending {
-            Ending::Arrived(event) => (event, look_class(letter.look)),
+    for message in messages {
+        let (event, class) = match message.ending {
+            Ending::Arrived(event) => (event, look_class(message.look)),
             Ending::Lost(event, _) => (event, "lost"),
             Ending::Open(_) => continue,
         };
         let x = plot.scale.x_event(plot.trace, event);
-        if !plot.scale.shows(x) || plot.lanes.row(letter.name.to).is_none() {
+        if !plot.scale.shows(x) || plot.lanes.row(message.name.to).is_none() {
             continue;
         }
-        let key = (letter.name.to.0, event > plot.past, class);
+        let key = (message.name.to.0, event > plot.past, class);
         let counts = bars.entry(key).or_insert_with(|| vec![0; columns]);
         let column = ((x - plot.scale.left) / COLUMN) as usize;
         let count = &mut counts[column.min(columns - 1)];
@@ -73,11 +73,11 @@ pub fn density<'l>(plot: &Plot<'_>, letters: impl Iterator<Item = &'l Message>) 
     let mut shapes = Vec::with_capacity(bars.len());
     for ((node, future, class), counts) in bars {
         let lane = plot.lane(crate::sim::time::NodeId(node));
-        let mut d = Stroke::default();
+        let mut d = PathData::default();
         for (column, count) in counts.iter().enumerate().filter(|(_, count)| **count > 0) {
             let x = plot.scale.left + (column as f64 + 0.5) * COLUMN + shift(class);
-            let high = (highest * f64::from(*count) / f64::from(most)).max(1.0);
-            d = d.moved(x, lane - 3.0).down(-high);
+            let height = (highest * f64::from(*count) / f64::from(most)).max(1.0);
+            d = d.move_to(x, lane - 3.0).down(-height);
         }
         let future = if future { " future" } else { "" };
         shapes.push(Shape::path(d, format!("density {class}{future}")));
@@ -96,6 +96,6 @@ fn shift(class: &str) -> f64 {
 }
 
 /// Whether `event` is the current or the selected event. Those are always drawn individually.
-pub fn matters(plot: &Plot<'_>, event: u32) -> bool {
+pub fn is_emphasized(plot: &Plot<'_>, event: u32) -> bool {
     event == plot.cursor || plot.relation(event) == Some(Relation::Same)
 }

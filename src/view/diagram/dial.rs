@@ -6,11 +6,14 @@
 //! angles are in radians.
 
 use super::Axis;
-use super::x_axis::{nice, whole};
+use super::x_axis::{axis_length, nice};
 use crate::run::trace::Trace;
 use crate::sim::time::{LocalTime, Span, TRUE_RATE_PPM};
 use crate::view::shapes::Point;
 use std::f64::consts::{PI, TAU};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::view_diagram_dial::*;
 
 /// The angle from the top to either end of the rate ring.
 const RING: f64 = 0.75 * PI;
@@ -31,7 +34,7 @@ impl Dial {
     /// Returns a dial on which one revolution is the run's duration, rounded up to 1, 2 or 5 times
     /// a power of ten microseconds.
     pub fn of(trace: &Trace) -> Dial {
-        Dial { turn_us: nice(whole(trace, Axis::Time)).max(100.0) as i64 }
+        Dial { turn_us: nice(axis_length(trace, Axis::Time)).max(100.0) as i64 }
     }
 
     /// Returns the duration of one revolution.
@@ -88,13 +91,13 @@ pub fn angle_of(at: Point) -> f64 {
 }
 
 /// Returns the shortest signed rotation from one angle to another. Positive is clockwise.
-pub fn way(from: f64, to: f64) -> f64 {
+pub fn rotation(from: f64, to: f64) -> f64 {
     let way = (to - from).rem_euclid(TAU);
     if way > PI { way - TAU } else { way }
 }
 
 /// Returns the point at radius `r` and at an angle clockwise from the top.
-pub fn place(angle: f64, r: f64) -> Point {
+pub fn point_at(angle: f64, r: f64) -> Point {
     Point::new(r * libm::sin(angle), -r * libm::cos(angle))
 }
 
@@ -130,8 +133,11 @@ mod tests {
         for (at, angle) in [((0.0, -1.0), 0.0), ((1.0, 0.0), PI / 2.0), ((-1.0, 0.0), -PI / 2.0)] {
             let at = Point::new(at.0, at.1);
             assert!((angle_of(at) - angle).abs() < 1e-9);
-            assert!(place(angle, 1.0).distance(at) < 1e-9);
+            assert!(point_at(angle, 1.0).distance(at) < 1e-9);
         }
-        assert!((way(3.0, -3.0) - (TAU - 6.0)).abs() < 1e-9 && (way(0.1, 0.0) + 0.1).abs() < 1e-9);
+        assert!(
+            (rotation(3.0, -3.0) - (TAU - 6.0)).abs() < 1e-9
+                && (rotation(0.1, 0.0) + 0.1).abs() < 1e-9
+        );
     }
 }

@@ -2,55 +2,60 @@
 //! at the event that first violates a property.
 
 use super::layout::{Plot, RAIL};
-use crate::run::trace::{Look, Record, RecordKind, Relation, Standing, StretchKind};
+use crate::run::trace::{MessageRole, PropertyStatus, Record, RecordKind, Relation, StretchKind};
 use crate::sim::sorted::SortedMap;
 use crate::view::labels;
 use crate::view::marks;
 use crate::view::shapes::{Group, Point, Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// The events that start or end a fault, by event number.
-pub type Turns = SortedMap<u32, Turn>;
+pub type FaultTransitions = SortedMap<u32, FaultTransition>;
 
 /// The start or end of a fault.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Turn {
+pub enum FaultTransition {
     /// A node crashes, or network links are cut.
-    Breaks,
+    Crash,
     /// A node pauses.
-    Pauses,
+    Pause,
     /// A node's clock is set to a wrong time or rate.
-    Skews,
+    ClockSkew,
     /// A node's disk speed is changed.
-    Slows,
+    SlowDisk,
     /// A node, its clock, its disk or the network recovers.
-    Mends,
+    Recovery,
 }
 
 /// Returns the events that start or end a fault in this run.
-pub fn turns(plot: &Plot<'_>) -> Turns {
-    let mut turns = Turns::new();
+pub fn fault_transitions(plot: &Plot<'_>) -> FaultTransitions {
+    let mut transitions = FaultTransitions::new();
     for stretch in &plot.trace.stretches {
         if let Some(end) = stretch.to {
-            turns.entry(end).or_insert(Turn::Mends);
+            transitions.entry(end).or_insert(FaultTransition::Recovery);
         }
     }
     // Crashing a paused node ends one fault and starts another in the same event. Insert the starts
     // last, so that such an event is drawn as a start.
     for stretch in &plot.trace.stretches {
-        let turn = match stretch.kind {
-            StretchKind::Paused(_) => Turn::Pauses,
-            StretchKind::Skewed(_) => Turn::Skews,
-            StretchKind::Slow(_) => Turn::Slows,
-            StretchKind::Down(_) | StretchKind::Cut(_) => Turn::Breaks,
+        let transition = match stretch.kind {
+            StretchKind::Paused(_) => FaultTransition::Pause,
+            StretchKind::Skewed(_) => FaultTransition::ClockSkew,
+            StretchKind::Slow(_) => FaultTransition::SlowDisk,
+            StretchKind::Down(_) | StretchKind::Cut(_) => FaultTransition::Crash,
         };
-        turns.insert(stretch.from, turn);
+        transitions.insert(stretch.from, transition);
     }
-    turns
+    transitions
 }
 
 /// Draws the marker of event `at`, with an optional accessible label.
-pub fn event(plot: &Plot<'_>, at: u32, turns: &Turns, label: Option<String>) -> Group {
+pub fn event(
+    plot: &Plot<'_>,
+    at: u32,
+    transitions: &FaultTransitions,
+    label: Option<String>,
+) -> Group {
     let record = plot.trace.record(at);
     let look = look(plot, record);
     let mut class = format!("event {}", labels::kind_class(record.kind));
@@ -66,20 +71,21 @@ pub fn event(plot: &Plot<'_>, at: u32, turns: &Turns, label: Option<String>) -> 
     if plot.relation(at) == Some(Relation::Same) {
         shapes.push(marks::disc(11.5, "event-selected"));
     }
-    if plot.focus.compares(at) {
+    if plot.focus.is_compared(at) {
         shapes.push(marks::frame(10.5, "event-compared"));
     }
     let r = (plot.gap * 0.2).clamp(1.6, 4.0);
-    shapes.push(sign(record.kind, look, turns.get(&at).copied(), r));
-    let crashed = record.kind != RecordKind::Fault && turns.get(&at) == Some(&Turn::Breaks);
+    shapes.push(marker(record.kind, look, transitions.get(&at).copied(), r));
+    let crashed =
+        record.kind != RecordKind::Fault && transitions.get(&at) == Some(&FaultTransition::Crash);
     if crashed {
         // The node crashed in the middle of the step.
         shapes.push(marks::cross(Point::default(), r * 1.6, "cross"));
     }
     let target = Target::Event(at);
-    plot.states(&mut class, target, at, plot.relation(at));
+    plot.push_state_classes(&mut class, target, at, plot.relation(at));
     Group {
-        at: plot.place(at),
+        at: plot.position(at),
         class: class.into(),
         target: Some(target),
         label,
@@ -90,61 +96,68 @@ pub fn event(plot: &Plot<'_>, at: u32, turns: &Turns, label: Option<String>) -> 
 
 /// Returns the style of the event's message: the one that arrived or was lost in the event, or else
 /// the first one that the event sent.
-fn look(plot: &Plot<'_>, record: &Record) -> Option<Look> {
+fn look(plot: &Plot<'_>, record: &Record) -> Option<MessageRole> {
     let message = record.message.or_else(|| record.sent.first().copied())?;
-    let letter = plot.trace.letters.get(message as usize)?;
-    Some(letter.look)
+    let sent = plot.trace.letters.get(message as usize)?;
+    Some(sent.look)
 }
 
-fn sign(kind: RecordKind, look: Option<Look>, turn: Option<Turn>, r: f64) -> Shape {
+fn marker(
+    kind: RecordKind,
+    look: Option<MessageRole>,
+    transition: Option<FaultTransition>,
+    r: f64,
+) -> Shape {
     let here = Point::default();
-    match (kind, turn) {
-        (RecordKind::Fault, Some(Turn::Mends)) => marks::tick(r * 1.2, "mark tick"),
-        (RecordKind::Fault, Some(Turn::Pauses)) => marks::bars(here, r * 1.3, "pause"),
-        (RecordKind::Fault, Some(Turn::Breaks)) => marks::cross(here, r * 1.4, "cross"),
-        (RecordKind::Fault, Some(Turn::Skews)) => marks::clock(r * 1.4, "mark clock"),
-        (RecordKind::Fault, Some(Turn::Slows)) => marks::disk(r * 1.4, "mark clock"),
+    match (kind, transition) {
+        (RecordKind::Fault, Some(FaultTransition::Recovery)) => marks::tick(r * 1.2, "mark tick"),
+        (RecordKind::Fault, Some(FaultTransition::Pause)) => marks::bars(here, r * 1.3, "pause"),
+        (RecordKind::Fault, Some(FaultTransition::Crash)) => marks::cross(here, r * 1.4, "cross"),
+        (RecordKind::Fault, Some(FaultTransition::ClockSkew)) => {
+            marks::clock(r * 1.4, "mark clock")
+        }
+        (RecordKind::Fault, Some(FaultTransition::SlowDisk)) => marks::disk(r * 1.4, "mark clock"),
         // This fault event starts or ends no fault interval: it takes effect later, or had no
         // effect.
         (RecordKind::Fault, None) => marks::square(r * 0.9, "mark"),
         (RecordKind::Lost, _) => marks::cross(here, r, "cross"),
-        (RecordKind::Deliver, _) => marks::look_mark(look.unwrap_or(Look::Request), r),
+        (RecordKind::Deliver, _) => marks::look_mark(look.unwrap_or(MessageRole::Request), r),
         (RecordKind::Timer, _) => marks::disc(r * 0.9, "mark"),
         (RecordKind::Forced, _) => marks::bar(r, "mark"),
         (RecordKind::Command | RecordKind::Fate, _) => marks::square(r * 0.9, "mark"),
         (RecordKind::Start, _) => {
-            Shape::path(Stroke::default().moved(0.0, -r * 1.4).down(r * 2.8), "mark")
+            Shape::path(PathData::default().move_to(0.0, -r * 1.4).down(r * 2.8), "mark")
         }
     }
 }
 
 /// Draws a red line at event `at` if it is the first to violate some property. Otherwise returns
 /// `None`.
-pub fn broken(plot: &Plot<'_>, at: u32) -> Option<Group> {
+pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
     let record = plot.trace.record(at);
     if record.breaks.is_empty() {
         return None;
     }
-    let place = plot.place(at);
+    let point = plot.position(at);
     let (top, low) = match record.node {
         Some(node) => (plot.lane(node) - plot.gap * 0.45, plot.lane(node) + plot.gap * 0.4),
         None => (RAIL, plot.bottom()),
     };
-    let says = |number: &u32| {
+    let describe = |number: &u32| {
         let verdict = plot.trace.verdicts.get(*number as usize)?;
         let why = match &verdict.standing {
-            Standing::Broken(_, why) => why.as_str(),
+            PropertyStatus::Broken(_, why) => why.as_str(),
             _ => "",
         };
         Some(format!("broken at event {at}: {}. {why}", verdict.title))
     };
-    let label: Vec<String> = record.breaks.iter().filter_map(says).collect();
+    let label: Vec<String> = record.breaks.iter().filter_map(describe).collect();
     let mut class = "break".to_string();
     let target = Target::Event(at);
-    plot.states(&mut class, target, at, None);
+    plot.push_state_classes(&mut class, target, at, None);
     let end = Point::new(0.0, low.min(plot.bottom() - 4.0));
     Some(Group {
-        at: Point::new(place.x, 0.0),
+        at: Point::new(point.x, 0.0),
         class: class.into(),
         target: Some(target),
         label: Some(label.join(" ")),

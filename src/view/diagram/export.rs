@@ -6,13 +6,16 @@ use crate::run::trace::Trace;
 use crate::view::chart::{self, ChartOptions};
 use crate::view::shapes::{Group, Point, Scene, Shape};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::view_diagram_export::*;
+
 /// The height of a chart.
 const HEIGHT: f64 = 220.0;
 /// The gap above each chart.
 const GAP: f64 = 16.0;
 
 /// Draws the diagram of `trace` with its charts below, and the playhead at event `cursor`.
-pub fn keepsake(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
+pub fn diagram_with_charts(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
     let mut scene = spacetime(trace, cursor, options);
     for number in 0..trace.charts.len() {
         let view = ChartOptions {

@@ -14,11 +14,11 @@
 use super::SpacetimeOptions;
 use super::layout::Plot;
 use super::routes;
-use crate::run::cut::Judged;
+use crate::run::cut::CutVerdict;
 use crate::run::trace::{Ending, Message, Relation, Trace};
 use crate::view::labels::mark_target;
 use crate::view::shapes::{Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// The highlight state of a diagram.
 pub struct Focus {
@@ -30,7 +30,7 @@ pub struct Focus {
     /// The causal chain between the selected and the compared event, in order.
     chain: Vec<u32>,
     /// Whether the cut is consistent, and which messages cross it. `None` if there is no cut.
-    pub judged: Option<Judged>,
+    pub judged: Option<CutVerdict>,
 }
 
 impl Focus {
@@ -45,8 +45,8 @@ impl Focus {
             (Some(a), Some(b)) => trace.chain(a.min(b), a.max(b)),
             _ => None,
         };
-        let looked = [options.selected, options.hovered];
-        let linked = looked.into_iter().flatten().flat_map(|target| linked(trace, target));
+        let targets = [options.selected, options.hovered];
+        let linked = targets.into_iter().flatten().flat_map(|target| linked(trace, target));
         Focus {
             selected: options.selected,
             hovered: options.hovered,
@@ -64,12 +64,12 @@ impl Focus {
     }
 
     /// Whether event `at` is being compared with the selected event.
-    pub fn compares(&self, at: u32) -> bool {
+    pub fn is_compared(&self, at: u32) -> bool {
         self.compared == Some(at)
     }
 
     /// Whether `target` is highlighted, and so is drawn individually even in a dense diagram.
-    pub fn stands_out(&self, target: Target) -> bool {
+    pub fn is_highlighted(&self, target: Target) -> bool {
         let pointed = self.selected == Some(target) || self.hovered == Some(target);
         pointed || self.linked.contains(&target) || self.compared.map(Target::Event) == Some(target)
     }
@@ -86,8 +86,8 @@ impl Focus {
     }
 
     /// Appends the classes for a message's role in the causal chain and in the cut.
-    pub fn mark_letter(&self, class: &mut String, id: u32, letter: &Message) {
-        if self.carries(letter) {
+    pub fn mark_message(&self, class: &mut String, id: u32, message: &Message) {
+        if self.is_in_chain(message) {
             class.push_str(" chain");
         }
         if self.is_orphan(id) {
@@ -106,10 +106,10 @@ impl Focus {
     }
 
     /// Whether a message is part of the causal chain.
-    pub fn carries(&self, letter: &Message) -> bool {
-        let Ending::Arrived(event) = letter.ending else { return false };
+    pub fn is_in_chain(&self, message: &Message) -> bool {
+        let Ending::Arrived(event) = message.ending else { return false };
         let Ok(at) = self.chain.binary_search(&event) else { return false };
-        at > 0 && self.chain[at - 1] == letter.sent_by
+        at > 0 && self.chain[at - 1] == message.sent_by
     }
 }
 
@@ -120,17 +120,17 @@ fn linked(trace: &Trace, target: Target) -> Vec<Target> {
         Target::Event(at) if at > trace.last() => Vec::new(),
         Target::Event(at) => {
             let record = trace.record(at);
-            let (node, letter) =
+            let (node, message) =
                 (record.node.map(Target::Node), record.message.map(Target::Letter));
-            node.into_iter().chain(letter).collect()
+            node.into_iter().chain(message).collect()
         }
         Target::Letter(id) => {
-            let Some(letter) = trace.letters.get(id as usize) else { return Vec::new() };
-            let end = match letter.ending {
+            let Some(message) = trace.letters.get(id as usize) else { return Vec::new() };
+            let end = match message.ending {
                 Ending::Arrived(event) | Ending::Lost(event, _) => Some(event),
                 Ending::Open(_) => None,
             };
-            [Some(letter.sent_by), end].into_iter().flatten().map(Target::Event).collect()
+            [Some(message.sent_by), end].into_iter().flatten().map(Target::Event).collect()
         }
     }
 }
@@ -138,21 +138,21 @@ fn linked(trace: &Trace, target: Target) -> Vec<Target> {
 /// Draws the causal chain as one wide line behind its events and messages.
 pub fn chain(plot: &Plot<'_>) -> Option<Shape> {
     let trace = plot.trace;
-    let mut stroke = Stroke::default();
+    let mut stroke = PathData::default();
     for pair in plot.focus.chain.windows(2) {
         let arrived = trace.record(pair[1]).message.and_then(|id| trace.letters.get(id as usize));
-        let ways = match arrived.filter(|letter| plot.focus.carries(letter)) {
-            Some(letter) => {
-                let route = routes::route(plot, letter);
+        let paths = match arrived.filter(|message| plot.focus.is_in_chain(message)) {
+            Some(message) => {
+                let route = routes::route(plot, message);
                 let wait = route.wait.map(|wait| wait.to_vec());
-                route.ways.into_iter().chain(wait).collect()
+                route.paths.into_iter().chain(wait).collect()
             }
-            None => vec![vec![plot.place(pair[0]), plot.place(pair[1])]],
+            None => vec![vec![plot.position(pair[0]), plot.position(pair[1])]],
         };
-        for way in ways {
-            let shown = routes::between(&way, plot.scale.left, plot.scale.right);
+        for path in paths {
+            let shown = routes::clip(&path, plot.scale.left, plot.scale.right);
             if shown.len() > 1 {
-                stroke = stroke.and(Stroke::through(&shown));
+                stroke = stroke.and(PathData::through(&shown));
             }
         }
     }

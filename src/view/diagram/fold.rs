@@ -22,6 +22,9 @@ use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::sim::time::NodeId;
 use crate::view::shapes::{Anchor, Group, Point, Shape};
 
+#[doc(hidden)]
+pub use crate::compat::renamed::view_diagram_fold::*;
+
 /// Maximum number of lanes that are shown without folding.
 pub const LANES_MAX: usize = 24;
 /// A diagram with up to this many lanes is never folded to save room, however little height it has.
@@ -85,7 +88,7 @@ impl Lanes {
 ///
 /// `focus` has the highest priority, then the nodes that exchange messages with it, then the
 /// targets of faults and commands, and then the nodes with the most events.
-pub fn telling(
+pub fn most_relevant_nodes(
     trace: &Trace,
     options: &SpacetimeOptions,
     focus: Option<NodeId>,
@@ -101,8 +104,8 @@ pub fn telling(
             _ => 1,
         };
         let sent = record.sent.iter().chain(&record.message);
-        let letters = sent.filter_map(|id| trace.letters.get(*id as usize));
-        for (from, to) in letters.map(|letter| (letter.name.from, letter.name.to)) {
+        let messages = sent.filter_map(|id| trace.letters.get(*id as usize));
+        for (from, to) in messages.map(|message| (message.name.from, message.name.to)) {
             match focus {
                 Some(focus) if focus == from => scores[to.index()] += 1_000_000_000,
                 Some(focus) if focus == to => scores[from.index()] += 1_000_000_000,
@@ -125,7 +128,7 @@ pub fn telling(
 ///
 /// Returns `None` if nothing should be folded. Folding requires that at least two nodes keep their
 /// lanes and at least two others are folded.
-pub fn in_play(
+pub fn active_nodes(
     trace: &Trace,
     (from, to): (u32, u32),
     focus: Option<NodeId>,
@@ -142,17 +145,17 @@ pub fn in_play(
     saves_room.then(|| named.iter().copied().collect())
 }
 
-/// Like [`in_play`], but returns only as many nodes as fit into the height `room` at a readable
+/// Like [`active_nodes`], but returns only as many nodes as fit into the height `room` at a readable
 /// lane spacing. It prefers `focus`, then the targets of faults and commands, and then the nodes
 /// with the most events.
-pub fn in_play_within(
+pub fn active_nodes_within(
     trace: &Trace,
     (from, to): (u32, u32),
     focus: Option<NodeId>,
     room: f64,
 ) -> Option<Vec<NodeId>> {
     let fits = |lanes: usize, room: f64| lanes <= LANES_MIN || lane_height(lanes, room) >= READABLE;
-    let named = in_play(trace, (from, to), focus);
+    let named = active_nodes(trace, (from, to), focus);
     let mut nodes = match &named {
         Some(nodes) if !fits(nodes.len(), room - BAND) => nodes.clone(),
         // Fold only if at least two lanes do not fit, because the band is taller than one lane.
@@ -179,18 +182,18 @@ pub fn in_play_within(
 /// Whether event `at` is drawn individually. Events at a folded node are normally drawn as ticks in
 /// the band instead. The exceptions are the current event, the selected event, faults and property
 /// violations.
-pub fn tells(plot: &Plot<'_>, at: u32) -> bool {
+pub fn is_drawn_individually(plot: &Plot<'_>, at: u32) -> bool {
     let record = plot.trace.record(at);
     record.node.is_none_or(|node| plot.lanes.row(node).is_some())
-        || dense::matters(plot, at)
+        || dense::is_emphasized(plot, at)
         || record.kind == RecordKind::Fault
         || !record.breaks.is_empty()
 }
 
 /// Whether a message's sender or receiver has its own lane.
-pub fn carries(plot: &Plot<'_>, letter: &Message) -> bool {
+pub fn is_message_shown(plot: &Plot<'_>, message: &Message) -> bool {
     let shown = |node: NodeId| plot.lanes.row(node).is_some();
-    shown(letter.name.from) || shown(letter.name.to)
+    shown(message.name.from) || shown(message.name.to)
 }
 
 /// Draws the band, with a tick for each event that is not drawn individually.
@@ -200,7 +203,8 @@ pub fn band(plot: &Plot<'_>) -> Option<Shape> {
         return None;
     }
     let (scale, top) = (&plot.scale, plot.band());
-    let events: Vec<u32> = scale.events(plot.trace).filter(|at| !tells(plot, *at)).collect();
+    let events: Vec<u32> =
+        scale.events(plot.trace).filter(|at| !is_drawn_individually(plot, *at)).collect();
     let mut shapes = vec![
         Shape::Rect {
             at: Point::new(scale.left, top),
@@ -236,12 +240,15 @@ mod tests {
         let link = Link::of("state-machine-replication");
         let trace = catalog().get(&link.pattern).expect("a pattern").run(&link);
         let (part, operator) = ((21, 85), trace.node("OP"));
-        let lanes = in_play_within(&trace, part, None, 200.0).expect("some are folded");
+        let lanes = active_nodes_within(&trace, part, None, 200.0).expect("some are folded");
         let codes = lanes.iter().map(|node| trace.cast[node.index()].code.as_str());
         assert_eq!(codes.collect::<Vec<_>>(), ["A", "B", "C", "D", "E", "S1"]);
-        let focused = in_play_within(&trace, part, operator, 200.0).expect("some are folded");
+        let focused = active_nodes_within(&trace, part, operator, 200.0).expect("some are folded");
         assert!(focused.contains(&operator.expect("a node")));
-        assert_eq!(in_play_within(&trace, part, None, 600.0), in_play(&trace, part, None));
+        assert_eq!(
+            active_nodes_within(&trace, part, None, 600.0),
+            active_nodes(&trace, part, None)
+        );
     }
 
     #[test]
@@ -251,7 +258,7 @@ mod tests {
         let lost = trace.letters.iter().find(|it| (it.name.from, it.name.to) == (from, to));
         let options = SpacetimeOptions { lanes: Some([from, to].into()), ..Default::default() };
         let plot = Plot::new(&trace, trace.last(), &options);
-        let end = plot.letter_end(lost.expect("A writes to I"));
+        let end = plot.arrow_end_y(lost.expect("A writes to I"));
         assert!(plot.lane(from) < end && end < plot.lane(to), "{end}");
     }
 }

@@ -4,13 +4,13 @@
 
 use super::fold;
 use super::layout::Plot;
-use super::routes::{arc, between};
+use super::routes::{arc, clip};
 use super::{Axis, Ghost};
 use crate::run::trace::{Ending, Message, Record, RecordKind, Trace};
 use crate::sim::time::NodeId;
 use crate::view::marks;
 use crate::view::shapes::{Group, Point, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Maximum number of arrows drawn for the other run. The first ones are kept.
 const ARROWS_MAX: usize = 600;
@@ -61,38 +61,38 @@ fn visible(plot: &Plot<'_>, ghost: &Ghost) -> std::ops::Range<u32> {
 
 /// Returns two paths for the messages that only the other run has: their arrows, and the crosses at
 /// those that are lost.
-fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (Stroke, Stroke) {
+fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
     let (other, scale) = (&*ghost.trace, &plot.scale);
-    let (mut arrows, mut losses) = (Stroke::default(), Stroke::default());
+    let (mut arrows, mut losses) = (PathData::default(), PathData::default());
     let events = visible(plot, ghost);
-    let sent = other.letters.partition_point(|letter| letter.sent_by < events.end);
+    let sent = other.letters.partition_point(|message| message.sent_by < events.end);
     let nodes = plot.trace.cast.len();
-    let drawn = |letter: &&Message| {
-        let (from, to) = (letter.name.from.index(), letter.name.to.index());
-        let (Ending::Arrived(end) | Ending::Lost(end, _)) = letter.ending else { return false };
+    let drawn = |message: &&Message| {
+        let (from, to) = (message.name.from.index(), message.name.to.index());
+        let (Ending::Arrived(end) | Ending::Lost(end, _)) = message.ending else { return false };
         from < nodes
             && to < nodes
             && end >= events.start
-            && fold::carries(plot, letter)
-            && !has_same_message(plot.trace, other, letter)
+            && fold::is_message_shown(plot, message)
+            && !has_same_message(plot.trace, other, message)
     };
-    for letter in other.letters[..sent].iter().filter(drawn).take(ARROWS_MAX) {
-        let (end, lost) = match letter.ending {
+    for message in other.letters[..sent].iter().filter(drawn).take(ARROWS_MAX) {
+        let (end, lost) = match message.ending {
             Ending::Arrived(event) => (event, false),
             Ending::Lost(event, _) => (event, true),
             Ending::Open(_) => continue,
         };
-        let start = Point::new(x_event(plot, other, letter.sent_by), plot.lane(letter.name.from));
-        let goal = Point::new(x_event(plot, other, end), plot.letter_end(letter));
-        let way = match letter.name.from == letter.name.to {
+        let start = Point::new(x_event(plot, other, message.sent_by), plot.lane(message.name.from));
+        let goal = Point::new(x_event(plot, other, end), plot.arrow_end_y(message));
+        let path = match message.name.from == message.name.to {
             true => arc(plot, start, goal, lost),
             false => vec![start, goal],
         };
-        let shown = between(&way, scale.left, scale.right);
+        let shown = clip(&path, scale.left, scale.right);
         if shown.len() > 1 {
-            arrows = arrows.and(Stroke::through(&shown));
+            arrows = arrows.and(PathData::through(&shown));
         }
-        match way.as_slice() {
+        match path.as_slice() {
             [.., tip] if !scale.shows(tip.x) => {}
             [.., tip] if lost => losses = marks::crossed(losses, *tip, 3.0),
             [.., before, tip] => arrows = arrows.and(head(*before, *tip)),
@@ -103,19 +103,19 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (Stroke, Stroke) {
 }
 
 /// Returns an open arrowhead of two short strokes.
-fn head(before: Point, tip: Point) -> Stroke {
+fn head(before: Point, tip: Point) -> PathData {
     let length = before.distance(tip).max(0.01);
     let (dx, dy) = ((tip.x - before.x) / length, (tip.y - before.y) / length);
     let side =
         |aside: f64| Point::new(tip.x - dx * HEAD - dy * aside, tip.y - dy * HEAD + dx * aside);
-    Stroke::through(&[side(2.5), tip, side(-2.5)])
+    PathData::through(&[side(2.5), tip, side(-2.5)])
 }
 
 /// Returns a path with a short vertical tick for each event that only the other run has.
-fn marks(plot: &Plot<'_>, ghost: &Ghost) -> Stroke {
+fn marks(plot: &Plot<'_>, ghost: &Ghost) -> PathData {
     let other = &*ghost.trace;
     let mut last: Vec<i64> = vec![i64::MIN; plot.trace.cast.len()];
-    let mut stroke = Stroke::default();
+    let mut stroke = PathData::default();
     let mut count = 0;
     for at in visible(plot, ghost) {
         let record = other.record(at);
@@ -129,7 +129,7 @@ fn marks(plot: &Plot<'_>, ghost: &Ghost) -> Stroke {
             continue;
         }
         last[node.index()] = column;
-        stroke = stroke.moved(x, plot.lane(node) - 3.5).down(7.0);
+        stroke = stroke.move_to(x, plot.lane(node) - 3.5).down(7.0);
         count += 1;
         if count == EVENTS_MAX {
             break;
@@ -140,25 +140,25 @@ fn marks(plot: &Plot<'_>, ghost: &Ghost) -> Stroke {
 
 /// Whether `trace` has a message that matches `message`, which is from the run `other`. The two
 /// must have the same name, label and send time, and the same outcome at the same time.
-fn has_same_message(trace: &Trace, other: &Trace, letter: &Message) -> bool {
-    let end = |of: &Trace, letter: &Message| match letter.ending {
+fn has_same_message(trace: &Trace, other: &Trace, message: &Message) -> bool {
+    let end = |of: &Trace, message: &Message| match message.ending {
         Ending::Arrived(event) => Some((of.record(event).time, None)),
         Ending::Lost(event, why) => Some((of.record(event).time, Some(why))),
         Ending::Open(_) => None,
     };
-    let first = trace.letters.partition_point(|mine| mine.sent < letter.sent);
-    let candidates = trace.letters[first..].iter().take_while(|mine| mine.sent == letter.sent);
-    let ends = end(other, letter);
+    let first = trace.letters.partition_point(|own| own.sent < message.sent);
+    let candidates = trace.letters[first..].iter().take_while(|own| own.sent == message.sent);
+    let ends = end(other, message);
     let mut candidates = candidates
         .take(CANDIDATES_MAX)
-        .filter(|mine| mine.name == letter.name && mine.label == letter.label);
-    candidates.any(|mine| end(trace, mine) == ends)
+        .filter(|own| own.name == message.name && own.label == message.label);
+    candidates.any(|own| end(trace, own) == ends)
 }
 
 /// Whether `trace` has an event with the same node, time and text as `record`.
 fn has_same_event(trace: &Trace, record: &Record) -> bool {
     let time = record.time;
-    let first = trace.records.partition_point(|mine| mine.time < time);
-    let candidates = trace.records[first..].iter().take_while(|mine| mine.time == time);
-    candidates.take(CANDIDATES_MAX).any(|mine| mine.node == record.node && mine.text == record.text)
+    let first = trace.records.partition_point(|own| own.time < time);
+    let candidates = trace.records[first..].iter().take_while(|own| own.time == time);
+    candidates.take(CANDIDATES_MAX).any(|own| own.node == record.node && own.text == record.text)
 }

@@ -8,13 +8,13 @@ use crate::sim::time::NodeId;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Maximum number of arrows drawn for the links that a partition cuts in one direction only.
 const ONE_WAY_MAX: usize = 4;
 
 /// Width of the flag that marks where this run diverges from another.
-pub const DIFFERS_WIDE: f64 = 155.0;
+pub const DIVERGENCE_FLAG_WIDTH: f64 = 155.0;
 
 /// Draws the grid lines at round values, their labels, and the axis line (the rail).
 pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
@@ -47,18 +47,18 @@ pub fn axis(plot: &Plot<'_>) -> Vec<Shape> {
 }
 
 /// Draws partitions as shaded bands across the lanes.
-pub fn splits(plot: &Plot<'_>) -> Vec<Shape> {
+pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for stretch in &plot.trace.stretches {
         let StretchKind::Cut(pairs) = &stretch.kind else { continue };
-        let end = stretch.to.filter(|end| *end <= plot.known);
-        let Some((left, right)) = visible(plot, stretch) else {
+        let end = stretch.to.filter(|end| *end <= plot.last_revealed);
+        let Some((left, right)) = visible_range(plot, stretch) else {
             continue;
         };
         let record = plot.trace.record(stretch.from);
         let until = match end {
             Some(end) => format!(" until {}", plot.trace.record(end).time),
-            None if plot.knows_all() => " until the end".to_string(),
+            None if plot.is_fully_revealed() => " until the end".to_string(),
             None => String::new(),
         };
         let one_way = one_way(pairs);
@@ -68,7 +68,7 @@ pub fn splits(plot: &Plot<'_>) -> Vec<Shape> {
             _ => (RAIL, plot.bottom()),
         };
         let mut inner = Vec::new();
-        for (from, to, future) in halves(plot, stretch, left, right) {
+        for (from, to, future) in split_at_playhead(plot, stretch, left, right) {
             inner.push(Shape::Rect {
                 at: Point::new(from, top),
                 width: to - from,
@@ -86,7 +86,7 @@ pub fn splits(plot: &Plot<'_>) -> Vec<Shape> {
             false => "split one-way".to_string(),
         };
         let target = Target::Event(stretch.from);
-        plot.states(&mut class, target, stretch.from, None);
+        plot.push_state_classes(&mut class, target, stretch.from, None);
         shapes.push(Shape::Group(Group {
             class: class.into(),
             target: Some(target),
@@ -112,29 +112,29 @@ fn lanes_of(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)]) -> Option<(f64, f64)> {
 
 /// Draws a crossed-out arrow for each link that is cut in one direction.
 fn cut_arrows(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)], left: f64) -> Option<Shape> {
-    let mut stroke = Stroke::default();
+    let mut stroke = PathData::default();
     for (k, (from, to)) in pairs.iter().take(ONE_WAY_MAX).enumerate() {
         let x = left + 7.0 + 7.0 * k as f64;
         let (start, tip) = (Point::new(x, plot.lane(*from)), Point::new(x, plot.lane(*to)));
         let back = tip.y - (tip.y - start.y).signum() * 5.0;
-        stroke = stroke.moved(x, start.y).to(x, tip.y);
-        stroke = stroke.moved(x - 3.0, back).to(x, tip.y).to(x + 3.0, back);
+        stroke = stroke.move_to(x, start.y).line_to(x, tip.y);
+        stroke = stroke.move_to(x - 3.0, back).line_to(x, tip.y).line_to(x + 3.0, back);
         stroke = marks::crossed(stroke, start.toward(tip, 0.6), 3.0);
     }
     (!stroke.is_empty() && left + 14.0 < plot.scale.right).then(|| Shape::path(stroke, "cut-arrow"))
 }
 
 /// Draws the flag at the first event where this run differs from another.
-pub fn differs(plot: &Plot<'_>) -> Option<Shape> {
-    let at = plot.options.differs.filter(|at| *at <= plot.known)?;
+pub fn divergence_flag(plot: &Plot<'_>) -> Option<Shape> {
+    let at = plot.options.differs.filter(|at| *at <= plot.last_revealed)?;
     let x = plot.scale.x_event(plot.trace, at);
     if !plot.scale.shows(x) {
         return None;
     }
-    let (low, width, high) = (plot.bottom(), DIFFERS_WIDE, 15.0);
+    let (low, width, height) = (plot.bottom(), DIVERGENCE_FLAG_WIDTH, 15.0);
     // Near the right edge, the flag points left so that it stays inside the plot.
     let side = if x + width > plot.scale.right { -1.0 } else { 1.0 };
-    let cloth = Stroke::default().moved(0.0, low - high).right(side * width).down(high);
+    let banner = PathData::default().move_to(0.0, low - height).right(side * width).down(height);
     let anchor = if side > 0.0 { Anchor::Start } else { Anchor::End };
     let text = Point::new(side * 4.0, low - 3.5);
     Some(Shape::Group(Group {
@@ -144,7 +144,7 @@ pub fn differs(plot: &Plot<'_>) -> Option<Shape> {
         label: Some(format!("from event {at} on, this run differs from the one before")),
         shapes: vec![
             Shape::line(Point::new(0.0, RAIL), Point::new(0.0, low), "differs-line"),
-            Shape::path(cloth.right(-side * width).closed(), "differs-flag"),
+            Shape::path(banner.right(-side * width).closed(), "differs-flag"),
             Shape::text(text, anchor, "the run changes here", "differs-text"),
         ],
         ..Group::default()
@@ -213,11 +213,11 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
                 shapes.push(Shape::line(from, to, class));
             }
         };
-        let Some((left, right)) = visible(plot, stretch) else {
+        let Some((left, right)) = visible_range(plot, stretch) else {
             continue;
         };
         line(free, left.max(free), "lane-line");
-        for (from, to, future) in halves(plot, stretch, left.max(free), right) {
+        for (from, to, future) in split_at_playhead(plot, stretch, left.max(free), right) {
             let class = match (down, future) {
                 (true, false) => "lane-line down",
                 (true, true) => "lane-line down future",
@@ -252,23 +252,23 @@ fn fault_line(
     y: f64,
     classes: [&'static str; 2],
 ) -> Vec<Shape> {
-    let Some((left, right)) = visible(plot, stretch) else { return Vec::new() };
+    let Some((left, right)) = visible_range(plot, stretch) else { return Vec::new() };
     let half = |(from, to, future): (f64, f64, bool)| {
         let class = classes[usize::from(future)];
         Shape::line(Point::new(from, y), Point::new(to, y), class)
     };
-    halves(plot, stretch, left, right).into_iter().map(half).collect()
+    split_at_playhead(plot, stretch, left, right).into_iter().map(half).collect()
 }
 
 /// Returns the visible x-range of a fault interval, or `None` if none of it is visible.
-fn visible(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, f64)> {
-    let (left, right) = (plot.scale.left, plot.edge);
+fn visible_range(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, f64)> {
+    let (left, right) = (plot.scale.left, plot.revealed_x);
     let from = plot.scale.x_event(plot.trace, stretch.from);
-    let to = match stretch.to.filter(|end| *end <= plot.known) {
+    let to = match stretch.to.filter(|end| *end <= plot.last_revealed) {
         Some(end) => plot.scale.x_event(plot.trace, end),
         None => right,
     };
-    if stretch.from > plot.known {
+    if stretch.from > plot.last_revealed {
         return None;
     }
     let (from, to) = (from.max(left), to.min(right));
@@ -277,7 +277,12 @@ fn visible(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, f64)> {
 
 /// Splits the x-range `left..right` of a fault interval at the playhead. Returns each nonempty part
 /// as (left, right, is in the future).
-fn halves(plot: &Plot<'_>, stretch: &Stretch, left: f64, right: f64) -> Vec<(f64, f64, bool)> {
+fn split_at_playhead(
+    plot: &Plot<'_>,
+    stretch: &Stretch,
+    left: f64,
+    right: f64,
+) -> Vec<(f64, f64, bool)> {
     let now = match stretch.from > plot.past {
         true => left,
         false => plot.now.clamp(left.min(right), right),

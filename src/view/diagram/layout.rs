@@ -34,11 +34,11 @@ const ONE_ROW: f64 = 26.0;
 /// Margin under the last lane, as a fraction of the lane spacing.
 const BELOW: f64 = 0.45;
 /// Minimum margin under the last lane.
-const BELOW_LEAST: f64 = 12.0;
+const BELOW_MIN: f64 = 12.0;
 /// Padding below the drawing.
-const SPARE: f64 = 4.0;
+const PADDING_BOTTOM: f64 = 4.0;
 /// Below this available height, as in an iframe, lanes may be closer together.
-const LOW: f64 = 150.0;
+const LOW_HEIGHT: f64 = 150.0;
 const NAME_SIZE: f64 = 12.0;
 const NAME_GAP: f64 = 11.0;
 const MARGIN_RIGHT: f64 = 12.0;
@@ -59,17 +59,17 @@ pub struct Plot<'t> {
     /// The x-coordinate at which the past ends.
     pub now: f64,
     /// The last event that is drawn. Later events are hidden until the story reveals them.
-    pub known: u32,
+    pub last_revealed: u32,
     /// The x-coordinate of event `last_revealed`, or the plot's right edge if no event is hidden.
-    pub edge: f64,
+    pub revealed_x: f64,
     /// The distance between lanes.
     pub gap: f64,
     /// Number of chip rows that fit above a lane.
-    pub rows: u32,
+    pub chip_rows: u32,
     /// The highlight state.
     pub focus: Focus,
     /// The mean message latency.
-    pub usual: Span,
+    pub mean_latency: Span,
     /// The assignment of nodes to lanes.
     pub lanes: Lanes,
     first_lane: f64,
@@ -99,21 +99,21 @@ impl<'t> Plot<'t> {
             cursor,
             past,
             now,
-            known,
-            edge,
+            last_revealed: known,
+            revealed_x: edge,
             scale,
             gap,
-            rows,
+            chip_rows: rows,
             first_lane: RAIL + 12.0 + f64::from(rows) * ROW,
             focus: Focus::new(trace, options),
-            usual: trace.usual_latency(),
+            mean_latency: trace.mean_latency(),
             lanes: Lanes::new(trace, options),
         }
     }
 
     /// Whether the whole run is revealed.
-    pub fn knows_all(&self) -> bool {
-        self.known == self.trace.last()
+    pub fn is_fully_revealed(&self) -> bool {
+        self.last_revealed == self.trace.last()
     }
 
     /// Returns the y-coordinate of a node's lane, or of its position in the band if it is folded.
@@ -127,7 +127,7 @@ impl<'t> Plot<'t> {
     /// Returns the top of the band of folded nodes, which is below the visible lanes.
     pub fn band(&self) -> f64 {
         let lanes = self.lanes.shown.max(1) as f64;
-        self.first_lane + self.gap * (lanes - 1.0) + (self.gap * BELOW).max(BELOW_LEAST)
+        self.first_lane + self.gap * (lanes - 1.0) + (self.gap * BELOW).max(BELOW_MIN)
     }
 
     /// Returns the bottom of the plot.
@@ -141,14 +141,14 @@ impl<'t> Plot<'t> {
     }
 
     /// Returns the position of event `at`.
-    pub fn place(&self, at: u32) -> Point {
+    pub fn position(&self, at: u32) -> Point {
         let record = self.trace.record(at);
         let x = self.scale.x_event(self.trace, at);
         let ends = matches!(record.kind, RecordKind::Deliver | RecordKind::Lost);
-        let letter =
+        let message =
             record.message.filter(|_| ends).and_then(|id| self.trace.letters.get(id as usize));
-        let y = match (letter, record.node) {
-            (Some(letter), _) => self.letter_end(letter),
+        let y = match (message, record.node) {
+            (Some(message), _) => self.arrow_end_y(message),
             (None, Some(node)) => self.lane(node),
             (None, None) => RAIL,
         };
@@ -158,14 +158,14 @@ impl<'t> Plot<'t> {
     /// Returns the y-coordinate at which a message's arrow ends. This is normally the receiver's
     /// lane. If the receiver is down or paused, the arrow ends just short of that lane. If the
     /// message is lost on the way, the arrow ends between the two lanes.
-    pub fn letter_end(&self, letter: &Message) -> f64 {
-        let (from, to) = (self.lane(letter.name.from), self.lane(letter.name.to));
+    pub fn arrow_end_y(&self, message: &Message) -> f64 {
+        let (from, to) = (self.lane(message.name.from), self.lane(message.name.to));
         // Measured in rows, not node ids, because the nodes between the two may be folded.
         let apart = ((to - from) / self.gap * 1_000.0).round() / 1_000.0;
-        match letter.ending {
-            Ending::Lost(..) if letter.name.from == letter.name.to => to - self.loop_height(),
-            Ending::Lost(_, Loss::Down) => to - apart.signum() * self.door(),
-            Ending::Lost(..) if letter.held.is_some() => self.held_height(letter),
+        match message.ending {
+            Ending::Lost(..) if message.name.from == message.name.to => to - self.loop_height(),
+            Ending::Lost(_, Loss::Down) => to - apart.signum() * self.stop_short_distance(),
+            Ending::Lost(..) if message.held.is_some() => self.held_height(message),
             Ending::Lost(..) => {
                 // End the arrow halfway to the receiver. If a third node's lane is there, stop a
                 // little earlier, or that node would seem to have lost the message.
@@ -173,20 +173,22 @@ impl<'t> Plot<'t> {
                 let aside = if lanes >= 1.0 && lanes.fract() == 0.0 { 0.4 } else { 0.0 };
                 from + apart.signum() * (lanes - aside) * self.gap
             }
-            Ending::Open(None) if letter.held.is_none() => to - apart.signum() * self.door(),
+            Ending::Open(None) if message.held.is_none() => {
+                to - apart.signum() * self.stop_short_distance()
+            }
             Ending::Arrived(_) | Ending::Open(_) => to,
         }
     }
 
     /// Returns the y-coordinate at which a held message waits.
-    pub fn held_height(&self, letter: &Message) -> f64 {
-        let (from, to) = (self.lane(letter.name.from), self.lane(letter.name.to));
+    pub fn held_height(&self, message: &Message) -> f64 {
+        let (from, to) = (self.lane(message.name.from), self.lane(message.name.to));
         from + (to - from) * 0.4
     }
 
     /// Returns the distance by which an arrow stops short of the lane of a receiver that is down or
     /// paused.
-    pub fn door(&self) -> f64 {
+    pub fn stop_short_distance(&self) -> f64 {
         (self.gap * 0.3).min(11.0)
     }
 
@@ -202,7 +204,13 @@ impl<'t> Plot<'t> {
 
     /// Appends to `class` the CSS classes that depend on the cursor and the selection, for an item
     /// `target` that is drawn at event `at`.
-    pub fn states(&self, class: &mut String, target: Target, at: u32, relation: Option<Relation>) {
+    pub fn push_state_classes(
+        &self,
+        class: &mut String,
+        target: Target,
+        at: u32,
+        relation: Option<Relation>,
+    ) {
         if at > self.past {
             class.push_str(" future");
         }
@@ -212,9 +220,9 @@ impl<'t> Plot<'t> {
 
     /// Returns the causal relation of a message to the selected event, derived from its send and
     /// receive events.
-    pub fn letter_relation(&self, letter: &Message) -> Option<Relation> {
-        let sent = self.relation(letter.sent_by)?;
-        let arrived = match letter.ending {
+    pub fn message_relation(&self, message: &Message) -> Option<Relation> {
+        let sent = self.relation(message.sent_by)?;
+        let arrived = match message.ending {
             Ending::Arrived(event) => self.relation(event),
             Ending::Lost(..) | Ending::Open(_) => None,
         };
@@ -293,13 +301,13 @@ fn rows(gap: f64) -> u32 {
 /// range.
 pub fn lane_height(lanes: usize, room: f64) -> f64 {
     let gaps = lanes.max(1) as f64 - 1.0;
-    let free = room - (RAIL + 12.0 + HANDLE + 2.0 + SPARE);
+    let free = room - (RAIL + 12.0 + HANDLE + 2.0 + PADDING_BOTTOM);
     let fit = |rows: f64| (free - rows * ROW) / (gaps + BELOW);
-    let least = if room < LOW { 15.0 } else { 19.0 };
+    let least = if room < LOW_HEIGHT { 15.0 } else { 19.0 };
     match (fit(2.0), fit(1.0)) {
         (two, _) if two >= TWO_ROWS => two.min(GAP_MAX),
         (_, one) if one >= ONE_ROW => one.min(TWO_ROWS - 0.1),
-        _ => ((free - BELOW_LEAST) / gaps.max(1.0)).clamp(least, ONE_ROW - 0.1),
+        _ => ((free - BELOW_MIN) / gaps.max(1.0)).clamp(least, ONE_ROW - 0.1),
     }
 }
 
@@ -328,11 +336,14 @@ mod tests {
                 let lane_height = lane_height(lanes, room);
                 let options = SpacetimeOptions { lane_height, ..SpacetimeOptions::default() };
                 let height = Plot::new(&trace, 0, &options).height();
-                let least = if room < LOW { 15.0 } else { 19.0 };
+                let least = if room < LOW_HEIGHT { 15.0 } else { 19.0 };
                 assert!(height <= room || lane_height == least, "{lanes} in {room}: {height}");
                 let free = room - height;
                 let most = lane_height == GAP_MAX || lanes == 1;
-                assert!(free < 2.0 * ROW + SPARE || most, "{lanes} in {room}: {free} left");
+                assert!(
+                    free < 2.0 * ROW + PADDING_BOTTOM || most,
+                    "{lanes} in {room}: {free} left"
+                );
             }
         }
     }

@@ -17,18 +17,18 @@
 
 use super::Axis;
 use super::layout::Plot;
-use super::tags::{Placer, Space};
-use crate::run::clocks::Piece;
+use super::tags::{BoundingBox, Placer};
+use crate::run::clocks::ClockInterval;
 use crate::run::trace::StretchKind;
 use crate::sim::time::{LocalTime, NodeId, Span, TRUE_RATE_PPM, Time};
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Point, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Number of minor intervals between two major ticks.
 const MINOR_TICKS: i64 = 5;
 /// Minimum spacing of minor ticks. They are omitted if they would be closer.
-const APART: f64 = 3.0;
+const TICK_GAP_MIN: f64 = 3.0;
 const SIZE: f64 = SMALL;
 /// The CSS class of the label for a clock jump.
 const JUMP: &str = "local-time jump";
@@ -38,11 +38,11 @@ const TIMES_MAX: usize = 24;
 struct Tick {
     x: f64,
     local: LocalTime,
-    long: bool,
+    is_major: bool,
 }
 
 /// Returns an upper bound on the number of shapes for all ticks and time labels.
-pub fn cost(plot: &Plot<'_>) -> usize {
+pub fn shape_count(plot: &Plot<'_>) -> usize {
     shown(plot).len() * 2 + shown(plot).iter().filter(|node| is_skewed(plot, **node)).count() * 24
 }
 
@@ -61,15 +61,15 @@ fn is_skewed(plot: &Plot<'_>, node: NodeId) -> bool {
 
 /// Draws the ticks of each lane that has any, split into past and future.
 pub fn ticks(plot: &Plot<'_>) -> Vec<Shape> {
-    let high = (plot.gap * 0.12).clamp(2.0, 5.0);
+    let height = (plot.gap * 0.12).clamp(2.0, 5.0);
     let mut shapes = Vec::new();
     for node in shown(plot) {
         let y = plot.lane(node);
-        let mut paths = [Stroke::default(), Stroke::default()];
+        let mut paths = [PathData::default(), PathData::default()];
         for tick in of_node(plot, node) {
-            let half = if tick.long { high } else { high * 0.5 };
+            let half = if tick.is_major { height } else { height * 0.5 };
             let path = &mut paths[usize::from(tick.x > plot.now)];
-            *path = std::mem::take(path).moved(tick.x, y - half).down(2.0 * half);
+            *path = std::mem::take(path).move_to(tick.x, y - half).down(2.0 * half);
         }
         for (path, class) in paths.into_iter().zip(["local-ticks", "local-ticks future"]) {
             if !path.is_empty() {
@@ -84,21 +84,21 @@ pub fn ticks(plot: &Plot<'_>) -> Vec<Shape> {
 /// room.
 pub fn times(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    if plot.rows == 0 {
+    if plot.chip_rows == 0 {
         return shapes;
     }
     for node in shown(plot).into_iter().filter(|node| is_skewed(plot, *node)) {
         let pieces = plot.trace.dials.of(node);
         let jumps = pieces.windows(2).map(|pair| (plot.scale.x(pair[1].since.0 as f64), &pair[1]));
         let jumps = jumps.zip(&pieces).filter_map(|((x, new), old)| Some((x, jump(old, new)?)));
-        let readings = of_node(plot, node).into_iter().filter(|tick| tick.long);
+        let readings = of_node(plot, node).into_iter().filter(|tick| tick.is_major);
         let readings = readings.map(|tick| (tick.x, tick.local.to_string().replacen('-', "−", 1)));
         let future = |x: f64| if x > plot.now { " future" } else { "" };
         let mut all: Vec<(f64, String, &str)> = jumps.map(|(x, text)| (x, text, JUMP)).collect();
         all.extend(readings.map(|(x, text)| (x, text, "local-time")));
         for (x, text, class) in all.into_iter().take(TIMES_MAX) {
             let half = text_width(&text, SIZE, Face::Sans) / 2.0;
-            if x < plot.scale.left + half || x > plot.scale.right - half || x > plot.edge {
+            if x < plot.scale.left + half || x > plot.scale.right - half || x > plot.revealed_x {
                 continue;
             }
             let lane = plot.lane(node);
@@ -108,9 +108,9 @@ pub fn times(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
             // A reading must stay at its tick, so it tries only the first two positions. The label
             // of a jump may also move aside or further down.
             let middles = if class == JUMP { &middles[..] } else { &middles[..2] };
-            let space = |at: &Point| Space::around(*at, 2.0 * half + 4.0, SIZE + 1.0);
-            if let Some(place) = placer.place(middles.iter().map(space)) {
-                let at = Point::new(middles[place].x, middles[place].y + 4.2);
+            let space = |at: &Point| BoundingBox::around(*at, 2.0 * half + 4.0, SIZE + 1.0);
+            if let Some(index) = placer.place(middles.iter().map(space)) {
+                let at = Point::new(middles[index].x, middles[index].y + 4.2);
                 let class = format!("{class}{}", future(x));
                 shapes.push(Shape::text(at, Anchor::Middle, text, class));
             }
@@ -121,7 +121,7 @@ pub fn times(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
 
 /// Describes a change to a clock by the size of the jump ("+2s"), the new rate ("150%") or both.
 /// Returns `None` if neither changed.
-fn jump(old: &Piece, new: &Piece) -> Option<String> {
+fn jump(old: &ClockInterval, new: &ClockInterval) -> Option<String> {
     let at = new.since;
     let by = new.clock.local(at).0.saturating_sub(old.clock.local(at).0);
     let rate = (new.clock.rate_ppm() != old.clock.rate_ppm())
@@ -148,7 +148,7 @@ fn of_node(plot: &Plot<'_>, node: NodeId) -> Vec<Tick> {
             continue;
         }
         let rate = f64::from(piece.clock.rate_ppm()) / f64::from(TRUE_RATE_PPM);
-        let fine = width / (rate * MINOR_TICKS as f64) >= APART && step % MINOR_TICKS == 0;
+        let fine = width / (rate * MINOR_TICKS as f64) >= TICK_GAP_MIN && step % MINOR_TICKS == 0;
         let small = if fine { step / MINOR_TICKS } else { step };
         let (from, to) = (piece.clock.local(since).0, piece.clock.local(until).0);
         let first = from.div_euclid(small) + i64::from(from.rem_euclid(small) > 0);
@@ -157,8 +157,8 @@ fn of_node(plot: &Plot<'_>, node: NodeId) -> Vec<Tick> {
             let time = piece.clock.reaches(local, since);
             let x = scale.x(time.0 as f64);
             let hidden = stopped_ranges.iter().any(|(from, to)| *from < x && x < *to);
-            if time < until && !hidden && scale.shows(x) && x <= plot.edge {
-                ticks.push(Tick { x, local, long: local.0.rem_euclid(step) == 0 });
+            if time < until && !hidden && scale.shows(x) && x <= plot.revealed_x {
+                ticks.push(Tick { x, local, is_major: local.0.rem_euclid(step) == 0 });
             }
         }
     }
@@ -168,7 +168,7 @@ fn of_node(plot: &Plot<'_>, node: NodeId) -> Vec<Tick> {
 /// Returns the x-ranges in which a node cannot read its clock, because it is paused or down.
 fn stopped_ranges(plot: &Plot<'_>, node: NodeId) -> Vec<(f64, f64)> {
     let gone = |kind: &StretchKind| match kind {
-        StretchKind::Paused(who) | StretchKind::Down(who) => *who == node,
+        StretchKind::Paused(stopped) | StretchKind::Down(stopped) => *stopped == node,
         _ => false,
     };
     let stretches = plot.trace.stretches.iter().filter(|stretch| gone(&stretch.kind));

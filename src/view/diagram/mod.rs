@@ -38,13 +38,13 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{NodeId, Time};
 use crate::view::labels;
 use crate::view::shapes::{Point, Scene, Shape, Target};
-use arrows::Care;
-use events::Turns;
+use arrows::ArrowDetail;
+use events::FaultTransitions;
 use layout::Plot;
 use playhead::playhead;
 use std::fmt;
 use std::rc::Rc;
-use tags::{Placer, Space};
+use tags::{BoundingBox, Placer};
 use x_axis::Scale;
 
 /// Maximum number of elements in a diagram; see [`Scene::elements`].
@@ -174,7 +174,7 @@ pub fn with_labels(
     let mut shapes = lanes::axis(&plot);
     let ghost = options.ghost.as_ref().and_then(|other| ghosts::ghost(&plot, other));
     shapes.extend(ghost.map(Shape::Group));
-    shapes.extend(lanes::splits(&plot));
+    shapes.extend(lanes::partitions(&plot));
     shapes.extend(fold::band(&plot));
     shapes.extend(lanes::lanes(&plot));
     shapes.extend(local_clock::ticks(&plot));
@@ -187,20 +187,20 @@ pub fn with_labels(
     }
     // Bars lie underneath the events, so the bars' shapes are added first. But the bars are
     // computed after the flags, so that the flags get the first choice of label positions.
-    let bars = bars::drawn(&plot);
+    let bars = bars::visible_bars(&plot);
     shapes.extend(bars::bars(&plot, &bars, &mut placer));
     shapes.extend(overlaps::bands(&plot));
     shapes.extend(focus::chain(&plot));
     shapes.extend(events);
     let dragged = options.dragged.and_then(|(id, time)| arrows::dragged(&plot, id, time));
     shapes.extend(dragged.map(Shape::Group));
-    shapes.extend(overlaps::words(&plot, &mut placer));
+    shapes.extend(overlaps::labels(&plot, &mut placer));
     bars.iter().for_each(|bar| placer.take(bar.space(&plot)));
     shapes.extend(local_clock::times(&plot, &mut placer));
     if let Some((first, last)) = labeled {
         shapes.extend(arrow_labels::labels(&plot, first..=last, &mut placer));
     }
-    shapes.extend(lanes::differs(&plot));
+    shapes.extend(lanes::divergence_flag(&plot));
     shapes.extend(playhead(&plot));
     if options.clocks {
         // Draw the clocks over the playhead, which would otherwise strike through one of them.
@@ -276,8 +276,8 @@ enum Detail {
 /// The part of a run that is within the window.
 struct Visible {
     events: Vec<u32>,
-    letters: Vec<u32>,
-    turns: Turns,
+    messages: Vec<u32>,
+    transitions: FaultTransitions,
     detail: Detail,
 }
 
@@ -285,60 +285,63 @@ impl Visible {
     fn new(plot: &Plot<'_>) -> Visible {
         let trace = plot.trace;
         // The current and the selected event come last, so that they are drawn on top.
-        let all = plot.scale.events(trace).filter(|at| *at <= plot.known && fold::tells(plot, *at));
+        let all = plot
+            .scale
+            .events(trace)
+            .filter(|at| *at <= plot.last_revealed && fold::is_drawn_individually(plot, *at));
         let (above, mut events): (Vec<u32>, Vec<u32>) =
-            all.partition(|at| dense::matters(plot, *at));
+            all.partition(|at| dense::is_emphasized(plot, *at));
         events.extend(above);
-        let seen = |letter: &Message| {
-            let (begin, end) = routes::span(plot, letter);
+        let seen = |message: &Message| {
+            let (begin, end) = routes::span(plot, message);
             begin <= plot.scale.right && end >= plot.scale.left
         };
-        let is_shown = |id: u32, letter: &Message| {
-            fold::carries(plot, letter) || plot.focus.stands_out(Target::Letter(id))
+        let is_shown = |id: u32, message: &Message| {
+            fold::is_message_shown(plot, message) || plot.focus.is_highlighted(Target::Letter(id))
         };
-        let letters = routes::near_window(plot).map(|id| (id, &trace.letters[id as usize]));
-        let letters = letters.filter(|(id, letter)| {
-            letter.sent_by <= plot.known && is_shown(*id, letter) && seen(letter)
+        let messages = routes::near_window(plot).map(|id| (id, &trace.letters[id as usize]));
+        let messages = messages.filter(|(id, message)| {
+            message.sent_by <= plot.last_revealed && is_shown(*id, message) && seen(message)
         });
-        let letters: Vec<u32> = letters.map(|(id, _)| id).collect();
+        let messages: Vec<u32> = messages.map(|(id, _)| id).collect();
         let tagged = |event: &&u32| {
             let record = trace.record(**event);
             record.chip.is_some() || record.notes.iter().any(|note| note.flag.is_some())
         };
         let tags = events.iter().filter(tagged).count();
-        let bars: usize = trace.bars.iter().take(bars::BARS_MAX).map(bars::cost).sum();
-        let interval_cost = bars + overlaps::cost(trace) + local_clock::cost(plot);
+        let bars: usize = trace.bars.iter().take(bars::BARS_MAX).map(bars::shape_count).sum();
+        let interval_cost = bars + overlaps::shape_count(trace) + local_clock::shape_count(plot);
         let lanes =
             interval_cost + 4 * plot.lanes.shown + 4 * trace.stretches.len().min(SINGLES_MAX);
         let clocked = |event: &&u32| plot.options.clocks && trace.record(**event).clock.is_some();
         let clocks = COST_CLOCK * events.iter().filter(clocked).count();
         let room = ELEMENT_BUDGET.saturating_sub(lanes);
-        let fits = |(event, letter, tag): (usize, usize, usize)| {
-            event * events.len() + letter * letters.len() + tag * tags + clocks <= room
+        let fits = |(event, message, tag): (usize, usize, usize)| {
+            event * events.len() + message * messages.len() + tag * tags + clocks <= room
         };
         let detail = match (fits(COST_FULL), fits(COST_PLAIN)) {
             (true, _) => Detail::Full,
             (false, true) => Detail::Plain,
             (false, false) => Detail::Dense,
         };
-        Visible { events, letters, turns: events::turns(plot), detail }
+        Visible { events, messages, transitions: events::fault_transitions(plot), detail }
     }
 }
 
 fn draw_full(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
-    let arrow = |id: &u32| arrows::arrow(plot, *id, Care::Full);
-    shapes.extend(visible.letters.iter().filter_map(arrow).map(Shape::Group));
+    let arrow = |id: &u32| arrows::arrow(plot, *id, ArrowDetail::Full);
+    shapes.extend(visible.messages.iter().filter_map(arrow).map(Shape::Group));
     for at in &visible.events {
         let label = labels::event(plot.trace, *at);
-        shapes.push(Shape::Group(events::event(plot, *at, &visible.turns, Some(label))));
+        shapes.push(Shape::Group(events::event(plot, *at, &visible.transitions, Some(label))));
     }
-    label(plot, visible, placer, shapes, |_| true);
-    for id in &visible.letters {
-        let letter = &plot.trace.letters[*id as usize];
-        let Some((at, text, width)) = arrows::remark(plot, letter) else {
+    draw_labels(plot, visible, placer, shapes, |_| true);
+    for id in &visible.messages {
+        let message = &plot.trace.letters[*id as usize];
+        let Some((at, text, width)) = arrows::note(plot, message) else {
             continue;
         };
-        let space = Space::around(Point::new(at.x, at.y - 3.5), width, 11.0);
+        let space = BoundingBox::around(Point::new(at.x, at.y - 3.5), width, 11.0);
         if placer.place([space]).is_some() {
             shapes.push(text);
         }
@@ -346,55 +349,59 @@ fn draw_full(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &m
 }
 
 fn draw_plain(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
-    let arrow = |id: &u32| arrows::arrow(plot, *id, Care::Plain);
-    shapes.extend(visible.letters.iter().filter_map(arrow).map(Shape::Group));
+    let arrow = |id: &u32| arrows::arrow(plot, *id, ArrowDetail::Plain);
+    shapes.extend(visible.messages.iter().filter_map(arrow).map(Shape::Group));
     for at in &visible.events {
-        let label = dense::matters(plot, *at).then(|| labels::event(plot.trace, *at));
-        shapes.push(Shape::Group(events::event(plot, *at, &visible.turns, label)));
+        let label = dense::is_emphasized(plot, *at).then(|| labels::event(plot.trace, *at));
+        shapes.push(Shape::Group(events::event(plot, *at, &visible.transitions, label)));
     }
-    label(plot, visible, placer, shapes, |at| has_flag(plot, at));
+    draw_labels(plot, visible, placer, shapes, |at| has_flag(plot, at));
 }
 
 fn draw_dense(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
     let trace = plot.trace;
-    let letters = visible.letters.iter().map(|id| &trace.letters[*id as usize]);
-    shapes.extend(dense::density(plot, letters.filter(|letter| arrows::ends(plot, letter))));
-    let singles = singles(plot, visible);
-    let arrow = |id: &u32| arrows::arrow(plot, *id, Care::Full);
+    let messages = visible.messages.iter().map(|id| &trace.letters[*id as usize]);
+    shapes.extend(dense::density(
+        plot,
+        messages.filter(|message| arrows::is_end_revealed(plot, message)),
+    ));
+    let singles = individual_messages(plot, visible);
+    let arrow = |id: &u32| arrows::arrow(plot, *id, ArrowDetail::Full);
     shapes.extend(singles.iter().filter_map(arrow).map(Shape::Group));
     shapes.extend(dense::ticks(plot, &visible.events));
     let fault = |at: u32| trace.record(at).kind == RecordKind::Fault;
-    let is_focused =
-        |at: &&u32| dense::matters(plot, **at) || plot.focus.stands_out(Target::Event(**at));
+    let is_focused = |at: &&u32| {
+        dense::is_emphasized(plot, **at) || plot.focus.is_highlighted(Target::Event(**at))
+    };
     let faults = visible.events.iter().filter(|at| fault(**at) && !is_focused(at));
     let singles = faults.take(SINGLES_MAX);
     for at in singles.chain(visible.events.iter().filter(is_focused)) {
         let label = labels::event(trace, *at);
-        shapes.push(Shape::Group(events::event(plot, *at, &visible.turns, Some(label))));
+        shapes.push(Shape::Group(events::event(plot, *at, &visible.transitions, Some(label))));
     }
-    label(plot, visible, placer, shapes, |at| has_flag(plot, at));
+    draw_labels(plot, visible, placer, shapes, |at| has_flag(plot, at));
 }
 
 /// Returns the messages that a dense diagram draws individually, the most important last.
-fn singles(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
+fn individual_messages(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
     let trace = plot.trace;
     let current = trace.record(plot.cursor);
-    let now = |id: u32, letter: &Message| {
+    let now = |id: u32, message: &Message| {
         current.message == Some(id)
-            || letter.sent_by == plot.cursor
-            || dense::matters(plot, letter.sent_by)
+            || message.sent_by == plot.cursor
+            || dense::is_emphasized(plot, message.sent_by)
     };
-    let is_important = |id: u32, letter: &Message| {
-        plot.focus.stands_out(Target::Letter(id))
-            || plot.focus.carries(letter)
+    let is_important = |id: u32, message: &Message| {
+        plot.focus.is_highlighted(Target::Letter(id))
+            || plot.focus.is_in_chain(message)
             || plot.focus.is_orphan(id)
     };
     let (mut first, mut then) = (Vec::new(), Vec::new());
-    for id in &visible.letters {
-        let letter = &trace.letters[*id as usize];
-        if is_important(*id, letter) {
+    for id in &visible.messages {
+        let message = &trace.letters[*id as usize];
+        if is_important(*id, message) {
             first.push(*id);
-        } else if now(*id, letter) {
+        } else if now(*id, message) {
             then.push(*id);
         }
     }
@@ -406,12 +413,12 @@ fn singles(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
 
 fn has_flag(plot: &Plot<'_>, at: u32) -> bool {
     let notes = &plot.trace.record(at).notes;
-    dense::matters(plot, at) || notes.iter().any(|note| note.flag.is_some())
+    dense::is_emphasized(plot, at) || notes.iter().any(|note| note.flag.is_some())
 }
 
 /// Draws the markers of violated properties, and the chips and flags of the events for which
 /// `wanted` is true. The current and the selected event get the first choice of positions.
-fn label(
+fn draw_labels(
     plot: &Plot<'_>,
     visible: &Visible,
     placer: &mut Placer,
@@ -420,9 +427,9 @@ fn label(
 ) {
     let is_shown = |at: &&u32| !plot.options.discreet || **at <= plot.cursor;
     let events = || visible.events.iter().filter(is_shown);
-    shapes.extend(events().filter_map(|at| events::broken(plot, *at)).map(Shape::Group));
+    shapes.extend(events().filter_map(|at| events::violation_line(plot, *at)).map(Shape::Group));
     let (first, mut rest): (Vec<u32>, Vec<u32>) =
-        events().filter(|at| wanted(**at)).partition(|at| dense::matters(plot, **at));
+        events().filter(|at| wanted(**at)).partition(|at| dense::is_emphasized(plot, **at));
     if visible.detail != Detail::Full && rest.len() > SINGLES_MAX {
         // If there are too many, keep those nearest to the playhead.
         sort_by_key(&mut rest, |at| (at.abs_diff(plot.cursor), *at));
@@ -437,7 +444,7 @@ fn label(
 /// the current, selected and compared events are placed first. A dense diagram shows no other
 /// clocks.
 fn clocks(plot: &Plot<'_>, visible: &Visible, placer: &mut Placer, shapes: &mut Vec<Shape>) {
-    let is_focused = |at: u32| dense::matters(plot, at) || plot.focus.compares(at);
+    let is_focused = |at: u32| dense::is_emphasized(plot, at) || plot.focus.is_compared(at);
     let is_shown = |at: &u32| !plot.options.discreet || *at <= plot.cursor;
     let events = visible.events.iter().copied().filter(is_shown);
     let (first, mut rest): (Vec<u32>, Vec<u32>) = events.partition(|at| is_focused(*at));

@@ -12,37 +12,37 @@
 
 use super::bars::BAR_TOP;
 use super::layout::Plot;
-use super::tags::{Placer, Space};
+use super::tags::{BoundingBox, Placer};
 use crate::run::intervals::Overlap;
 use crate::run::trace::Trace;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Maximum number of overlaps drawn.
-const MOST: usize = 40;
+const OVERLAPS_MAX: usize = 40;
 /// Spacing of the hatch lines.
 const HATCH: f64 = 5.0;
 const SIZE: f64 = SMALL;
 
 /// Returns an upper bound on the number of shapes for a run's overlaps.
-pub fn cost(trace: &Trace) -> usize {
-    5 * trace.overlaps().len().min(MOST)
+pub fn shape_count(trace: &Trace) -> usize {
+    5 * trace.overlaps().len().min(OVERLAPS_MAX)
 }
 
 /// An overlap with its bounding box.
-struct Drawn {
+struct VisibleOverlap {
     overlap: Overlap,
     left: f64,
     right: f64,
     top: f64,
-    low: f64,
+    bottom: f64,
 }
 
 /// Returns the overlaps that are at least partly within the window. They are cut off at the last
 /// event that the story has revealed.
-fn drawn(plot: &Plot<'_>) -> Vec<Drawn> {
-    let known = if plot.options.discreet { plot.cursor } else { plot.known };
+fn visible_overlaps(plot: &Plot<'_>) -> Vec<VisibleOverlap> {
+    let known = if plot.options.discreet { plot.cursor } else { plot.last_revealed };
     let now = plot.trace.record(known).time;
     let until = |it: Overlap| match known == plot.trace.last() {
         true => it,
@@ -55,19 +55,19 @@ fn drawn(plot: &Plot<'_>) -> Vec<Drawn> {
         let [left, right] = [overlap.from, overlap.to].map(|it| plot.scale.x_time(plot.trace, it));
         let (left, right) = (left.max(plot.scale.left), right.min(plot.scale.right));
         let (a, b) = (plot.lane(a), plot.lane(b));
-        let (top, low) = (a.min(b) + BAR_TOP, a.max(b) + BAR_TOP + plot.gap.min(11.0));
-        (right > left).then_some(Drawn { overlap, left, right, top, low })
+        let (top, bottom) = (a.min(b) + BAR_TOP, a.max(b) + BAR_TOP + plot.gap.min(11.0));
+        (right > left).then_some(VisibleOverlap { overlap, left, right, top, bottom })
     };
-    plot.trace.overlaps().into_iter().map(until).filter_map(place).take(MOST).collect()
+    plot.trace.overlaps().into_iter().map(until).filter_map(place).take(OVERLAPS_MAX).collect()
 }
 
 /// Draws the hatched bands.
 pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
     let (trace, now) = (plot.trace, plot.trace.record(plot.cursor).time);
-    let one = |Drawn { overlap, left, right, top, low }: Drawn| {
+    let one = |VisibleOverlap { overlap, left, right, top, bottom }: VisibleOverlap| {
         let Overlap { bars, from, to } = overlap;
         let [a, b] = [bars.0, bars.1].map(|number| &trace.bars[number as usize]);
-        let (at, width, height, r) = (Point::new(left, top), right - left, low - top, 2.0);
+        let (at, width, height, r) = (Point::new(left, top), right - left, bottom - top, 2.0);
         let (one, other) = (trace.name(a.node), trace.name(b.node));
         let (what, span) = (a.what.sole.unwrap_or_default(), to.since(from));
         let label = format!("{one} and {other} both have {what}, from {from} until {to}: {span}");
@@ -77,46 +77,47 @@ pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
             label: Some(label),
             shapes: vec![
                 Shape::Rect { at, width, height, r, class: "overlap-box".into() },
-                Shape::path(hatching(left, right, top, low), "overlap-hatch"),
+                Shape::path(hatching(left, right, top, bottom), "overlap-hatch"),
             ],
             ..Group::default()
         })
     };
-    drawn(plot).into_iter().map(one).collect()
+    visible_overlaps(plot).into_iter().map(one).collect()
 }
 
 /// Labels each overlap with its duration, where there is room.
-pub fn words(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
+pub fn labels(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
     let now = plot.trace.record(plot.cursor).time;
     let mut shapes = Vec::new();
-    for Drawn { overlap, left, right, top, low } in drawn(plot) {
+    for VisibleOverlap { overlap, left, right, top, bottom } in visible_overlaps(plot) {
         let text = format!("2 holders: {}", overlap.to.since(overlap.from));
-        let wide = text_width(&text, SIZE, Face::Sans);
-        let inside = |at: &Point| plot.scale.shows(at.x) && plot.scale.shows(at.x + wide);
-        let y = (top + low) / 2.0 + 4.2;
-        let mut places = vec![Point::new(right + 4.0, y), Point::new(left - 4.0 - wide, y)];
-        places.retain(inside);
-        let middle = |at: &Point| Point::new(at.x + wide / 2.0, at.y - 4.2);
-        let spaces = places.iter().map(|at| Space::around(middle(at), wide, SIZE));
-        if let Some(place) = placer.place(spaces) {
+        let width = text_width(&text, SIZE, Face::Sans);
+        let inside = |at: &Point| plot.scale.shows(at.x) && plot.scale.shows(at.x + width);
+        let y = (top + bottom) / 2.0 + 4.2;
+        let mut candidates = vec![Point::new(right + 4.0, y), Point::new(left - 4.0 - width, y)];
+        candidates.retain(inside);
+        let middle = |at: &Point| Point::new(at.x + width / 2.0, at.y - 4.2);
+        let spaces = candidates.iter().map(|at| BoundingBox::around(middle(at), width, SIZE));
+        if let Some(index) = placer.place(spaces) {
             let class = if overlap.from > now { "overlap-text future" } else { "overlap-text" };
-            shapes.push(Shape::text(places[place], Anchor::Start, text, class));
+            shapes.push(Shape::text(candidates[index], Anchor::Start, text, class));
         }
     }
     shapes
 }
 
 /// Returns the path of the diagonal lines that hatch a rectangle.
-fn hatching(left: f64, right: f64, top: f64, low: f64) -> Stroke {
-    let high = low - top;
-    let count = (((right - left + high) / HATCH) as usize).min(400);
-    (1..=count).fold(Stroke::default(), |stroke, number| {
+fn hatching(left: f64, right: f64, top: f64, bottom: f64) -> PathData {
+    let height = bottom - top;
+    let count = (((right - left + height) / HATCH) as usize).min(400);
+    (1..=count).fold(PathData::default(), |stroke, number| {
         // Each line runs from the left or bottom edge up to the top or right edge.
         let along = HATCH * number as f64;
-        let (x, y) = if along <= high { (left, top + along) } else { (left + along - high, low) };
-        let wide = right - left;
+        let (x, y) =
+            if along <= height { (left, top + along) } else { (left + along - height, bottom) };
+        let width = right - left;
         let (to_x, to_y) =
-            if along <= wide { (left + along, top) } else { (right, top + along - wide) };
-        stroke.moved(x, y).to(to_x, to_y)
+            if along <= width { (left + along, top) } else { (right, top + along - width) };
+        stroke.move_to(x, y).line_to(to_x, to_y)
     })
 }

@@ -6,7 +6,7 @@ use super::x_axis::Scale;
 use crate::run::trace::Trace;
 use crate::sim::time::Time;
 use crate::view::shapes::{Grip, Group, Motion, Point, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Radius around the handle's tip within which the pointer can grab it.
 const HIT_RADIUS: f64 = 11.0;
@@ -21,7 +21,7 @@ pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
     let record = trace.record(plot.cursor);
     // The handle is at the bottom, because at the top it would cover the time labels.
     let foot = plot.bottom();
-    let handle = Stroke::default().moved(0.0, foot).to(6.0, foot + HANDLE).right(-12.0);
+    let handle = PathData::default().move_to(0.0, foot).line_to(6.0, foot + HANDLE).right(-12.0);
     Some(Shape::Group(Group {
         at: Point::new(x, 0.0),
         class: "playhead".into(),

@@ -8,47 +8,47 @@ use crate::view::shapes::Point;
 /// The path of a message in the diagram.
 pub struct Route {
     /// The polylines along which it travels, from left to right.
-    pub ways: Vec<Vec<Point>>,
+    pub paths: Vec<Vec<Point>>,
     /// The horizontal segment along which the user held it, or it waited for a paused receiver.
     pub wait: Option<[Point; 2]>,
 }
 
 /// Returns the path of a message.
-pub fn route(plot: &Plot<'_>, letter: &Message) -> Route {
+pub fn route(plot: &Plot<'_>, message: &Message) -> Route {
     let (trace, scale) = (plot.trace, &plot.scale);
-    let (begin, end) = span(plot, letter);
-    let start = Point::new(begin, plot.lane(letter.name.from));
-    let goal = Point::new(end, plot.letter_end(letter));
-    if letter.name.from == letter.name.to {
+    let (begin, end) = span(plot, message);
+    let start = Point::new(begin, plot.lane(message.name.from));
+    let goal = Point::new(end, plot.arrow_end_y(message));
+    if message.name.from == message.name.to {
         return Route {
-            ways: vec![arc(plot, start, goal, matches!(letter.ending, Ending::Lost(..)))],
+            paths: vec![arc(plot, start, goal, matches!(message.ending, Ending::Lost(..)))],
             wait: None,
         };
     }
-    let stop = match (letter.held, letter.ending) {
-        (Some(held), _) => Point::new(scale.x_time(trace, held), plot.held_height(letter)),
+    let stop = match (message.held, message.ending) {
+        (Some(held), _) => Point::new(scale.x_time(trace, held), plot.held_height(message)),
         (None, Ending::Open(None)) => {
-            Point::new(scale.x_time(trace, letter.sent.after(plot.usual)), goal.y)
+            Point::new(scale.x_time(trace, message.sent.after(plot.mean_latency)), goal.y)
         }
         (None, _) => {
-            return Route { ways: vec![vec![start, goal]], wait: None };
+            return Route { paths: vec![vec![start, goal]], wait: None };
         }
     };
     let stop = Point::new(stop.x.clamp(begin, end), stop.y);
     let leave = Point::new(end, stop.y);
-    let mut ways = vec![vec![start, stop]];
-    if !matches!(letter.ending, Ending::Open(None)) && leave != goal {
-        ways.push(vec![leave, goal]);
+    let mut paths = vec![vec![start, stop]];
+    if !matches!(message.ending, Ending::Open(None)) && leave != goal {
+        paths.push(vec![leave, goal]);
     }
-    Route { ways, wait: Some([stop, leave]) }
+    Route { paths, wait: Some([stop, leave]) }
 }
 
 /// Returns the x-coordinates of a message's start and end. If it is still held or waiting when the
 /// run ends, its end lies beyond the right edge.
-pub fn span(plot: &Plot<'_>, letter: &Message) -> (f64, f64) {
+pub fn span(plot: &Plot<'_>, message: &Message) -> (f64, f64) {
     let (trace, scale) = (plot.trace, &plot.scale);
-    let begin = scale.x_event(trace, letter.sent_by);
-    let end = match letter.ending {
+    let begin = scale.x_event(trace, message.sent_by);
+    let end = match message.ending {
         Ending::Arrived(event) | Ending::Lost(event, _) => scale.x_event(trace, event),
         Ending::Open(Some(due)) => scale.x_time(trace, due),
         Ending::Open(None) => scale.x_event(trace, trace.last()) + 4.0 * plot.scale.right,
@@ -81,7 +81,7 @@ pub fn arc(plot: &Plot<'_>, start: Point, goal: Point, half: bool) -> Vec<Point>
 }
 
 /// Clips a left-to-right polyline to the range from `left` to `right`.
-pub fn between(points: &[Point], left: f64, right: f64) -> Vec<Point> {
+pub fn clip(points: &[Point], left: f64, right: f64) -> Vec<Point> {
     let mut out: Vec<Point> = Vec::new();
     if left > right {
         return out;
@@ -111,7 +111,7 @@ mod tests {
     use super::*;
     use crate::link::Link;
     use crate::patterns::catalog;
-    use crate::view::svg::path::Stroke;
+    use crate::view::svg::path::PathData;
     use crate::view::{Axis, SpacetimeOptions};
 
     #[test]
@@ -140,13 +140,13 @@ mod tests {
     #[test]
     fn a_line_is_cut_at_the_playhead() {
         let line = [Point::new(0.0, 0.0), Point::new(100.0, 50.0)];
-        let path = |points: &[Point]| String::from(Stroke::through(points));
-        let cut = |left, right| path(&between(&line, left, right));
+        let path = |points: &[Point]| String::from(PathData::through(points));
+        let cut = |left, right| path(&clip(&line, left, right));
         assert_eq!(cut(-5.0, 40.0), "M0 0L40 20");
         assert_eq!(cut(40.0, 900.0), "M40 20L100 50");
         assert_eq!(cut(120.0, 900.0), "");
         assert_eq!(cut(f64::INFINITY, 900.0), "");
         let upright = [Point::new(5.0, 0.0), Point::new(5.0, 50.0)];
-        assert_eq!(path(&between(&upright, 0.0, 5.0)), "M5 0L5 50");
+        assert_eq!(path(&clip(&upright, 0.0, 5.0)), "M5 0L5 50");
     }
 }

@@ -9,23 +9,23 @@ use crate::lesson::Tone;
 use crate::sim::time::NodeId;
 use crate::view::labels::{self, Face, SMALL, fit, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 const SIZE: f64 = SMALL;
-const CHIP_HIGH: f64 = 17.0;
+const CHIP_HEIGHT: f64 = 17.0;
 const CHIP_TEXT: f64 = 90.0;
 const FLAG_TEXT: f64 = 112.0;
 /// Distance from a lane up to the center of the first row of chips and flags.
 const FIRST_ROW: f64 = 14.5;
 /// Distance from a lane down to the center of a clock.
 const CLOCK_ROW: f64 = 14.5;
-const CLOCK_HIGH: f64 = 13.0;
+const CLOCK_HEIGHT: f64 = 13.0;
 /// Minimum lane spacing for clocks. With less, they would cover the next lane.
-const CLOCK_LEAST: f64 = 26.0;
+const CLOCK_GAP_MIN: f64 = 26.0;
 
 /// An axis-aligned bounding box.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Space {
+pub struct BoundingBox {
     /// Left edge.
     pub left: f64,
     /// Top edge.
@@ -36,10 +36,10 @@ pub struct Space {
     pub bottom: f64,
 }
 
-impl Space {
+impl BoundingBox {
     /// Returns a box of the given size, centered on `middle`.
-    pub fn around(middle: Point, width: f64, height: f64) -> Space {
-        Space {
+    pub fn around(middle: Point, width: f64, height: f64) -> BoundingBox {
+        BoundingBox {
             left: middle.x - width / 2.0,
             top: middle.y - height / 2.0,
             right: middle.x + width / 2.0,
@@ -48,7 +48,7 @@ impl Space {
     }
 
     /// Whether the two boxes share more than an edge.
-    pub fn overlaps(&self, other: &Space) -> bool {
+    pub fn overlaps(&self, other: &BoundingBox) -> bool {
         self.left < other.right
             && other.left < self.right
             && self.top < other.bottom
@@ -59,19 +59,19 @@ impl Space {
 /// Greedy label placement, which tracks the occupied boxes.
 #[derive(Debug, Default)]
 pub struct Placer {
-    taken: Vec<Space>,
+    taken: Vec<BoundingBox>,
 }
 
 impl Placer {
     /// Marks `space` as occupied, even if it overlaps another box.
-    pub fn take(&mut self, space: Space) {
+    pub fn take(&mut self, space: BoundingBox) {
         self.taken.push(space);
     }
 
     /// Occupies the first box of `candidates` that is free, and returns its index. Returns `None`
     /// if none is free.
-    pub fn place(&mut self, candidates: impl IntoIterator<Item = Space>) -> Option<usize> {
-        let free = |space: &Space| !self.taken.iter().any(|taken| taken.overlaps(space));
+    pub fn place(&mut self, candidates: impl IntoIterator<Item = BoundingBox>) -> Option<usize> {
+        let free = |space: &BoundingBox| !self.taken.iter().any(|taken| taken.overlaps(space));
         let found = candidates.into_iter().enumerate().find(|(_, space)| free(space));
         let (number, space) = found?;
         self.taken.push(space);
@@ -83,7 +83,7 @@ impl Placer {
 pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>) {
     let record = plot.trace.record(at);
     let x = plot.scale.x_event(plot.trace, at);
-    if plot.rows == 0 || !plot.scale.shows(x) {
+    if plot.chip_rows == 0 || !plot.scale.shows(x) {
         return;
     }
     // The chip gets the first choice of position, but is drawn last so that it covers any flag pole
@@ -122,13 +122,14 @@ fn chip(
     let x = foot.x.max(plot.scale.left + width / 2.0);
     let x = x.min(plot.scale.right - width / 2.0);
     let middle = |row: u32| Point::new(x, foot.y - FIRST_ROW - f64::from(row) * ROW);
-    let spaces = (0..plot.rows).map(|row| Space::around(middle(row), width, CHIP_HIGH));
+    let spaces =
+        (0..plot.chip_rows).map(|row| BoundingBox::around(middle(row), width, CHIP_HEIGHT));
     let row = u32::try_from(placer.place(spaces)?).ok()?;
     let shapes = vec![
         Shape::Rect {
-            at: Point::new(-width / 2.0, -CHIP_HIGH / 2.0),
+            at: Point::new(-width / 2.0, -CHIP_HEIGHT / 2.0),
             width,
-            height: CHIP_HIGH,
+            height: CHIP_HEIGHT,
             r: 4.0,
             class: "chip-box".into(),
         },
@@ -153,33 +154,37 @@ fn flag(
     let height = |row: u32| FIRST_ROW + f64::from(row) * ROW;
     let sides = [1.0, -1.0];
     let inside = |side: &f64| plot.scale.shows(foot.x + side * width);
-    let places: Vec<(u32, f64)> = (0..plot.rows)
+    let candidates: Vec<(u32, f64)> = (0..plot.chip_rows)
         .flat_map(|row| sides.into_iter().filter(inside).map(move |side| (row, side)))
         .collect();
-    let spaces = places.iter().map(|(row, side)| {
+    let spaces = candidates.iter().map(|(row, side)| {
         let middle = Point::new(foot.x + side * width / 2.0, foot.y - height(*row));
-        Space::around(middle, width, CHIP_HIGH)
+        BoundingBox::around(middle, width, CHIP_HEIGHT)
     });
-    let (row, side) = places[placer.place(spaces)?];
-    let (top, low) = (-CHIP_HIGH / 2.0, CHIP_HIGH / 2.0);
+    let (row, side) = candidates[placer.place(spaces)?];
+    let (top, low) = (-CHIP_HEIGHT / 2.0, CHIP_HEIGHT / 2.0);
     let (tip, notch) = (side * width, side * (width - 5.0));
     let pole = height(row) - 5.0;
-    let cloth = Stroke::default().moved(0.0, pole).to(0.0, top).to(tip, top).to(notch, 0.0);
-    let cloth = cloth.to(tip, low).to(0.0, low);
+    let banner = PathData::default()
+        .move_to(0.0, pole)
+        .line_to(0.0, top)
+        .line_to(tip, top)
+        .line_to(notch, 0.0);
+    let banner = banner.line_to(tip, low).line_to(0.0, low);
     let anchor = if side > 0.0 { Anchor::Start } else { Anchor::End };
     let shapes = vec![
-        Shape::path(cloth, "flag-cloth"),
+        Shape::path(banner, "flag-cloth"),
         Shape::text(Point::new(side * 5.0, 4.2), anchor, text, "flag-text"),
     ];
-    let at_cloth = Point::new(foot.x, foot.y - height(row));
-    Some(tag(plot, at, at_cloth, format!("flag {}", labels::tone_class(tone)), shapes))
+    let banner_position = Point::new(foot.x, foot.y - height(row));
+    Some(tag(plot, at, banner_position, format!("flag {}", labels::tone_class(tone)), shapes))
 }
 
 /// Draws the logical clock of event `at` below its lane or else above it, if there is room.
 pub fn clock(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
     let node = plot.trace.record(at).node?;
     let x = plot.scale.x_event(plot.trace, at);
-    if plot.gap < CLOCK_LEAST || !plot.scale.shows(x) {
+    if plot.gap < CLOCK_GAP_MIN || !plot.scale.shows(x) {
         return None;
     }
     let text = plot.trace.clock_text(at)?;
@@ -187,27 +192,30 @@ pub fn clock(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
     let (lane, half) = (plot.lane(node), width / 2.0);
     // First try below the event's marker: centered, then shifted right and left so that one end
     // stays under the marker. Then try the rows above the lane.
-    let mut places: Vec<Point> =
+    let mut candidates: Vec<Point> =
         [0.0, half - 6.0, 6.0 - half].map(|aside| Point::new(x + aside, lane + CLOCK_ROW)).into();
-    places.extend((0..plot.rows).map(|row| Point::new(x, lane - FIRST_ROW - f64::from(row) * ROW)));
+    candidates.extend(
+        (0..plot.chip_rows).map(|row| Point::new(x, lane - FIRST_ROW - f64::from(row) * ROW)),
+    );
     let (left, right) = (plot.scale.left + half, plot.scale.right - half);
     if left > right {
         return None;
     }
-    for place in &mut places {
-        place.x = place.x.clamp(left, right);
+    for position in &mut candidates {
+        position.x = position.x.clamp(left, right);
     }
-    let spaces = places.iter().map(|place| Space::around(*place, width, CLOCK_HIGH));
-    let middle = places[placer.place(spaces)?];
+    let spaces =
+        candidates.iter().map(|position| BoundingBox::around(*position, width, CLOCK_HEIGHT));
+    let middle = candidates[placer.place(spaces)?];
     let text = Shape::text(Point::new(0.0, 4.2), Anchor::Middle, text, "clock-text");
     Some(tag(plot, at, middle, "clocked".to_string(), vec![text]))
 }
 
-fn tag(plot: &Plot<'_>, at: u32, place: Point, mut class: String, shapes: Vec<Shape>) -> Shape {
+fn tag(plot: &Plot<'_>, at: u32, position: Point, mut class: String, shapes: Vec<Shape>) -> Shape {
     let target = Target::Event(at);
-    plot.states(&mut class, target, at, plot.relation(at));
+    plot.push_state_classes(&mut class, target, at, plot.relation(at));
     Shape::Group(Group {
-        at: place,
+        at: position,
         class: class.into(),
         target: Some(target),
         shapes,

@@ -3,15 +3,15 @@
 //!
 //! A window is a pair `(from, to)` of fractions (0 to 1) of the whole axis.
 
-use super::x_axis::{NARROWEST, Scale, whole};
+use super::x_axis::{NARROWEST, Scale, axis_length};
 use super::{Axis, SpacetimeOptions, scale_of};
 use crate::run::trace::Trace;
 use crate::sim::time::{NodeId, Time};
 
 /// Approximate number of events in the narrowest useful window.
-const EVENTS_LEAST: usize = 8;
+const EVENTS_MIN: usize = 8;
 /// Minimum useful width of the window, in microseconds.
-const TIME_LEAST_US: u64 = 40;
+const TIME_MIN_US: u64 = 40;
 
 /// Scales the window's width by `factor`, where less than 1 zooms in. The axis fraction `around`
 /// keeps its screen position, as far as the ends of the axis allow.
@@ -23,12 +23,12 @@ pub fn zoomed((from, to): (f64, f64), factor: f64, around: f64) -> (f64, f64) {
     let factor = if factor.is_finite() { factor.max(0.0) } else { 1.0 };
     let width = (old * factor).clamp(NARROWEST, 1.0);
     // If `around` is not finite, zoom around the center.
-    let place = match (around - from) / old {
-        place if place.is_finite() => place.clamp(0.0, 1.0),
+    let fraction = match (around - from) / old {
+        fraction if fraction.is_finite() => fraction.clamp(0.0, 1.0),
         _ => 0.5,
     };
     let around = if around.is_finite() { around.clamp(from, to) } else { (from + to) / 2.0 };
-    fitted(around - width * place, width)
+    fitted(around - width * fraction, width)
 }
 
 /// Moves the window right by the axis fraction `by`, stopping at the ends of the axis.
@@ -45,13 +45,13 @@ fn fitted(from: f64, width: f64) -> (f64, f64) {
 /// Returns the width of the narrowest useful window, as a fraction of the axis. That window holds
 /// about eight events where they are densest. On the time axis, it spans at least 40 µs.
 pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
-    let whole = whole(trace, axis);
+    let whole = axis_length(trace, axis);
     let least = match axis {
-        Axis::Steps => EVENTS_LEAST as f64,
+        Axis::Steps => EVENTS_MIN as f64,
         Axis::Time => {
-            let records = trace.records.windows(EVENTS_LEAST);
-            let spans = records.map(|some| some[EVENTS_LEAST - 1].time.since(some[0].time).0);
-            spans.min().unwrap_or(TIME_LEAST_US).max(TIME_LEAST_US) as f64
+            let records = trace.records.windows(EVENTS_MIN);
+            let spans = records.map(|some| some[EVENTS_MIN - 1].time.since(some[0].time).0);
+            spans.min().unwrap_or(TIME_MIN_US).max(TIME_MIN_US) as f64
         }
     };
     (least / whole).clamp(NARROWEST, 1.0)
@@ -60,7 +60,7 @@ pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
 /// Returns the fraction (0 to 1) of the whole axis at coordinate `x`.
 pub fn share_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> f64 {
     let scale = scale_of(trace, options);
-    (value(&scale, x) / whole(trace, options.axis)).clamp(0.0, 1.0)
+    (value(&scale, x) / axis_length(trace, options.axis)).clamp(0.0, 1.0)
 }
 
 /// Returns the time at coordinate `x`. On the event axis, it is interpolated linearly between
@@ -87,8 +87,8 @@ pub fn moment(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
 pub fn frontier_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f64) -> u32 {
     let scale = scale_of(trace, options);
     let left = scale.events_until(trace, value(&scale, x));
-    let mine = |at: &u32| trace.record(*at).node == Some(node);
-    (0..left).rev().find(mine).unwrap_or(0)
+    let is_own = |at: &u32| trace.record(*at).node == Some(node);
+    (0..left).rev().find(is_own).unwrap_or(0)
 }
 
 /// Returns the axis value (µs or event number) at `x`, with `x` clamped to the plot area.

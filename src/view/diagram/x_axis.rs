@@ -36,7 +36,7 @@ impl Scale {
     /// is inset by a small padding at both ends, in which the events just outside it remain
     /// visible.
     pub fn new(trace: &Trace, axis: Axis, window: (f64, f64), left: f64, right: f64) -> Scale {
-        let whole = whole(trace, axis);
+        let whole = axis_length(trace, axis);
         let (from, to) = window_of(window);
         let right = right.max(left + 4.0 * PAD);
         let beside = (to - from) * PAD / (right - left - 2.0 * PAD);
@@ -155,7 +155,7 @@ impl Scale {
 /// Returns the position of event `at` as a fraction (0 to 1) of the whole axis, the unit in which
 /// windows are given.
 pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
-    value_of(trace, axis, at) / whole(trace, axis)
+    value_of(trace, axis, at) / axis_length(trace, axis)
 }
 
 /// Normalizes a window, so that it is within 0 to 1 and has a positive width.
@@ -181,7 +181,7 @@ fn value_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
 }
 
 /// Returns the value at the end of the whole axis, which is never zero.
-pub fn whole(trace: &Trace, axis: Axis) -> f64 {
+pub fn axis_length(trace: &Trace, axis: Axis) -> f64 {
     value_of(trace, axis, trace.last()).max(1.0)
 }
 

@@ -19,10 +19,10 @@
 //! them more compactly. Cards with an illustration are drawn by [`pictures`].
 
 use super::Stage;
-use super::layout::{CARD_HIGH, CELLS_HIGH, STRIP_CARD_HIGH, STRIP_CARD_LOW};
+use super::layout::{CARD_HEIGHT, CELLS_HEIGHT, COMPACT_CARD_HEIGHT, STRIP_CARD_HEIGHT};
 use super::log_strip;
 use super::pictures;
-use crate::lesson::inspect::{Beside, beside, grouped};
+use crate::lesson::inspect::{CellDiff, diff_cells, has_groups};
 use crate::lesson::{Card, Cell, Durability, Tone};
 use crate::run::trace::Trace;
 use crate::sim::time::{NodeId, Time};
@@ -30,7 +30,7 @@ use crate::sim::world::Status;
 use crate::view::labels::{self, Face, SMALL, fit, text_width};
 use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Point, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 pub const NAME_SIZE: f64 = 13.0;
 pub const BADGE_SIZE: f64 = 12.0;
@@ -40,16 +40,16 @@ const VALUE_SIZE: f64 = SMALL;
 /// Padding between a card's edge and its text.
 const PAD: f64 = 12.0;
 /// Maximum width of a tag (the small form of a card) that has a log strip.
-const TAG_WIDE: f64 = 92.0;
+const TAG_WIDTH_MAX: f64 = 92.0;
 /// The radius of a countdown dial.
 pub const DIAL: f64 = 5.5;
 /// The radius of a gauge beside a strip.
 const GAUGE: f64 = 13.0;
-const CELL_HIGH: f64 = 20.0;
+const CELL_HEIGHT: f64 = 20.0;
 const CELL_PAD: f64 = 5.0;
 const CELL_GAP: f64 = 3.0;
 /// Maximum width of a cell.
-const CELL_WIDE: f64 = 112.0;
+const CELL_WIDTH_MAX: f64 = 112.0;
 
 /// The kind of content below the name. It is the same for all cards of a run.
 #[derive(Copy, Clone, Debug, PartialEq)]
@@ -68,27 +68,27 @@ pub struct Widths {
     label: f64,
     value: f64,
     /// The largest number of cells on one card.
-    most: usize,
+    cell_count: usize,
 }
 
 impl Row {
     /// Returns the card size that this row needs, with a width of at most `most`.
     pub fn card(&self, most: f64) -> Point {
         match self {
-            Row::Cells(widths) => Point::new(widths.card(most), CARD_HIGH + CELLS_HIGH),
+            Row::Cells(widths) => Point::new(widths.card(most), CARD_HEIGHT + CELLS_HEIGHT),
             // A strip needs no minimum width, because entries that do not fit are merged into one
             // cell.
-            Row::Strip(_) => Point::new(0.0, STRIP_CARD_HIGH),
+            Row::Strip(_) => Point::new(0.0, STRIP_CARD_HEIGHT),
             Row::Picture => pictures::CARD,
         }
     }
 
     /// Returns the size of the compact card, if this row has a compact form.
-    pub fn low(&self) -> Option<Point> {
+    pub fn compact_card(&self) -> Option<Point> {
         match self {
             Row::Cells(_) => None,
-            Row::Strip(_) => Some(Point::new(0.0, STRIP_CARD_LOW)),
-            Row::Picture => Some(pictures::LOW),
+            Row::Strip(_) => Some(Point::new(0.0, COMPACT_CARD_HEIGHT)),
+            Row::Picture => Some(pictures::COMPACT_CARD),
         }
     }
 
@@ -97,7 +97,9 @@ impl Row {
     pub fn tag(&self) -> Point {
         match self {
             Row::Cells(_) => Point::default(),
-            Row::Strip(entry) => Point::new((log_strip::few(*entry, 3) + 12.0).min(TAG_WIDE), 0.0),
+            Row::Strip(entry) => {
+                Point::new((log_strip::folded_width(*entry, 3) + 12.0).min(TAG_WIDTH_MAX), 0.0)
+            }
             Row::Picture => pictures::TAG,
         }
     }
@@ -124,15 +126,15 @@ impl Widths {
     }
 
     /// Returns the total width of the longest row of cells.
-    fn whole(&self) -> f64 {
-        self.most as f64 * (self.width() + CELL_GAP) - CELL_GAP
+    fn row_width(&self) -> f64 {
+        self.cell_count as f64 * (self.width() + CELL_GAP) - CELL_GAP
     }
 
     /// Returns the card width that the cells need, up to `most`. The width includes the cells'
     /// labels if they fit. If the cells do not fit even without labels, the result is `most`, and
     /// some cells are hidden.
     fn card(&self, most: f64) -> f64 {
-        let widths = [self.whole(), Widths { label: 0.0, ..*self }.whole()];
+        let widths = [self.row_width(), Widths { label: 0.0, ..*self }.row_width()];
         let mut widths = widths.into_iter().map(|width| width + 2.0 * PAD + 1.0);
         widths.find(|width| *width <= most).unwrap_or(most)
     }
@@ -140,7 +142,7 @@ impl Widths {
     /// Drops the labels if all cells fit into `room` only without them.
     fn in_room(self, room: f64) -> Widths {
         let bare = Widths { label: 0.0, ..self };
-        match self.fits(room) < self.most && bare.fits(room) >= self.most {
+        match self.fits(room) < self.cell_count && bare.fits(room) >= self.cell_count {
             true => bare,
             false => self,
         }
@@ -167,22 +169,24 @@ pub fn dial_room(trace: &Trace, id: NodeId) -> f64 {
 pub fn row(trace: &Trace) -> Option<Row> {
     let cards = || trace.ends().iter().flatten();
     let cells = || cards().flat_map(|card| &card.cells);
-    if cards().any(pictures::fills) {
+    if cards().any(pictures::fills_card) {
         return Some(Row::Picture);
     }
     // Check for marks as well as grouped cells, because only the first and the last state are
     // examined. A log may have no entries in either state: it is empty at the start, and may be
     // compacted into a snapshot at the end.
-    if cards().any(|card| !card.marks.is_empty() || grouped(&card.cells)) {
-        let written = cells().filter(|cell| cell.group.is_some()).map(log_strip::written);
-        let widest = written.map(|text| log_strip::cell_wide(&text)).fold(0.0, f64::max);
-        return Some(Row::Strip(widest.max(log_strip::cell_wide("9"))));
+    if cards().any(|card| !card.marks.is_empty() || has_groups(&card.cells)) {
+        let written = cells().filter(|cell| cell.group.is_some()).map(log_strip::cell_text);
+        let widest = written.map(|text| log_strip::cell_width(&text)).fold(0.0, f64::max);
+        return Some(Row::Strip(widest.max(log_strip::cell_width("9"))));
     }
     let widest = |of: fn(&Cell) -> f64| cells().map(of).fold(0.0, f64::max);
-    let label = widest(|cell| text_width(&cell.label, LABEL_SIZE, Face::Sans)).min(CELL_WIDE / 2.0);
-    let value = widest(|cell| text_width(&cell.value, VALUE_SIZE, Face::Mono)).min(CELL_WIDE / 2.0);
+    let label =
+        widest(|cell| text_width(&cell.label, LABEL_SIZE, Face::Sans)).min(CELL_WIDTH_MAX / 2.0);
+    let value =
+        widest(|cell| text_width(&cell.value, VALUE_SIZE, Face::Mono)).min(CELL_WIDTH_MAX / 2.0);
     let most = cards().map(|card| card.cells.len()).max().unwrap_or(0);
-    (most > 0).then_some(Row::Cells(Widths { label, value, most }))
+    (most > 0).then_some(Row::Cells(Widths { label, value, cell_count: most }))
 }
 
 pub fn badge_class(card: &Card) -> String {
@@ -212,7 +216,7 @@ pub fn card(
             Status::Paused => text_width(&badge, BADGE_SIZE, Face::Mono) + 16.0,
             Status::Up => text_width(&badge, BADGE_SIZE, Face::Mono),
         };
-    let (name, wide) = (stage.trace.name(id), text_width(&badge, BADGE_SIZE, Face::Mono));
+    let (name, badge_width) = (stage.trace.name(id), text_width(&badge, BADGE_SIZE, Face::Mono));
     let line = match status {
         Status::Up => card.line.clone(),
         Status::Paused => format!("paused at {}", labels::rounded(since)),
@@ -221,9 +225,9 @@ pub fn card(
     // The baselines of the name and of the summary line. The cells follow below.
     let (top, low) = match stage.row {
         None | Some(Row::Picture) => (-7.0, 14.0),
-        Some(Row::Cells(_)) => (-7.0 - CELLS_HIGH / 2.0, 14.0 - CELLS_HIGH / 2.0),
+        Some(Row::Cells(_)) => (-7.0 - CELLS_HEIGHT / 2.0, 14.0 - CELLS_HEIGHT / 2.0),
         Some(Row::Strip(_)) if card.cells.is_empty() && card.marks.is_empty() => (-7.0, 14.0),
-        Some(Row::Strip(_)) if stage.ring.height < STRIP_CARD_HIGH => (-16.0, -13.5),
+        Some(Row::Strip(_)) if stage.ring.height < STRIP_CARD_HEIGHT => (-16.0, -13.5),
         Some(Row::Strip(_)) => (-22.5, -8.0),
     };
     // If name and badge do not fit side by side, the badge moves down to the summary line.
@@ -233,7 +237,7 @@ pub fn card(
         && low - top > SMALL
         && text_width(name, NAME_SIZE, Face::Sans) > beside;
     let (beside, below) = match is_low {
-        true => (room - dial - 8.0, room - wide - 8.0),
+        true => (room - dial - 8.0, room - badge_width - 8.0),
         false => (beside, room),
     };
     let name = fit(name, beside, NAME_SIZE, Face::Sans);
@@ -241,7 +245,7 @@ pub fn card(
         true => String::new(),
         false => fit(&line, below, LINE_SIZE, Face::Sans),
     };
-    let sign = Point::new(half - dial - 5.0, top - 4.5);
+    let icon_position = Point::new(half - dial - 5.0, top - 4.5);
     let mut shapes = vec![Shape::text(Point::new(-half, top), Anchor::Start, name, "node-name")];
     let no_line = line.is_empty();
     if low - top > SMALL {
@@ -251,7 +255,7 @@ pub fn card(
         None | Some(Row::Picture) => {}
         Some(Row::Cells(widths)) => {
             let left = Point::new(-half, low + 8.0);
-            let all = shown(card, &old.cells, status);
+            let all = visible_cells(card, &old.cells, status);
             shapes.extend(cells(widths.in_room(room), room, left, &all));
         }
         Some(Row::Strip(entry)) => {
@@ -259,7 +263,7 @@ pub fn card(
             let gauge = card.picture.as_ref().filter(|_| status == Status::Up);
             let taken = gauge.map_or(0.0, |_| 2.0 * GAUGE + 6.0);
             // On a compact card, the marks of other nodes would overlap the name.
-            let own = (stage.ring.height < STRIP_CARD_HIGH).then(|| with_own_marks(card));
+            let own = (stage.ring.height < STRIP_CARD_HEIGHT).then(|| with_own_marks(card));
             let card = own.as_ref().unwrap_or(card);
             shapes.extend(strip_of(card, old, status, (entry, room - taken), left));
             let middle = Point::new(half - GAUGE, stage.ring.height / 2.0 - GAUGE + 1.0);
@@ -267,15 +271,15 @@ pub fn card(
         }
     }
     let mut end = half - dial;
-    let turned = Point::new(half - DIAL - 1.5, top - 4.5);
-    shapes.extend(marks::dial(stage.trace, id, stage.cursor, turned, DIAL));
+    let dial_position = Point::new(half - DIAL - 1.5, top - 4.5);
+    shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL));
     match status {
         Status::Down => {
-            shapes.push(marks::cross(sign, 5.0, "cross"));
+            shapes.push(marks::cross(icon_position, 5.0, "cross"));
             return shapes;
         }
         Status::Paused => {
-            shapes.push(marks::bars(sign, 5.0, "pause"));
+            shapes.push(marks::bars(icon_position, 5.0, "pause"));
             end -= 16.0;
         }
         Status::Up => {}
@@ -314,8 +318,8 @@ pub fn strip_of(
 }
 
 /// Pairs a card's cells with their previous values. A crashed node shows only its durable cells.
-pub fn shown<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec<Beside<'c>> {
-    let mut all = beside(old, &card.cells);
+pub fn visible_cells<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec<CellDiff<'c>> {
+    let mut all = diff_cells(old, &card.cells);
     all.retain(|one| {
         one.is.is_some_and(|cell| status != Status::Down || cell.keep == Durability::Durable)
     });
@@ -324,15 +328,15 @@ pub fn shown<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec<Beside<
 
 /// Draws a row of cells from the top left corner `left`. If there are too many, only the last ones
 /// are drawn.
-fn cells(row: Widths, room: f64, left: Point, all: &[Beside<'_>]) -> Vec<Shape> {
-    let wide = row.width();
+fn cells(row: Widths, room: f64, left: Point, all: &[CellDiff<'_>]) -> Vec<Shape> {
+    let cell_width = row.width();
     let mut x = left.x;
     let mut shapes = Vec::new();
     let hidden = hidden(row, room, all.len());
     if hidden > 0 {
         let text = more(hidden);
-        let width = more_wide(hidden);
-        let changed = all[..hidden].iter().any(Beside::changed);
+        let width = more_width(hidden);
+        let changed = all[..hidden].iter().any(CellDiff::changed);
         let at = Point::new(x, left.y + 13.0);
         let class = if changed { "cells-more changed" } else { "cells-more" };
         shapes.push(Shape::text(at, Anchor::Start, text, class));
@@ -341,7 +345,7 @@ fn cells(row: Widths, room: f64, left: Point, all: &[Beside<'_>]) -> Vec<Shape> 
     for one in &all[hidden..] {
         let Some(is) = one.is else { continue };
         shapes.push(Shape::Group(cell(row, Point::new(x, left.y), is, one)));
-        x += wide + CELL_GAP;
+        x += cell_width + CELL_GAP;
     }
     shapes
 }
@@ -352,57 +356,60 @@ fn hidden(row: Widths, room: f64, count: usize) -> usize {
     if count <= fitting(room) {
         return 0;
     }
-    count - fitting(room - more_wide(count)).min(count)
+    count - fitting(room - more_width(count)).min(count)
 }
 
 fn more(hidden: usize) -> String {
     format!("+{hidden}")
 }
 
-fn more_wide(hidden: usize) -> f64 {
+fn more_width(hidden: usize) -> f64 {
     text_width(&more(hidden), VALUE_SIZE, Face::Mono) + 4.0
 }
 
-fn cell(row: Widths, at: Point, cell: &Cell, beside: &Beside<'_>) -> Group {
-    let wide = row.width();
+fn cell(row: Widths, at: Point, cell: &Cell, beside: &CellDiff<'_>) -> Group {
+    let cell_width = row.width();
     let mut class = match cell.keep {
         Durability::Durable => format!("cell durable {}", labels::tone_class(cell.tone)),
         Durability::Volatile => format!("cell volatile {}", labels::tone_class(cell.tone)),
     };
     let mut shapes = vec![Shape::Rect {
         at: Point::default(),
-        width: wide,
-        height: CELL_HIGH,
+        width: cell_width,
+        height: CELL_HEIGHT,
         r: 4.0,
         class: "cell-box".into(),
     }];
     if beside.changed() {
         class.push_str(" changed");
-        let corner = Stroke::default().moved(wide - 7.0, 0.0).to(wide, 0.0).to(wide, 7.0);
+        let corner = PathData::default()
+            .move_to(cell_width - 7.0, 0.0)
+            .line_to(cell_width, 0.0)
+            .line_to(cell_width, 7.0);
         shapes.push(Shape::path(corner.closed(), "cell-new"));
     }
-    let base = CELL_HIGH / 2.0 + 4.0;
+    let base = CELL_HEIGHT / 2.0 + 4.0;
     if row.label > 0.0 {
         let text = fit(&cell.label, row.label + 0.01, LABEL_SIZE, Face::Sans);
         shapes.push(Shape::text(Point::new(CELL_PAD, base), Anchor::Start, text, "cell-label"));
     }
     let value = fit(&cell.value, row.value + 0.01, VALUE_SIZE, Face::Mono);
-    let end = Point::new(wide - CELL_PAD, base);
+    let end = Point::new(cell_width - CELL_PAD, base);
     if !value.is_empty() {
         shapes.push(Shape::text(end, Anchor::End, value, "cell-value"));
     }
     if cell.tone != Tone::Plain {
         // Do not rely on color alone: the underline is thick, thin, dashed or dotted.
         let (from, to) =
-            (Point::new(3.0, CELL_HIGH - 2.5), Point::new(wide - 3.0, CELL_HIGH - 2.5));
+            (Point::new(3.0, CELL_HEIGHT - 2.5), Point::new(cell_width - 3.0, CELL_HEIGHT - 2.5));
         shapes.push(Shape::line(from, to, "cell-foot"));
     }
-    let label = Some(cell_words(beside));
+    let label = Some(cell_label(beside));
     Group { at, class: class.into(), label, shapes, ..Group::default() }
 }
 
 /// Returns a cell's accessible label, including how this step changed it.
-pub fn cell_words(beside: &Beside<'_>) -> String {
+pub fn cell_label(beside: &CellDiff<'_>) -> String {
     let Some(cell) = beside.is.or(beside.was) else { return String::new() };
     let group = cell.group.map_or(String::new(), |group| format!(" ({group})"));
     let step = match (beside.was, beside.is) {

@@ -18,8 +18,10 @@
 //! ```
 
 use super::Stage;
-use super::cards::{BADGE_SIZE, NAME_SIZE, Row, badge_class, shown, strip_of, with_own_marks};
-use super::log_strip::HIGH;
+use super::cards::{
+    BADGE_SIZE, NAME_SIZE, Row, badge_class, strip_of, visible_cells, with_own_marks,
+};
+use super::log_strip::HEIGHT;
 use super::pictures;
 use crate::lesson::{Card, Cell, Durability};
 use crate::sim::time::NodeId;
@@ -56,11 +58,18 @@ pub fn tag(
         let end = Point::new(room / 2.0 - dial, -7.5);
         let mut shapes =
             vec![Shape::text(Point::new(left.x, end.y), Anchor::Start, code, "node-name")];
-        let sign = Point::new(end.x - 4.5, end.y - 4.5);
-        shapes.push(badge_or_status(card, status, room - taken - dial, (sign, end, Anchor::End)));
-        let turned =
-            Point::new(room / 2.0 - DIAL, if is_low { left.y + HIGH / 2.0 } else { sign.y });
-        shapes.extend(marks::dial(stage.trace, id, stage.cursor, turned, DIAL));
+        let icon_position = Point::new(end.x - 4.5, end.y - 4.5);
+        shapes.push(badge_or_status(
+            card,
+            status,
+            room - taken - dial,
+            (icon_position, end, Anchor::End),
+        ));
+        let dial_position = Point::new(
+            room / 2.0 - DIAL,
+            if is_low { left.y + HEIGHT / 2.0 } else { icon_position.y },
+        );
+        shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL));
         // The marks of other nodes would overlap the badge.
         shapes.extend(strip_of(&with_own_marks(card), old, status, (entry, room - below), left));
         return shapes;
@@ -86,11 +95,11 @@ fn badge_or_status(
     card: &Card,
     status: Status,
     room: f64,
-    (sign, at, anchor): (Point, Point, Anchor),
+    (icon_position, at, anchor): (Point, Point, Anchor),
 ) -> Shape {
     match status {
-        Status::Down => marks::cross(sign, 4.5, "cross"),
-        Status::Paused => marks::bars(sign, 4.5, "pause"),
+        Status::Down => marks::cross(icon_position, 4.5, "cross"),
+        Status::Paused => marks::bars(icon_position, 4.5, "pause"),
         Status::Up => {
             let badge = fit(&card.badge, room, BADGE_SIZE, Face::Mono);
             Shape::text(at, anchor, badge, badge_class(card))
@@ -102,7 +111,8 @@ fn badge_or_status(
 fn mini_cells(card: &Card, status: Status, room: f64) -> Vec<Shape> {
     const CELL: (f64, f64) = (9.0, 5.0);
     const APART: f64 = CELL.0 + 2.0;
-    let all: Vec<&Cell> = shown(card, &card.cells, status).iter().filter_map(|it| it.is).collect();
+    let all: Vec<&Cell> =
+        visible_cells(card, &card.cells, status).iter().filter_map(|it| it.is).collect();
     let fits = ((room + 2.0) / APART) as usize;
     let last = &all[all.len().saturating_sub(fits)..];
     let left = -(last.len() as f64 * APART - 2.0) / 2.0;

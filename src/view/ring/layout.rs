@@ -23,7 +23,7 @@ pub enum Form {
 #[derive(Clone, Debug)]
 pub struct Ring {
     /// The center of each node, in order of id.
-    pub places: Vec<Point>,
+    pub centers: Vec<Point>,
     /// The form of all nodes.
     pub form: Form,
     /// The width of each node. A disc's width equals its height.
@@ -33,14 +33,14 @@ pub struct Ring {
     /// The center of the stage.
     pub middle: Point,
     /// The horizontal and vertical radii of the ring.
-    pub reach: Point,
+    pub radii: Point,
     /// Whether the cards have room for a row of cells.
-    pub cells: bool,
+    pub has_cells: bool,
 }
 
 /// The space requirements of a layout.
 #[derive(Copy, Clone, Debug)]
-pub struct Needs<'n> {
+pub struct Requirements<'n> {
     /// The largest form allowed.
     pub largest: Form,
     /// Whether any node sends a message to itself.
@@ -48,7 +48,7 @@ pub struct Needs<'n> {
     /// The card size needed for the row of cells, if there is one.
     pub cells: Option<Point>,
     /// The compact card size, if the row has a compact form.
-    pub low: Option<Point>,
+    pub compact_card: Option<Point>,
     /// The width of each node's widest badge. Empty if no node has a badge.
     pub badges: &'n [f64],
     /// The width of each node's dial, which is beside the badge. Empty if no node has a dial.
@@ -58,29 +58,29 @@ pub struct Needs<'n> {
 }
 
 /// The minimum and maximum width of a card.
-pub const CARD_WIDE: (f64, f64) = (132.0, 172.0);
-pub const CARD_HIGH: f64 = 54.0;
+pub const CARD_WIDTHS: (f64, f64) = (132.0, 172.0);
+pub const CARD_HEIGHT: f64 = 54.0;
 /// Minimum gap between any two nodes.
-const APART: f64 = 8.0;
+const NODE_GAP: f64 = 8.0;
 /// Minimum gap between cards without cells.
-const CARDS_APART: f64 = 14.0;
+const CARD_GAP: f64 = 14.0;
 /// The height of a row of cells on a card.
-pub const CELLS_HIGH: f64 = 26.0;
+pub const CELLS_HEIGHT: f64 = 26.0;
 /// The height of a card with a log strip.
-pub const STRIP_CARD_HIGH: f64 = 72.0;
+pub const STRIP_CARD_HEIGHT: f64 = 72.0;
 /// The height of a card with a log strip but no summary line. It fits wherever a plain card does.
-pub const STRIP_CARD_LOW: f64 = CARD_HIGH + CARDS_APART - APART;
-const TAG_HIGH: f64 = 38.0;
+pub const COMPACT_CARD_HEIGHT: f64 = CARD_HEIGHT + CARD_GAP - NODE_GAP;
+const TAG_HEIGHT: f64 = 38.0;
 /// Margin above and below the ring for messages that a node sends to itself.
 pub const LOOP_ROOM: f64 = 38.0;
 const MARGIN: f64 = 12.0;
 /// With at least this many nodes, they are staggered on two concentric rings.
-const CROWD: usize = 60;
+const STAGGER_MIN: usize = 60;
 /// Maximum number of nodes for which `spread` is tried on cards and tags. More nodes than that fit
 /// only as discs anyway.
 const SPREAD_MAX: usize = 32;
 /// The extra gap between two kinds of nodes, as a fraction of the angle between neighbors.
-const GAP: f64 = 0.5;
+const KIND_GAP: f64 = 0.5;
 
 /// The closed curve on which the nodes are placed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -105,30 +105,30 @@ impl Ring {
     /// Lays out `cast` on a stage of this size, in the largest form that fits. Cards shrink to tags
     /// only as a last resort. Before that, the layout tries to drop the gaps between kinds of
     /// nodes, and to drop the row of cells from the cards.
-    pub fn new(cast: &[Actor], stage: Point, needs: Needs<'_>) -> Ring {
+    pub fn new(cast: &[Actor], stage: Point, needs: Requirements<'_>) -> Ring {
         let margin = Point::new(MARGIN, if needs.loops { LOOP_ROOM } else { MARGIN });
         let (card, tag) = (card_width(cast, &needs), tag_width(cast, needs.badges));
-        let Point { x: wide, y: high } = needs.cells.unwrap_or(Point::new(card, CARD_HIGH));
-        let wide = card.max(wide).min(CARD_WIDE.1);
-        let low = needs.low.unwrap_or(Point::new(wide, high));
-        let low = Point::new(card.max(low.x).min(CARD_WIDE.1), low.y);
+        let Point { x: wide, y: high } = needs.cells.unwrap_or(Point::new(card, CARD_HEIGHT));
+        let wide = card.max(wide).min(CARD_WIDTHS.1);
+        let low = needs.compact_card.unwrap_or(Point::new(wide, high));
+        let low = Point::new(card.max(low.x).min(CARD_WIDTHS.1), low.y);
         for (form, cells, w, h, apart) in [
-            (Form::Card, true, wide, high, APART),
-            (Form::Card, true, low.x, low.y, APART),
-            (Form::Card, false, card, CARD_HIGH, CARDS_APART),
-            (Form::Tag, false, tag.max(needs.tag.x), needs.tag.y.max(TAG_HIGH), APART),
-            (Form::Tag, false, tag, TAG_HIGH, APART),
+            (Form::Card, true, wide, high, NODE_GAP),
+            (Form::Card, true, low.x, low.y, NODE_GAP),
+            (Form::Card, false, card, CARD_HEIGHT, CARD_GAP),
+            (Form::Tag, false, tag.max(needs.tag.x), needs.tag.y.max(TAG_HEIGHT), NODE_GAP),
+            (Form::Tag, false, tag, TAG_HEIGHT, NODE_GAP),
         ] {
             if form > needs.largest || (cells && needs.cells.is_none()) {
                 continue;
             }
-            let mut ring = Ring { cells, ..Ring::of(cast, stage, margin, form, (w, h)) };
+            let mut ring = Ring { has_cells: cells, ..Ring::of(cast, stage, margin, form, (w, h)) };
             if ring.fits(stage, apart) {
                 return ring;
             }
             if (3..=SPREAD_MAX).contains(&cast.len()) {
-                for way in [Curve::Ellipse, Curve::Superellipse] {
-                    ring.spread(&angles(cast, 0.0), way, apart);
+                for curve in [Curve::Ellipse, Curve::Superellipse] {
+                    ring.spread(&angles(cast, 0.0), curve, apart);
                     if ring.fits(stage, apart) {
                         return ring;
                     }
@@ -136,8 +136,8 @@ impl Ring {
             }
         }
         let mut ring = Ring::of(cast, stage, margin, Form::Disc, (22.0, 22.0));
-        if cast.len() >= CROWD {
-            ring.spread(&angles(cast, GAP), Curve::Ellipse, 0.0);
+        if cast.len() >= STAGGER_MIN {
+            ring.spread(&angles(cast, KIND_GAP), Curve::Ellipse, 0.0);
             ring.stagger();
         }
         let nearest = ring.nearest();
@@ -152,18 +152,18 @@ impl Ring {
         let ry = (stage.y / 2.0 - h / 2.0 - margin.y).max(0.0);
         // Limit the aspect ratio, or a very wide stage would stretch the ring too far.
         let (rx, ry) = (rx.min(ry * 2.2 + w), ry.min(rx * 2.2 + h));
-        let place = |angle: f64| match cast.len() {
+        let center = |angle: f64| match cast.len() {
             1 => middle,
             _ => Point::new(middle.x + rx * libm::cos(angle), middle.y + ry * libm::sin(angle)),
         };
         Ring {
-            places: angles(cast, GAP).into_iter().map(place).collect(),
+            centers: angles(cast, KIND_GAP).into_iter().map(center).collect(),
             form,
             width: w,
             height: h,
             middle,
-            reach: Point::new(rx, ry),
-            cells: false,
+            radii: Point::new(rx, ry),
+            has_cells: false,
         }
     }
 
@@ -171,8 +171,8 @@ impl Ring {
     fn fits(&self, stage: Point, apart: f64) -> bool {
         let (w, h) = (self.width + apart, self.height + apart);
         let touch = |a: &Point, b: &Point| (a.x - b.x).abs() < w && (a.y - b.y).abs() < h;
-        let mut pairs = self.places.iter().enumerate();
-        let alone = pairs.all(|(at, a)| !self.places[at + 1..].iter().any(|b| touch(a, b)));
+        let mut pairs = self.centers.iter().enumerate();
+        let alone = pairs.all(|(at, a)| !self.centers[at + 1..].iter().any(|b| touch(a, b)));
         alone && self.width + 4.0 <= stage.x && self.height + 4.0 <= stage.y
     }
 
@@ -186,7 +186,7 @@ impl Ring {
         let at = |step: usize| {
             let angle = TAU * step as f64 / STEPS as f64 - PI / 2.0;
             let (x, y) = way.at(angle);
-            Point::new(self.middle.x + self.reach.x * x, self.middle.y + self.reach.y * y)
+            Point::new(self.middle.x + self.radii.x * x, self.middle.y + self.radii.y * y)
         };
         let way: Vec<Point> = (0..=STEPS).map(at).collect();
         let mut along = vec![0.0];
@@ -195,28 +195,28 @@ impl Ring {
             along.push(along[along.len() - 1] + (dx.abs() / wide).max(dy.abs() / high));
         }
         let whole = along[STEPS];
-        let place = |angle: &f64| {
+        let center = |angle: &f64| {
             let turn = (angle + PI / 2.0) / TAU;
             let goal = whole * (turn - turn.floor());
             let after = along.partition_point(|length| *length <= goal).clamp(1, STEPS);
             let (from, to) = (along[after - 1], along[after]);
             way[after - 1].toward(way[after], (goal - from) / (to - from).max(1e-9))
         };
-        self.places = angles.iter().map(place).collect();
+        self.centers = angles.iter().map(center).collect();
     }
 
     /// Moves every second node slightly inward, so that the discs can be larger.
     fn stagger(&mut self) {
         let middle = self.middle;
-        for place in self.places.iter_mut().skip(1).step_by(2) {
-            *place = place.toward(middle, 0.12);
+        for center in self.centers.iter_mut().skip(1).step_by(2) {
+            *center = center.toward(middle, 0.12);
         }
     }
 
     fn nearest(&self) -> f64 {
         let mut least = f64::INFINITY;
-        for (at, a) in self.places.iter().enumerate() {
-            for b in &self.places[at + 1..] {
+        for (at, a) in self.centers.iter().enumerate() {
+            for b in &self.centers[at + 1..] {
                 least = least.min(a.distance(*b));
             }
         }
@@ -226,11 +226,11 @@ impl Ring {
     /// Returns the points where a straight line leaves node `from` and enters node `to`, with room
     /// for a marker of radius `pad`. The line keeps to the right, so that opposite directions do
     /// not overlap.
-    pub fn way(&self, from: usize, to: usize, pad: f64) -> (Point, Point) {
-        let (a, b) = (self.places[from], self.places[to]);
+    pub fn endpoints(&self, from: usize, to: usize, pad: f64) -> (Point, Point) {
+        let (a, b) = (self.centers[from], self.centers[to]);
         let length = a.distance(b).max(0.01);
         let (dx, dy) = ((b.x - a.x) / length, (b.y - a.y) / length);
-        let reach = self.reach(dx, dy, pad);
+        let reach = self.distance_to_border(dx, dy, pad);
         // Neighboring nodes may almost touch. Keep each endpoint in its own half of the line, so
         // that the two do not swap.
         let reach = reach.min(length * 0.45);
@@ -247,7 +247,7 @@ impl Ring {
 
     /// Returns the distance from a node's center to its border, widened by `pad`, in this
     /// direction.
-    fn reach(&self, dx: f64, dy: f64, pad: f64) -> f64 {
+    fn distance_to_border(&self, dx: f64, dy: f64, pad: f64) -> f64 {
         if self.form == Form::Disc {
             return self.width / 2.0 + pad;
         }
@@ -259,20 +259,20 @@ impl Ring {
     }
 
     /// Whether the line from `from` to `to` passes behind a third node.
-    pub fn passes(&self, from: usize, to: usize) -> bool {
-        let (a, b) = (self.places[from], self.places[to]);
-        let others = self.places.iter().enumerate();
+    pub fn passes_behind_node(&self, from: usize, to: usize) -> bool {
+        let (a, b) = (self.centers[from], self.centers[to]);
+        let others = self.centers.iter().enumerate();
         let mut others = others.filter(|(at, _)| *at != from && *at != to);
-        others.any(|(_, place)| {
+        others.any(|(_, center)| {
             let (half_wide, half_high) = (self.width / 2.0, self.height / 2.0);
             // Clip the line against the four sides of that node's box (Liang & Barsky 1984).
             let (dx, dy) = (b.x - a.x, b.y - a.y);
             let (mut enter, mut leave) = (0.0_f64, 1.0_f64);
             for (step, gap) in [
-                (-dx, a.x - (place.x - half_wide)),
-                (dx, place.x + half_wide - a.x),
-                (-dy, a.y - (place.y - half_high)),
-                (dy, place.y + half_high - a.y),
+                (-dx, a.x - (center.x - half_wide)),
+                (dx, center.x + half_wide - a.x),
+                (-dy, a.y - (center.y - half_high)),
+                (dy, center.y + half_high - a.y),
             ] {
                 if step.abs() < 1e-9 {
                     if gap < 0.0 {
@@ -326,7 +326,7 @@ fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
     angles
 }
 
-fn card_width(cast: &[Actor], needs: &Needs<'_>) -> f64 {
+fn card_width(cast: &[Actor], needs: &Requirements<'_>) -> f64 {
     let room = |at: usize| {
         let of = |all: &[f64]| all.get(at).copied().unwrap_or(0.0);
         of(needs.badges).max(32.0) + of(needs.dials)
@@ -334,7 +334,7 @@ fn card_width(cast: &[Actor], needs: &Needs<'_>) -> f64 {
     let name = |actor: &Actor| text_width(&actor.name, 13.0, Face::Sans);
     let widths = cast.iter().enumerate().map(|(at, actor)| name(actor) + room(at));
     let widest = widths.fold(0.0, f64::max);
-    (widest + 34.0).clamp(CARD_WIDE.0, CARD_WIDE.1)
+    (widest + 34.0).clamp(CARD_WIDTHS.0, CARD_WIDTHS.1)
 }
 
 fn tag_width(cast: &[Actor], badges: &[f64]) -> f64 {

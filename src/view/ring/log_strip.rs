@@ -14,16 +14,16 @@
 //!
 //! `BC` is above the last entry that peers B and C have. `›D` is above the next entry for peer D.
 
-use super::cards::cell_words;
-use crate::lesson::inspect::{Beside, beside, mark_names};
+use super::cards::cell_label;
+use crate::lesson::inspect::{CellDiff, diff_cells, mark_names};
 use crate::lesson::{Card, Cell, Durability, Mark, Tone};
 use crate::sim::sorted::sort_by_key;
 use crate::view::labels::{Face, SMALL, fit, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// The height of the entries.
-pub const HIGH: f64 = 15.0;
+pub const HEIGHT: f64 = 15.0;
 /// The height of the peers' marks, above the entries.
 pub const ABOVE: f64 = 12.0;
 const TEXT_SIZE: f64 = SMALL;
@@ -33,12 +33,12 @@ const GAP: f64 = 1.5;
 /// Number of colors that groups cycle through. The group number is always shown as well.
 const COLORS: u64 = 6;
 /// Maximum number of the node's own marks, which are stacked below the entries.
-const RAILS: usize = 2;
+const OWN_MARKS_MAX: usize = 2;
 
 /// The content of a strip.
-pub struct Shown<'c> {
+pub struct StripContent<'c> {
     /// The current cells, followed by those that the current event truncated from the end.
-    pub cells: Vec<Beside<'c>>,
+    pub cells: Vec<CellDiff<'c>>,
     /// The log positions of the node and its peers.
     pub marks: &'c [Mark],
     /// The marks before this step.
@@ -46,34 +46,34 @@ pub struct Shown<'c> {
 }
 
 /// Returns the strip of a running node. Entries that this step truncated are shown one last time.
-pub fn shown<'c>(card: &'c Card, old: &'c Card) -> Shown<'c> {
-    let mut cells = beside(&old.cells, &card.cells);
+pub fn shown<'c>(card: &'c Card, old: &'c Card) -> StripContent<'c> {
+    let mut cells = diff_cells(&old.cells, &card.cells);
     // Of the cells that are gone, keep only those truncated from the end. Entries that vanished
     // from the front were compacted, and the snapshot's cell represents them.
     let left = |cell: &Cell| card.cells.iter().any(|it| it.label == cell.label);
     let cut = old.cells.iter().rev().take_while(|cell| !left(cell)).count();
-    let is = card.cells.len();
-    let gone = cells.len() - is;
-    cells.drain(is..is + gone - cut.min(gone));
-    Shown { cells, marks: &card.marks, old: &old.marks }
+    let count = card.cells.len();
+    let gone = cells.len() - count;
+    cells.drain(count..count + gone - cut.min(gone));
+    StripContent { cells, marks: &card.marks, old: &old.marks }
 }
 
 /// A horizontal extent: left and right edge.
-type Ends = (f64, f64);
+type Extent = (f64, f64);
 
 /// Returns the width of an entry labeled `text`.
-pub fn cell_wide(text: &str) -> f64 {
+pub fn cell_width(text: &str) -> f64 {
     text_width(text, TEXT_SIZE, Face::Mono) + 2.0 * PAD
 }
 
 /// Returns the width of a fold (the cell that stands for all older entries) followed by `entries`
 /// entries of width `entry`.
-pub fn few(entry: f64, entries: u32) -> f64 {
-    cell_wide(&fold_text(99)) + f64::from(entries) * (entry + GAP)
+pub fn folded_width(entry: f64, entries: u32) -> f64 {
+    cell_width(&fold_text(99)) + f64::from(entries) * (entry + GAP)
 }
 
 /// Returns a cell's text: its group number, or its label if it has no group.
-pub fn written(cell: &Cell) -> String {
+pub fn cell_text(cell: &Cell) -> String {
     cell.group.map_or_else(|| cell.label.clone(), |group| group.to_string())
 }
 
@@ -87,42 +87,42 @@ pub fn group_class(group: Option<u64>) -> &'static str {
 /// The horizontal layout of a strip's cells.
 struct Layout {
     /// The extent of each cell. A folded cell has the extent of the fold.
-    places: Vec<Ends>,
+    extents: Vec<Extent>,
     /// The cells that are folded into one.
     folded: std::ops::Range<usize>,
 }
 
 /// Lays out the cells from the left: first those without a group (a snapshot), then a fold if not
 /// all entries fit, then the last entries.
-fn layout(cells: &[Beside<'_>], entry: f64, room: f64) -> Layout {
-    let text = |one: &Beside<'_>| one.is.or(one.was).map(written).unwrap_or_default();
-    let group = |one: &Beside<'_>| one.is.or(one.was).and_then(|cell| cell.group);
+fn layout(cells: &[CellDiff<'_>], entry: f64, room: f64) -> Layout {
+    let text = |one: &CellDiff<'_>| one.is.or(one.was).map(cell_text).unwrap_or_default();
+    let group = |one: &CellDiff<'_>| one.is.or(one.was).and_then(|cell| cell.group);
     let head = cells.iter().take_while(|one| group(one).is_none()).count();
-    let mut places = Vec::with_capacity(cells.len());
+    let mut extents = Vec::with_capacity(cells.len());
     let mut x = 0.0;
-    let mut put = |wide: f64, x: &mut f64| {
-        places.push((*x, *x + wide));
-        *x += wide + GAP;
+    let mut put = |width: f64, x: &mut f64| {
+        extents.push((*x, *x + width));
+        *x += width + GAP;
     };
     for one in &cells[..head] {
-        put(cell_wide(&text(one)), &mut x);
+        put(cell_width(&text(one)), &mut x);
     }
     let entries = cells.len() - head;
     let fitting = |room: f64| ((room + GAP) / (entry + GAP)).max(0.0) as usize;
     let mut folded = head..head;
     if entries > fitting(room - x) {
-        let fold = cell_wide(&fold_text(entries));
+        let fold = cell_width(&fold_text(entries));
         let last = fitting(room - x - fold - GAP).max(1).min(entries);
         folded = head..cells.len() - last;
-        let place = (x, x + fold);
+        let extent = (x, x + fold);
         x += fold + GAP;
-        places.extend(folded.clone().map(|_| place));
+        extents.extend(folded.clone().map(|_| extent));
     }
     for k in 0..cells.len() - folded.end {
         let left = x + k as f64 * (entry + GAP);
-        places.push((left, left + entry));
+        extents.push((left, left + entry));
     }
-    Layout { places, folded }
+    Layout { extents, folded }
 }
 
 fn fold_text(count: usize) -> String {
@@ -130,50 +130,50 @@ fn fold_text(count: usize) -> String {
 }
 
 /// Draws the strip from the top left corner `left`. `entry` is the width of one entry.
-pub fn strip(strip: &Shown<'_>, entry: f64, room: f64, left: Point) -> Vec<Shape> {
+pub fn strip(strip: &StripContent<'_>, entry: f64, room: f64, left: Point) -> Vec<Shape> {
     let layout = layout(&strip.cells, entry, room);
     let mut shapes = Vec::new();
     let folded = layout.folded.clone();
-    let at = |k: usize| Point::new(left.x + layout.places[k].0, left.y);
+    let at = |k: usize| Point::new(left.x + layout.extents[k].0, left.y);
     for (k, one) in strip.cells.iter().enumerate() {
         if k == folded.start && !folded.is_empty() {
-            let (from, to) = layout.places[k];
+            let (from, to) = layout.extents[k];
             let all = &strip.cells[folded.clone()];
             shapes.push(Shape::Group(fold(at(k), to - from, all)));
         }
         if !folded.contains(&k) {
-            let (from, to) = layout.places[k];
+            let (from, to) = layout.extents[k];
             shapes.push(Shape::Group(cell(at(k), to - from, one)));
         }
     }
     // Marks cannot point at a truncated cell.
-    let is = strip.cells.iter().filter(|one| one.is.is_some()).count();
-    let places = Places { all: &layout.places[..is], left, room };
-    shapes.extend(places.rails(strip));
-    shapes.extend(places.others(strip));
+    let count = strip.cells.iter().filter(|one| one.is.is_some()).count();
+    let marks = MarkLayout { all: &layout.extents[..count], left, room };
+    shapes.extend(marks.own_marks(strip));
+    shapes.extend(marks.peer_marks(strip));
     shapes
 }
 
-fn fold(at: Point, wide: f64, cells: &[Beside<'_>]) -> Group {
+fn fold(at: Point, width: f64, cells: &[CellDiff<'_>]) -> Group {
     let text = fold_text(cells.len());
-    let changed = cells.iter().any(Beside::changed);
+    let changed = cells.iter().any(CellDiff::changed);
     let class = if changed { "cell fold durable changed" } else { "cell fold durable" };
-    let label = |one: &Beside<'_>| one.label().to_string();
+    let label = |one: &CellDiff<'_>| one.label().to_string();
     let ends = (cells.first().map(label), cells.last().map(label));
-    let words = match ends {
+    let description = match ends {
         (Some(first), Some(last)) => format!("{} older: {first} to {last}", cells.len()),
         _ => String::new(),
     };
     Group {
         at,
         class: class.into(),
-        label: Some(words),
-        shapes: vec![cell_box(wide, CORNER), written_at(wide, text)],
+        label: Some(description),
+        shapes: vec![cell_box(width, CORNER), centered_text(width, text)],
         ..Group::default()
     }
 }
 
-fn cell(at: Point, wide: f64, one: &Beside<'_>) -> Group {
+fn cell(at: Point, width: f64, one: &CellDiff<'_>) -> Group {
     let shown = one.is.or(one.was).expect("one of the two");
     let keep = match shown.keep {
         Durability::Durable => "durable",
@@ -182,44 +182,45 @@ fn cell(at: Point, wide: f64, one: &Beside<'_>) -> Group {
     let mut class = format!("cell {keep} {}", group_class(shown.group));
     // Color already encodes the group, so a highlighted entry is rounded instead.
     let mut shapes =
-        vec![cell_box(wide, if shown.tone == Tone::Plain { CORNER } else { HIGH / 2.0 })];
+        vec![cell_box(width, if shown.tone == Tone::Plain { CORNER } else { HEIGHT / 2.0 })];
     if one.is.is_none() {
         class.push_str(" gone");
     } else if one.changed() {
         class.push_str(" changed");
-        let corner = Stroke::default().moved(wide - 4.5, 0.0).to(wide, 0.0).to(wide, 4.5);
+        let corner =
+            PathData::default().move_to(width - 4.5, 0.0).line_to(width, 0.0).line_to(width, 4.5);
         shapes.push(Shape::path(corner.closed(), "cell-new"));
     }
-    shapes.push(written_at(wide, written(shown)));
+    shapes.push(centered_text(width, cell_text(shown)));
     if one.is.is_none() {
-        let (from, to) = (Point::new(0.0, HIGH / 2.0), Point::new(wide, HIGH / 2.0));
+        let (from, to) = (Point::new(0.0, HEIGHT / 2.0), Point::new(width, HEIGHT / 2.0));
         shapes.push(Shape::line(from, to, "cell-cut"));
     }
-    Group { at, class: class.into(), label: Some(cell_words(one)), shapes, ..Group::default() }
+    Group { at, class: class.into(), label: Some(cell_label(one)), shapes, ..Group::default() }
 }
 
 fn cell_box(width: f64, r: f64) -> Shape {
     let (at, class) = (Point::default(), "cell-box".into());
-    Shape::Rect { at, width, height: HIGH, r, class }
+    Shape::Rect { at, width, height: HEIGHT, r, class }
 }
 
-fn written_at(wide: f64, text: String) -> Shape {
-    let text = fit(&text, wide, TEXT_SIZE, Face::Mono);
-    Shape::text(Point::new(wide / 2.0, HIGH - 3.4), Anchor::Middle, text, "cell-group")
+fn centered_text(width: f64, text: String) -> Shape {
+    let text = fit(&text, width, TEXT_SIZE, Face::Mono);
+    Shape::text(Point::new(width / 2.0, HEIGHT - 3.4), Anchor::Middle, text, "cell-group")
 }
 
 /// The cell positions at which marks are drawn.
-struct Places<'l> {
-    all: &'l [Ends],
+struct MarkLayout<'l> {
+    all: &'l [Extent],
     left: Point,
     room: f64,
 }
 
-impl Places<'_> {
+impl MarkLayout<'_> {
     /// Returns the left and right edge of the cell that a mark points at. Both are equal if the
     /// mark is before the first cell or after the last.
-    fn of(&self, mark: &Mark) -> Ends {
-        let end = self.all.last().map_or(0.0, |place| place.1);
+    fn of(&self, mark: &Mark) -> Extent {
+        let end = self.all.last().map_or(0.0, |extent| extent.1);
         match (mark.at as usize).checked_sub(1) {
             None => (0.0, 0.0),
             Some(k) => self.all.get(k).copied().unwrap_or((end, end)),
@@ -228,8 +229,8 @@ impl Places<'_> {
 
     /// Draws the node's own marks, each as an underline up to its position: the first thick, the
     /// second thin.
-    fn rails(&self, strip: &Shown<'_>) -> Vec<Shape> {
-        const CLASSES: [&str; RAILS] = ["rail-0", "rail-1"];
+    fn own_marks(&self, strip: &StripContent<'_>) -> Vec<Shape> {
+        const CLASSES: [&str; OWN_MARKS_MAX] = ["rail-0", "rail-1"];
         let own = || strip.marks.iter().filter(|mark| mark.whose.is_empty());
         let names = mark_names(own());
         let mut shapes = Vec::new();
@@ -240,7 +241,7 @@ impl Places<'_> {
             if to == 0.0 {
                 continue;
             }
-            let y = self.left.y + HIGH + 2.5 + 3.0 * line as f64;
+            let y = self.left.y + HEIGHT + 2.5 + 3.0 * line as f64;
             let (from, to) = (Point::new(self.left.x, y), Point::new(self.left.x + to, y));
             let changed = if mark.moved(strip.old) { " changed" } else { "" };
             shapes.push(Shape::Group(Group {
@@ -256,7 +257,7 @@ impl Places<'_> {
     /// Draws the peers' marks as node codes above their positions. A mark is omitted if the same
     /// peer has another mark one entry earlier. That is the normal case, because a peer's next
     /// entry usually follows its last one.
-    fn others(&self, strip: &Shown<'_>) -> Vec<Shape> {
+    fn peer_marks(&self, strip: &StripContent<'_>) -> Vec<Shape> {
         let others = || strip.marks.iter().filter(|mark| !mark.whose.is_empty());
         let names = mark_names(others());
         let usual = |mark: &Mark| {
@@ -265,29 +266,29 @@ impl Places<'_> {
         };
         let mut tags: Vec<Tag<'_>> = Vec::new();
         for mark in others().filter(|mark| !usual(mark)) {
-            let (place, line) = (self.of(mark), names.iter().position(|it| *it == mark.name));
+            let (extent, line) = (self.of(mark), names.iter().position(|it| *it == mark.name));
             let line = line.unwrap_or(0).min(1);
-            match tags.iter_mut().find(|tag| tag.place == place && tag.line == line) {
+            match tags.iter_mut().find(|tag| tag.extent == extent && tag.line == line) {
                 Some(tag) => tag.marks.push(mark),
-                None => tags.push(Tag { place, line, marks: vec![mark] }),
+                None => tags.push(Tag { extent, line, marks: vec![mark] }),
             }
         }
-        sort_by_key(&mut tags, |tag| ((tag.place.1 * 8.0) as i64, tag.line));
+        sort_by_key(&mut tags, |tag| ((tag.extent.1 * 8.0) as i64, tag.line));
         let mut shapes = Vec::new();
         let mut end = self.room;
         for tag in tags.iter().rev() {
-            let middle = (tag.place.0 + tag.place.1) / 2.0;
+            let middle = (tag.extent.0 + tag.extent.1) / 2.0;
             let whole = tag.text();
             let short = tag.short();
-            let wide = |text: &str| text_width(text, TEXT_SIZE, Face::Sans);
+            let width = |text: &str| text_width(text, TEXT_SIZE, Face::Sans);
             let room = |text: &str| {
-                let half = wide(text) / 2.0;
+                let half = width(text) / 2.0;
                 let x = middle.min(end - half);
                 (x - half >= -2.0 && (middle - x) <= half + 4.0).then_some(x)
             };
             let fits = room(&whole).map(|x| (x, whole)).or(room(&short).map(|x| (x, short)));
             let Some((x, text)) = fits else { continue };
-            end = x - wide(&text) / 2.0 - 2.0;
+            end = x - width(&text) / 2.0 - 2.0;
             shapes.push(tag.shape(Point::new(self.left.x + x, self.left.y - 2.2), text, strip));
         }
         shapes
@@ -296,7 +297,7 @@ impl Places<'_> {
 
 /// A label for the marks that share a name and a position.
 struct Tag<'m> {
-    place: Ends,
+    extent: Extent,
     line: usize,
     marks: Vec<&'m Mark>,
 }
@@ -306,27 +307,27 @@ impl Tag<'_> {
     fn text(&self) -> String {
         let apart = if self.marks.iter().all(|mark| mark.whose.len() == 1) { "" } else { " " };
         let codes: Vec<&str> = self.marks.iter().map(|mark| mark.whose.as_str()).collect();
-        format!("{}{}", self.sign(), codes.join(apart))
+        format!("{}{}", self.prefix(), codes.join(apart))
     }
 
     /// Returns the short form, which gives only the number of marks.
     fn short(&self) -> String {
-        format!("{}×{}", self.sign(), self.marks.len())
+        format!("{}×{}", self.prefix(), self.marks.len())
     }
 
-    fn sign(&self) -> &'static str {
+    fn prefix(&self) -> &'static str {
         if self.line == 0 { "" } else { "›" }
     }
 
-    fn shape(&self, at: Point, text: String, strip: &Shown<'_>) -> Shape {
+    fn shape(&self, at: Point, text: String, strip: &StripContent<'_>) -> Shape {
         let changed = self.marks.iter().any(|mark| mark.moved(strip.old));
-        let words: Vec<String> =
+        let titles: Vec<String> =
             self.marks.iter().map(|mark| format!("{} {}", mark.title(), mark.value)).collect();
         let class = if self.line == 0 { "strip-mark other-0" } else { "strip-mark other-1" };
         let class = format!("{class}{}", if changed { " changed" } else { "" });
         Shape::Group(Group {
             class: class.into(),
-            label: Some(words.join(", ")),
+            label: Some(titles.join(", ")),
             shapes: vec![Shape::text(at, Anchor::Middle, text, "mark-text")],
             ..Group::default()
         })
@@ -334,7 +335,7 @@ impl Tag<'_> {
 }
 
 /// Returns a strip's accessible label: its length, its last entry and its marks.
-pub fn told(cells: &[Cell], marks: &[Mark]) -> String {
+pub fn accessible_label(cells: &[Cell], marks: &[Mark]) -> String {
     let last = cells
         .last()
         .map_or(String::new(), |cell| format!(", the last {} {}", cell.label, cell.value));

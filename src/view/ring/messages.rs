@@ -11,11 +11,11 @@ use crate::sim::simulation::Loss;
 use crate::sim::sorted::SortedMap;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::{Span, Time};
-use crate::view::diagram::tags::{Placer, Space};
+use crate::view::diagram::tags::{BoundingBox, Placer};
 use crate::view::labels::{self, Face, SMALL, fit, text_width};
 use crate::view::marks;
 use crate::view::shapes::{Anchor, Group, Motion, Point, Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Maximum number of in-flight messages drawn at once.
 const MESSAGES_MAX: usize = 400;
@@ -24,14 +24,14 @@ const LABELS_MAX: usize = 24;
 const LABEL_SIZE: f64 = SMALL;
 const LABEL_TEXT: f64 = 166.0;
 /// Half the width of the loop for a message that a node sends to itself.
-const LOOP_WIDE: f64 = 20.0;
+const LOOP_HALF_WIDTH: f64 = 20.0;
 /// Distance of that loop from the node's border.
-const LOOP_FAR: f64 = 13.0;
+const LOOP_DISTANCE: f64 = 13.0;
 
 /// A message's position and state at the cursor.
 struct Flight<'t> {
     id: u32,
-    letter: &'t Message,
+    message: &'t Message,
     motion: Motion,
     at: Point,
     state: State,
@@ -42,12 +42,12 @@ enum State {
     InFlight,
     Held,
     Waiting,
-    Landed,
+    Arrived,
     Lost,
 }
 
 /// The shapes of all messages, in two layers.
-pub struct Letters {
+pub struct MessageLayers {
     /// The layer below the cards, so that messages leave and arrive behind a card's border.
     pub below: Vec<Shape>,
     /// The layer above the cards, for messages that a third node's card would hide.
@@ -56,91 +56,92 @@ pub struct Letters {
 
 /// Draws the messages in flight at the cursor, and those that arrived or were lost in that event.
 /// `mean_latency` is assumed for a message that has no end time.
-pub fn letters(stage: &Stage<'_>, usual: Span, placer: &mut Placer) -> Letters {
+pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> MessageLayers {
     let trace = stage.trace;
     let mut flights: Vec<Flight<'_>> = trace
         .in_flight(stage.cursor)
-        .filter(|(_, letter)| stage.has_way(letter.name))
+        .filter(|(_, message)| stage.has_way(message.name))
         .take(MESSAGES_MAX)
-        .map(|(id, letter)| flight(stage, id, letter, usual))
+        .map(|(id, message)| flight(stage, id, message, mean_latency))
         .collect();
     // Scan all messages instead of using the event's `message`, because an intervention can end a
     // message that the event does not refer to.
-    for (id, letter) in (0..).zip(&trace.letters) {
-        let state = match letter.ending {
-            Ending::Arrived(event) if event == stage.cursor => State::Landed,
+    for (id, message) in (0..).zip(&trace.letters) {
+        let state = match message.ending {
+            Ending::Arrived(event) if event == stage.cursor => State::Arrived,
             Ending::Lost(event, _) if event == stage.cursor => State::Lost,
             _ => continue,
         };
-        if !stage.has_way(letter.name) {
+        if !stage.has_way(message.name) {
             continue;
         }
-        let at = end_point(stage, letter);
-        let flight = flight(stage, id, letter, usual);
+        let at = end_point(stage, message);
+        let flight = flight(stage, id, message, mean_latency);
         flights.push(Flight { state, at, ..flight });
     }
     let labels = labels(stage, &flights, placer);
-    let mut letters = Letters { below: Vec::new(), above: Vec::new() };
+    let mut layers = MessageLayers { below: Vec::new(), above: Vec::new() };
     let mut looping: Vec<u16> = Vec::new();
     for flight in &flights {
-        let name = flight.letter.name;
+        let name = flight.message.name;
         if name.from == name.to && !looping.contains(&name.from.0) {
             looping.push(name.from.0);
-            letters.below.push(loop_way(&stage.ring, name.from.index()));
+            layers.below.push(loop_path(&stage.ring, name.from.index()));
         }
     }
     for (flight, label) in flights.iter().zip(labels) {
-        let name = flight.letter.name;
-        let hidden = name.from != name.to && stage.ring.passes(name.from.index(), name.to.index());
+        let name = flight.message.name;
+        let hidden = name.from != name.to
+            && stage.ring.passes_behind_node(name.from.index(), name.to.index());
         let group = Shape::Group(group(stage, flight, label));
         match hidden {
-            true => letters.above.push(group),
-            false => letters.below.push(group),
+            true => layers.above.push(group),
+            false => layers.below.push(group),
         }
     }
-    letters
+    layers
 }
 
-fn flight<'t>(stage: &Stage<'_>, id: u32, letter: &'t Message, usual: Span) -> Flight<'t> {
-    let (start, end) = way(stage, letter);
+fn flight<'t>(stage: &Stage<'_>, id: u32, message: &'t Message, mean_latency: Span) -> Flight<'t> {
+    let (start, end) = endpoints(stage, message);
     let now = stage.now();
     let motion =
-        |to: Point, until: Time| Motion { from: start, to, start: letter.sent, end: until };
-    let end_time = stage.trace.end_time(letter);
-    let (motion, state) = match (letter.held, end_time) {
+        |to: Point, until: Time| Motion { from: start, to, start: message.sent, end: until };
+    let end_time = stage.trace.end_time(message);
+    let (motion, state) = match (message.held, end_time) {
         (Some(held), _) => {
             let motion = motion(start.toward(end, 0.4), held);
             let state = if held <= now { State::Held } else { State::InFlight };
             (motion, state)
         }
-        (None, Some(time)) => (motion(end_point(stage, letter), time), State::InFlight),
+        (None, Some(time)) => (motion(end_point(stage, message), time), State::InFlight),
         (None, None) => {
-            let motion = motion(end, letter.sent.after(usual));
+            let motion = motion(end, message.sent.after(mean_latency));
             let state = if motion.end <= now { State::Waiting } else { State::InFlight };
             (motion, state)
         }
     };
-    Flight { id, letter, at: motion.at(now), motion, state }
+    Flight { id, message, at: motion.at(now), motion, state }
 }
 
 /// Returns the endpoints of a message's full path, from the sender's border to the receiver's.
-fn way(stage: &Stage<'_>, letter: &Message) -> (Point, Point) {
-    let (from, to) = (letter.name.from.index(), letter.name.to.index());
+fn endpoints(stage: &Stage<'_>, message: &Message) -> (Point, Point) {
+    let (from, to) = (message.name.from.index(), message.name.to.index());
     let ring = &stage.ring;
     if from != to {
-        return ring.way(from, to, mark_radius(ring) + 3.0);
+        return ring.endpoints(from, to, mark_radius(ring) + 3.0);
     }
-    let place = ring.places[from];
-    let y = place.y + outward(ring, from) * (ring.height / 2.0 + LOOP_FAR);
-    let wide = LOOP_WIDE.min(ring.width * 0.6);
-    (Point::new(place.x - wide, y), Point::new(place.x + wide, y))
+    let center = ring.centers[from];
+    let y = center.y + outward(ring, from) * (ring.height / 2.0 + LOOP_DISTANCE);
+    let wide = LOOP_HALF_WIDTH.min(ring.width * 0.6);
+    (Point::new(center.x - wide, y), Point::new(center.x + wide, y))
 }
 
 /// Returns the point where a message ends: at the receiver's border, or where it is lost.
-fn end_point(stage: &Stage<'_>, letter: &Message) -> Point {
-    let (start, end) = way(stage, letter);
-    match letter.ending {
-        Ending::Lost(_, Loss::Weather | Loss::Cut | Loss::Dropped) => match letter.held {
+fn end_point(stage: &Stage<'_>, message: &Message) -> Point {
+    let (start, end) = endpoints(stage, message);
+    match message.ending {
+        Ending::Lost(_, Loss::Weather | Loss::Cut | Loss::Dropped) => match message.held {
             Some(_) => start.toward(end, 0.4),
             None => start.toward(end, 0.5),
         },
@@ -150,20 +151,20 @@ fn end_point(stage: &Stage<'_>, letter: &Message) -> Point {
 
 /// Returns −1 if the outside of the ring is above this node, and 1 if it is below.
 fn outward(ring: &Ring, node: usize) -> f64 {
-    match ring.places[node].y > ring.middle.y + 1.0 {
+    match ring.centers[node].y > ring.middle.y + 1.0 {
         true => 1.0,
         false => -1.0,
     }
 }
 
-fn loop_way(ring: &Ring, node: usize) -> Shape {
-    let (place, out) = (ring.places[node], outward(ring, node));
-    let border = place.y + out * ring.height / 2.0;
-    let wide = LOOP_WIDE.min(ring.width * 0.6);
-    let (left, right) = (place.x - wide, place.x + wide);
-    let top = border + out * LOOP_FAR;
-    let way = Stroke::default().moved(left, border).to(left, top).to(right, top);
-    Shape::path(way.to(right, border), "loop")
+fn loop_path(ring: &Ring, node: usize) -> Shape {
+    let (center, out) = (ring.centers[node], outward(ring, node));
+    let border = center.y + out * ring.height / 2.0;
+    let wide = LOOP_HALF_WIDTH.min(ring.width * 0.6);
+    let (left, right) = (center.x - wide, center.x + wide);
+    let top = border + out * LOOP_DISTANCE;
+    let path = PathData::default().move_to(left, border).line_to(left, top).line_to(right, top);
+    Shape::path(path.line_to(right, border), "loop")
 }
 
 fn mark_radius(ring: &Ring) -> f64 {
@@ -175,31 +176,31 @@ fn mark_radius(ring: &Ring) -> f64 {
 }
 
 fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group {
-    let letter = flight.letter;
-    let look = labels::look_class(letter.look);
+    let message = flight.message;
+    let look = labels::look_class(message.look);
     let mut class = match flight.state {
         State::InFlight => format!("letter {look}"),
         State::Held => format!("letter {look} held"),
         State::Waiting => format!("letter {look} waiting"),
-        State::Landed => format!("letter landed {look}"),
+        State::Arrived => format!("letter landed {look}"),
         State::Lost => format!("letter landed {look} lost"),
     };
-    if letter.copy_of.is_some() {
+    if message.copy_of.is_some() {
         class.push_str(" copy");
     }
-    if letter.is_routine {
+    if message.is_routine {
         class.push_str(" routine");
     }
     let target = Target::Letter(flight.id);
     stage.mark(&mut class, target);
     let r = mark_radius(&stage.ring);
     let mut shapes = Vec::new();
-    if letter.name.from != letter.name.to {
+    if message.name.from != message.name.to {
         let from = flight.motion.from;
         let back = Point::new(from.x - flight.at.x, from.y - flight.at.y);
         shapes.push(Shape::line(back, Point::default(), "trail"));
     }
-    shapes.push(marks::look_mark(letter.look, r));
+    shapes.push(marks::look_mark(message.look, r));
     if flight.state == State::Lost {
         shapes.push(marks::cross(Point::default(), r * 1.3, "cross"));
     }
@@ -208,12 +209,12 @@ fn group(stage: &Stage<'_>, flight: &Flight<'_>, label: Option<Shape>) -> Group 
         let at = Point::new(0.0, r + 12.0);
         shapes.push(Shape::text(at, Anchor::Middle, "held", "held-label"));
     }
-    let ended = matches!(flight.state, State::Landed | State::Lost);
+    let ended = matches!(flight.state, State::Arrived | State::Lost);
     let text = match ended {
-        true => labels::letter(stage.trace, letter),
+        true => labels::message_label(stage.trace, message),
         false => {
             let waits = flight.state == State::Waiting;
-            labels::letter_so_far(stage.trace, letter, stage.now(), waits)
+            labels::message_label_so_far(stage.trace, message, stage.now(), waits)
         }
     };
     // A message that has just ended keeps its motion, so that single-stepping shows it arriving.
@@ -238,28 +239,28 @@ fn labels(stage: &Stage<'_>, flights: &[Flight<'_>], placer: &mut Placer) -> Vec
     }
     let r = mark_radius(&stage.ring);
     for flight in flights {
-        placer.take(Space::around(flight.at, 2.0 * r, 2.0 * r));
+        placer.take(BoundingBox::around(flight.at, 2.0 * r, 2.0 * r));
     }
     // Group the messages that would look the same. The key is (sender, receiver, approximate
     // distance traveled, title).
     let mut alike: SortedMap<(u16, u16, i64, &str), Vec<usize>> = SortedMap::new();
-    for (number, flight) in flights.iter().enumerate().filter(|(_, it)| !it.letter.is_routine) {
-        let name = flight.letter.name;
+    for (number, flight) in flights.iter().enumerate().filter(|(_, it)| !it.message.is_routine) {
+        let name = flight.message.name;
         let start = flight.motion.from.distance(flight.at);
-        let place = (start / 24.0).floor() as i64;
-        let label = stage.trace.message_title(flight.letter);
-        let key = (name.from.0, name.to.0, place, label);
+        let distance_bucket = (start / 24.0).floor() as i64;
+        let label = stage.trace.message_title(flight.message);
+        let key = (name.from.0, name.to.0, distance_bucket, label);
         alike.entry(key).or_default().push(number);
     }
     let mut groups: Vec<&Vec<usize>> = alike.values().collect();
     // Messages that have just ended get the first choice of label positions.
     sort_by_key(&mut groups, |group| {
         let state = flights[group[group.len() - 1]].state;
-        (!matches!(state, State::Landed | State::Lost), group[0])
+        (!matches!(state, State::Arrived | State::Lost), group[0])
     });
     for group in groups {
         let last = group[group.len() - 1];
-        let title = stage.trace.message_title(flights[last].letter);
+        let title = stage.trace.message_title(flights[last].message);
         let text = fit(title, LABEL_TEXT, LABEL_SIZE, Face::Mono);
         let text = match group.len() {
             1 => text,
@@ -290,7 +291,7 @@ fn label(
     let right = (Point::new(side, 4.2), Anchor::Start);
     let left = (Point::new(-side, 4.2), Anchor::End);
     let (from, to) = (flight.motion.from, flight.motion.to);
-    let loops = flight.letter.name.from == flight.letter.name.to;
+    let loops = flight.message.name.from == flight.message.name.to;
     let upright = (to.y - from.y).abs() > (to.x - from.x).abs() * 0.8;
     // Two more positions, above and below but behind the message. On a flat path, they do not cover
     // the path.
@@ -312,10 +313,10 @@ fn label(
             Anchor::End => offset.x - width / 2.0,
         };
         let at = Point::new(here.x + middle, here.y + offset.y - 4.2);
-        Space::around(at, width + 4.0, 14.0)
+        BoundingBox::around(at, width + 4.0, 14.0)
     };
     let space = |candidate: &(Point, Anchor)| space_at(flight.at, candidate);
-    let inside = |space: &Space| {
+    let inside = |space: &BoundingBox| {
         space.left > 0.0
             && space.right < stage.options.width
             && space.top > 0.0
@@ -342,4 +343,4 @@ fn adjacent_positions(stage: &Stage<'_>, flight: &Flight<'_>) -> Vec<Point> {
     around.into_iter().map(|at| flight.motion.at(time(at))).collect()
 }
 
-const _: () = assert!(LOOP_FAR + 7.0 + 14.0 < LOOP_ROOM, "a loop and its label fit");
+const _: () = assert!(LOOP_DISTANCE + 7.0 + 14.0 < LOOP_ROOM, "a loop and its label fit");

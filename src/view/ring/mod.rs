@@ -5,7 +5,7 @@
 
 mod cards;
 mod compact;
-mod crowd;
+mod large_cluster;
 pub(super) mod layout;
 pub(super) mod log_strip;
 mod messages;
@@ -22,19 +22,22 @@ use crate::sim::fault::MessageName;
 use crate::sim::sorted::SortedSet;
 use crate::sim::time::{NodeId, Time};
 use crate::sim::world::Status;
-use crate::view::diagram::tags::{Placer, Space};
+use crate::view::diagram::tags::{BoundingBox, Placer};
 use crate::view::labels::{self, mark_target};
 use crate::view::marks;
 use crate::view::shapes::{Group, Point, Scene, Shape, Target};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 use cards::Row;
-use layout::{CARD_WIDE, Form, Needs, Ring};
+use layout::{CARD_WIDTHS, Form, Requirements, Ring};
+
+#[doc(hidden)]
+pub use crate::compat::renamed::view_ring::*;
 
 /// With more network links than this, the intact ones are not drawn, because they would merge into
 /// a gray disc.
 const LINKS_MAX: usize = 1_500;
 /// Stage height below which compact cards are used.
-const LOW: f64 = 360.0;
+const LOW_HEIGHT: f64 = 360.0;
 /// Maximum number of cut links drawn.
 const CUTS_MAX: usize = 300;
 
@@ -108,10 +111,10 @@ impl Stage<'_> {
     }
 
     /// Whether any card overlaps `space`.
-    pub fn covers(&self, space: &Space) -> bool {
+    pub fn covers(&self, space: &BoundingBox) -> bool {
         let (width, height) = (self.ring.width, self.ring.height);
-        let mut cards = self.ring.places.iter();
-        cards.any(|place| Space::around(*place, width, height).overlaps(space))
+        let mut cards = self.ring.centers.iter();
+        cards.any(|place| BoundingBox::around(*place, width, height).overlaps(space))
     }
 
     /// Appends the classes `selected` and `hovered` if they apply to `target`. The ring draws no
@@ -121,9 +124,9 @@ impl Stage<'_> {
         let shows = |of: Option<Target>| match of {
             Some(Target::Event(at)) if at <= self.trace.last() => {
                 let record = self.trace.record(at);
-                let (node, letter) = (record.node, record.message);
+                let (node, message) = (record.node, record.message);
                 let shown = node.map(Target::Node) == Some(target)
-                    || letter.map(Target::Letter) == Some(target);
+                    || message.map(Target::Letter) == Some(target);
                 shown.then_some(target)
             }
             other => other,
@@ -139,17 +142,17 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     let ring = ring(trace, options);
     let whole = cards::row(trace);
     let row =
-        whole.filter(|row| ring.cells || ring.form == Form::Tag && row.fits_tags(ring.height));
+        whole.filter(|row| ring.has_cells || ring.form == Form::Tag && row.fits_tags(ring.height));
     let stage = Stage { trace, cursor, options, ring, row, line: Vec::new() };
     let cuts = trace.stage().cuts(cursor);
     let mut links = links(&stage, &cuts);
     let mut placer = Placer::default();
-    for place in &stage.ring.places {
-        placer.take(Space::around(*place, stage.ring.width, stage.ring.height));
+    for center in &stage.ring.centers {
+        placer.take(BoundingBox::around(*center, stage.ring.width, stage.ring.height));
     }
-    let usual = trace.usual_latency();
+    let mean_latency = trace.mean_latency();
     let outlines = outlines::outlines(&stage, &mut placer);
-    let letters = messages::letters(&stage, usual, &mut placer);
+    let layers = messages::draw(&stage, mean_latency, &mut placer);
     let cards = trace.stage().glances(cursor);
     // Compare with the previous event's cards to mark the changed cells. If there are no cells or
     // no previous event, compare the current cards with themselves, which marks nothing.
@@ -160,7 +163,7 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     let statuses = trace.stage().statuses(cursor);
     let focus = stage.focus().filter(|_| stage.crowded()).and_then(|node| {
         let card = (&cards[node.index()], &before[node.index()]);
-        crowd::focused(&stage, node, card, statuses[node.index()])
+        large_cluster::focused(&stage, node, card, statuses[node.index()])
     });
     let (mut down, mut nodes) = (0, Vec::with_capacity(cards.len()));
     let ids = (0..).map(NodeId);
@@ -168,19 +171,19 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
         down += usize::from(*status == Status::Down);
         if !stage.has(id) {
             // An empty placeholder keeps the indexes of the other elements stable.
-            nodes.push(crowd::part(Vec::new()));
+            nodes.push(large_cluster::layer(Vec::new()));
             continue;
         }
         nodes.push(Shape::Group(node(&stage, id, (card, old), *status)));
     }
-    let mut names = crowd::names(&stage, &mut placer);
-    links.insert(0, crowd::part(outlines.areas));
-    names.insert(0, crowd::part(outlines.words));
+    let mut names = large_cluster::names(&stage, &mut placer);
+    links.insert(0, large_cluster::layer(outlines.areas));
+    names.insert(0, large_cluster::layer(outlines.captions));
     let focus = focus.into_iter().collect();
-    let parts = [links, letters.below, focus, nodes, letters.above, names];
+    let parts = [links, layers.below, focus, nodes, layers.above, names];
     // Each layer gets its own group. Otherwise one more message would shift all later DOM elements
     // by one, and the keyboard focus with them.
-    let shapes = parts.map(crowd::part).into();
+    let shapes = parts.map(large_cluster::layer).into();
     let flying = trace.in_flight(cursor).count();
     Scene {
         width: options.width,
@@ -189,7 +192,7 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
             "Stage at {}: {} nodes, {down} down, {flying} messages on their way.{}",
             stage.now(),
             trace.cast.len(),
-            outlines.told,
+            outlines.description,
         ),
         shapes,
     }
@@ -204,7 +207,7 @@ pub fn sides_of_line(
     a: Point,
     b: Point,
 ) -> (Vec<NodeId>, Vec<NodeId>) {
-    let places = ring(trace, &sized(options)).places;
+    let places = ring(trace, &sized(options)).centers;
     let turn = |at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
     // The y-axis points down, so a positive cross product is a right turn.
     let sides = (0..).map(NodeId).zip(places).partition(|(_, place)| turn(*place) <= 0.0);
@@ -215,7 +218,7 @@ pub fn sides_of_line(
 
 /// Returns the largest zoom factor, up to `most`, at which a stage of this size still has room for
 /// full cards and for the messages between them.
-pub fn enlarged(trace: &Trace, (width, height): (f64, f64), most: f64) -> f64 {
+pub fn max_zoom(trace: &Trace, (width, height): (f64, f64), most: f64) -> f64 {
     /// Maximum fraction of the stage's area that the cards may cover.
     const SHARE: f64 = 0.2;
     const STEP: f64 = 0.1;
@@ -226,8 +229,9 @@ pub fn enlarged(trace: &Trace, (width, height): (f64, f64), most: f64) -> f64 {
     let usual = at(1.0);
     let fits = |times: &f64| {
         let ring = at(*times);
-        let cards = ring.width * ring.height * ring.places.len() as f64 * times * times;
-        (ring.form, ring.cells) == (Form::Card, usual.cells) && cards <= SHARE * width * height
+        let cards = ring.width * ring.height * ring.centers.len() as f64 * times * times;
+        (ring.form, ring.has_cells) == (Form::Card, usual.has_cells)
+            && cards <= SHARE * width * height
     };
     let steps = ((most - 1.0) / STEP).clamp(0.0, 40.0) as u32;
     (1..=steps).rev().map(|step| 1.0 + STEP * f64::from(step)).find(fits).unwrap_or(1.0)
@@ -243,20 +247,20 @@ pub(super) fn sized(options: &TopologyOptions) -> TopologyOptions {
 pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
     let stage = Point::new(options.width, options.height);
     let largest = if options.compact { Form::Tag } else { Form::Card };
-    let loops = trace.letters.iter().any(|letter| letter.name.from == letter.name.to);
+    let loops = trace.letters.iter().any(|message| message.name.from == message.name.to);
     let row = cards::row(trace);
-    let low = row.and_then(|row| row.low());
+    let low = row.and_then(|row| row.compact_card());
     // A stage with little height uses compact cards, to leave room beside them.
-    let high = row.map(|row| row.card(CARD_WIDE.1));
-    let cells = if options.height < LOW { low.or(high) } else { high };
+    let high = row.map(|row| row.card(CARD_WIDTHS.1));
+    let cells = if options.height < LOW_HEIGHT { low.or(high) } else { high };
     Ring::new(
         &trace.cast,
         stage,
-        Needs {
+        Requirements {
             largest,
             loops,
             cells,
-            low,
+            compact_card: low,
             badges: &cards::badges(trace),
             dials: &cards::dials(trace),
             tag: row.map_or(Point::default(), |row| row.tag()),
@@ -268,13 +272,13 @@ pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
 fn links(stage: &Stage<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Vec<Shape> {
     let pairs = &stage.trace.links;
     let cut = |a: NodeId, b: NodeId| (cuts.contains(&(a, b)), cuts.contains(&(b, a)));
-    let mut whole = Stroke::default();
+    let mut intact = PathData::default();
     let mut cut_links = Vec::new();
     for (a, b) in pairs.iter().filter(|(a, b)| stage.has(*a) && stage.has(*b)) {
         match cut(*a, *b) {
             (false, false) if pairs.len() <= LINKS_MAX => {
-                let (from, to) = (stage.ring.places[a.index()], stage.ring.places[b.index()]);
-                whole = whole.moved(from.x, from.y).to(to.x, to.y);
+                let (from, to) = (stage.ring.centers[a.index()], stage.ring.centers[b.index()]);
+                intact = intact.move_to(from.x, from.y).line_to(to.x, to.y);
             }
             (false, false) => {}
             (true, true) => cut_links.push((*a, *b, false)),
@@ -283,8 +287,8 @@ fn links(stage: &Stage<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Vec<Shape> {
         }
     }
     let mut shapes = Vec::new();
-    if !whole.is_empty() {
-        shapes.push(Shape::path(whole, "links"));
+    if !intact.is_empty() {
+        shapes.push(Shape::path(intact, "links"));
     }
     let shown = cut_links.into_iter().take(CUTS_MAX);
     shapes.extend(shown.map(|(a, b, one_way)| cut_link(stage, a, b, one_way)));
@@ -292,7 +296,7 @@ fn links(stage: &Stage<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Vec<Shape> {
 }
 
 fn cut_link(stage: &Stage<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
-    let (from, to) = (stage.ring.places[a.index()], stage.ring.places[b.index()]);
+    let (from, to) = (stage.ring.centers[a.index()], stage.ring.centers[b.index()]);
     let (name, other) = (stage.trace.name(a), stage.trace.name(b));
     // The cross of a one-way cut is nearer to the node that cannot receive.
     let (class, share, label) = match one_way {
@@ -353,7 +357,7 @@ pub(super) fn node(
     let target = Target::Node(id);
     stage.mark(&mut class, target);
     Group {
-        at: ring.places[id.index()],
+        at: ring.centers[id.index()],
         class: class.into(),
         target: Some(target),
         label: (!small).then(|| labels::node(trace, id, card, status, since)),

@@ -19,10 +19,10 @@ use super::layout::Form;
 use crate::lesson::Outline;
 use crate::sim::sorted::sort_by_key;
 use crate::sim::time::NodeId;
-use crate::view::diagram::tags::{Placer, Space};
+use crate::view::diagram::tags::{BoundingBox, Placer};
 use crate::view::labels::{Face, look_class, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 
 /// Padding of the first and the second outline. The values differ, so that the two outlines do not
 /// coincide around nodes that are in both groups.
@@ -42,9 +42,9 @@ pub struct Outlines {
     /// The outlines, to be drawn below everything else.
     pub areas: Vec<Shape>,
     /// The captions, to be drawn above everything else.
-    pub words: Vec<Shape>,
+    pub captions: Vec<Shape>,
     /// The captions as sentences, for the accessible label.
-    pub told: String,
+    pub description: String,
 }
 
 /// Draws the groups at the current event.
@@ -55,31 +55,31 @@ pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
         return drawn;
     }
     let hulls: Vec<Vec<Point>> =
-        all.iter().zip(PADS).map(|(group, pad)| around(stage, &group.nodes, pad)).collect();
+        all.iter().zip(PADS).map(|(group, pad)| hull_around(stage, &group.nodes, pad)).collect();
     // Place the intersection's caption first, because it is the most important one.
     if let [one, other] = all.as_slice() {
-        let (text, both) = in_both(stage, one, other);
-        drawn.told.push_str(&format!(" {text}."));
+        let (text, both) = intersection(stage, one, other);
+        drawn.description.push_str(&format!(" {text}."));
         let class = if both.is_empty() { "outline-words apart" } else { "outline-words both" };
-        drawn.words.extend(between(stage, &both, placer, &text, class));
+        drawn.captions.extend(caption_between(stage, &both, placer, &text, class));
     }
     for (group, hull) in all.iter().zip(&hulls) {
         let look = look_class(group.look);
-        drawn.told.push_str(&format!(" {}.", group.words));
+        drawn.description.push_str(&format!(" {}.", group.words));
         drawn.areas.push(Shape::Group(Group {
             class: format!("outline {look}").into(),
             label: Some(group.words.clone()),
-            shapes: vec![Shape::path(Stroke::through(hull).closed(), "outline-area")],
+            shapes: vec![Shape::path(PathData::through(hull).closed(), "outline-area")],
             ..Group::default()
         }));
         let class = format!("outline-words {look}");
-        drawn.words.extend(beside(stage, hull, placer, &group.words, class));
+        drawn.captions.extend(caption_beside(stage, hull, placer, &group.words, class));
     }
     drawn
 }
 
 /// Returns the caption for the intersection, such as "A and C are in both groups", and its nodes.
-fn in_both(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, Vec<NodeId>) {
+fn intersection(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, Vec<NodeId>) {
     let both: Vec<NodeId> =
         one.nodes.iter().filter(|node| other.nodes.contains(node)).copied().collect();
     let codes: Vec<&str> =
@@ -96,20 +96,20 @@ fn in_both(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, Vec<No
 }
 
 /// Returns the outline of `nodes`: the convex hull of their rounded boxes.
-fn around(stage: &Stage<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
+fn hull_around(stage: &Stage<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
     const STEPS: u32 = 4;
     let (half_wide, half_high) =
         (stage.ring.width / 2.0 + pad - CORNER, stage.ring.height / 2.0 + pad - CORNER);
     let mut points = Vec::with_capacity(nodes.len() * 4 * (STEPS as usize + 1));
     for node in nodes {
-        let place = stage.ring.places[node.index()];
+        let center = stage.ring.centers[node.index()];
         for (right, down) in [(1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0), (1.0, -1.0)] {
             for step in 0..=STEPS {
                 let angle = std::f64::consts::FRAC_PI_2 * f64::from(step) / f64::from(STEPS);
                 let (x, y) = (libm::cos(angle) * CORNER, libm::sin(angle) * CORNER);
                 points.push(Point::new(
-                    (place.x + right * (half_wide + x)).clamp(1.5, stage.options.width - 1.5),
-                    (place.y + down * (half_high + y)).clamp(1.5, stage.options.height - 1.5),
+                    (center.x + right * (half_wide + x)).clamp(1.5, stage.options.width - 1.5),
+                    (center.y + down * (half_high + y)).clamp(1.5, stage.options.height - 1.5),
                 ));
             }
         }
@@ -143,7 +143,7 @@ fn hull(mut points: Vec<Point>) -> Vec<Point> {
 }
 
 /// Places a caption at one of an outline's long edges: outside if there is room, or else inside.
-fn beside(
+fn caption_beside(
     stage: &Stage<'_>,
     hull: &[Point],
     placer: &mut Placer,
@@ -163,7 +163,7 @@ fn beside(
         -(out / from.distance(*to)) as i64
     });
     let half = text_width(text, SIZE, Face::Sans) / 2.0;
-    let mut places = Vec::new();
+    let mut candidates = Vec::new();
     for out in [1.0, -1.0] {
         for (from, to) in sides.iter().take(5) {
             let length = from.distance(*to).max(0.01);
@@ -172,15 +172,15 @@ fn beside(
             let far = out * (half * x.abs() + 9.0 * y.abs() + 5.0);
             for share in [0.5, 0.3, 0.7] {
                 let on = from.toward(*to, share);
-                places.push(Point::new(on.x + x * far, on.y + y * far));
+                candidates.push(Point::new(on.x + x * far, on.y + y * far));
             }
         }
     }
-    place_caption(stage, &places, placer, text, class)
+    place_caption(stage, &candidates, placer, text, class)
 }
 
 /// Places a caption near the centroid of `nodes`, or else near the center of the stage.
-fn between(
+fn caption_between(
     stage: &Stage<'_>,
     nodes: &[NodeId],
     placer: &mut Placer,
@@ -189,26 +189,26 @@ fn between(
 ) -> Option<Shape> {
     let middle = stage.ring.middle;
     let count = nodes.len().max(1) as f64;
-    let sum = nodes.iter().map(|node| stage.ring.places[node.index()]);
+    let sum = nodes.iter().map(|node| stage.ring.centers[node.index()]);
     let sum = sum.fold(Point::default(), |a, b| Point::new(a.x + b.x, a.y + b.y));
     let centroid = if nodes.is_empty() { middle } else { Point::new(sum.x / count, sum.y / count) };
     let near = [centroid, centroid.toward(middle, 0.5), middle];
     let moved = [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0];
-    let places: Vec<Point> =
+    let candidates: Vec<Point> =
         near.into_iter().flat_map(|at| moved.map(|by| Point::new(at.x, at.y + by))).collect();
-    place_caption(stage, &places, placer, text, class.to_string())
+    place_caption(stage, &candidates, placer, text, class.to_string())
 }
 
 /// Places `text` at the first of `candidates` that is free and inside the stage.
 fn place_caption(
     stage: &Stage<'_>,
-    places: &[Point],
+    candidates: &[Point],
     placer: &mut Placer,
     text: &str,
     class: String,
 ) -> Option<Shape> {
     let width = text_width(text, SIZE, Face::Sans);
-    let space = |at: &Point| Space::around(*at, width + 6.0, SIZE + 5.0);
+    let space = |at: &Point| BoundingBox::around(*at, width + 6.0, SIZE + 5.0);
     let inside = |at: &&Point| {
         let space = space(at);
         space.left >= 0.0
@@ -216,8 +216,8 @@ fn place_caption(
             && space.top >= 0.0
             && space.bottom <= stage.options.height
     };
-    let places: Vec<&Point> = places.iter().filter(inside).collect();
-    let at = places[placer.place(places.iter().map(|at| space(at)))?];
+    let candidates: Vec<&Point> = candidates.iter().filter(inside).collect();
+    let at = candidates[placer.place(candidates.iter().map(|at| space(at)))?];
     Some(Shape::text(Point::new(at.x, at.y + 4.5), Anchor::Middle, text, class))
 }
 

@@ -5,8 +5,11 @@ use super::layout::Ring;
 use super::{TopologyOptions, ring, sized};
 use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
-use crate::view::diagram::tags::Space;
+use crate::view::diagram::tags::BoundingBox;
 use crate::view::shapes::Point;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::view_ring_overlay::*;
 
 /// A position for a panel.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -53,7 +56,7 @@ impl Side {
     }
 
     /// Returns the bounding box of a panel of this size at this position.
-    pub fn space(self, stage: Point, (width, height): (f64, f64)) -> Space {
+    pub fn space(self, stage: Point, (width, height): (f64, f64)) -> BoundingBox {
         const EDGE: Point = Point { x: 12.0, y: 10.0 };
         let left = EDGE.x + width / 2.0;
         let right = stage.x - left;
@@ -68,18 +71,18 @@ impl Side {
             Side::Top => Point::new(middle, top),
             Side::Middle => Point::new(middle, stage.y / 2.0),
         };
-        Space::around(at, width, height)
+        BoundingBox::around(at, width, height)
     }
 }
 
 /// Returns the position at which a panel of this size covers the nodes least.
-pub fn aside(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) -> Side {
+pub fn best_side(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) -> Side {
     let options = &sized(options);
     let stage = Point::new(options.width, options.height);
     let ring = ring(trace, options);
     let mut best = (Side::TopLeft, f64::INFINITY);
     for side in Side::ALL {
-        let covers = covered(&ring, &side.space(stage, panel));
+        let covers = covered_area(&ring, &side.space(stage, panel));
         if covers < best.1 {
             best = (side, covers);
         }
@@ -96,11 +99,11 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
     const FAR: f64 = 8.0;
     let options = &sized(options);
     let ring = ring(trace, options);
-    let at = ring.places.get(node.index()).copied().unwrap_or(ring.middle);
-    let (wide, high) = panel;
-    let (aside, above) = ((ring.width + wide) / 2.0 + APART, (ring.height + high) / 2.0 + APART);
-    let places = [(0.0, above), (0.0, -above), (aside, 0.0), (-aside, 0.0)];
-    let near = places.map(|(x, y)| Point::new(at.x + x, at.y + y));
+    let at = ring.centers.get(node.index()).copied().unwrap_or(ring.middle);
+    let (width, height) = panel;
+    let (aside, above) = ((ring.width + width) / 2.0 + APART, (ring.height + height) / 2.0 + APART);
+    let offsets = [(0.0, above), (0.0, -above), (aside, 0.0), (-aside, 0.0)];
+    let near = offsets.map(|(x, y)| Point::new(at.x + x, at.y + y));
     let stage = Point::new(options.width, options.height);
     let corners = Side::ALL.map(|side| {
         let space = side.space(stage, panel);
@@ -109,23 +112,26 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
     let inside = |half: f64, most: f64, x: f64| x.min(most - half - 4.0).max(half + 4.0);
     let mut best = (Point::default(), f64::INFINITY);
     for place in near.into_iter().chain(corners) {
-        let middle =
-            Point::new(inside(wide / 2.0, stage.x, place.x), inside(high / 2.0, stage.y, place.y));
-        let cost = covered(&ring, &Space::around(middle, wide, high)) + FAR * middle.distance(at);
+        let middle = Point::new(
+            inside(width / 2.0, stage.x, place.x),
+            inside(height / 2.0, stage.y, place.y),
+        );
+        let cost = covered_area(&ring, &BoundingBox::around(middle, width, height))
+            + FAR * middle.distance(at);
         if cost < best.1 {
-            best = (Point::new(middle.x - wide / 2.0, middle.y - high / 2.0), cost);
+            best = (Point::new(middle.x - width / 2.0, middle.y - height / 2.0), cost);
         }
     }
     best.0
 }
 
 /// Returns the total area of the nodes under `space`.
-fn covered(ring: &Ring, space: &Space) -> f64 {
+fn covered_area(ring: &Ring, space: &BoundingBox) -> f64 {
     let under = |place: &Point| {
-        let card = Space::around(*place, ring.width, ring.height);
+        let card = BoundingBox::around(*place, ring.width, ring.height);
         let wide = card.right.min(space.right) - card.left.max(space.left);
         let high = card.bottom.min(space.bottom) - card.top.max(space.top);
         wide.max(0.0) * high.max(0.0)
     };
-    ring.places.iter().map(under).sum()
+    ring.centers.iter().map(under).sum()
 }

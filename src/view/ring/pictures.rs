@@ -13,20 +13,20 @@ use crate::sim::world::Status;
 use crate::view::labels::{self, Face, fit, text_width};
 use crate::view::marks;
 use crate::view::shapes::{Anchor, Point, Shape};
-use illustrations::Room;
+use illustrations::Area;
 
 pub use illustrations::gauge;
 
 /// The sizes of a card, a compact card and a tag with a picture.
 pub const CARD: Point = Point::new(158.0, 90.0);
-pub const LOW: Point = Point::new(150.0, 68.0);
+pub const COMPACT_CARD: Point = Point::new(150.0, 68.0);
 pub const TAG: Point = Point::new(86.0, 58.0);
 /// Padding between a card's edge and its content.
 const PAD: f64 = 10.0;
 
 /// Whether the card has a picture that fills the space below its name. A gauge does not, because it
 /// is drawn beside a log.
-pub fn fills(card: &Card) -> bool {
+pub fn fills_card(card: &Card) -> bool {
     card.picture.as_ref().is_some_and(|picture| !matches!(picture, Picture::Gauge { .. }))
 }
 
@@ -65,23 +65,26 @@ pub fn card(
     }
     shapes.push(Shape::text(name_at, Anchor::Start, name, "node-name"));
     if !is_timed {
-        let turned = Point::new(half - DIAL - 1.5, name_at.y - 4.5);
-        shapes.extend(marks::dial(stage.trace, id, stage.cursor, turned, DIAL));
+        let dial_position = Point::new(half - DIAL - 1.5, name_at.y - 4.5);
+        shapes.extend(marks::dial(stage.trace, id, stage.cursor, dial_position, DIAL));
     }
-    let sign = Point::new(end - 6.0, name_at.y - 4.5);
+    let icon_position = Point::new(end - 6.0, name_at.y - 4.5);
     shapes.push(match status {
         Status::Up => {
             Shape::text(Point::new(end, name_at.y), Anchor::End, badge, badge_class(card))
         }
-        Status::Paused => marks::bars(sign, 5.0, "pause"),
-        Status::Down => marks::cross(sign, 5.0, "cross"),
+        Status::Paused => marks::bars(icon_position, 5.0, "pause"),
+        Status::Down => marks::cross(icon_position, 5.0, "cross"),
     });
-    let thing_top = name_at.y + 7.0;
-    let room =
-        Room { at: Point::new(-half, thing_top), wide: 2.0 * half, high: -top - below - thing_top };
+    let picture_top = name_at.y + 7.0;
+    let room = Area {
+        at: Point::new(-half, picture_top),
+        width: 2.0 * half,
+        height: -top - below - picture_top,
+    };
     let word = match status {
         Status::Up => {
-            shapes.extend(illustrations::thing(stage, id, picture, room));
+            shapes.extend(illustrations::draw(stage, id, picture, room));
             return shapes;
         }
         Status::Paused => "paused",
@@ -109,7 +112,7 @@ pub fn tag(
     }
     let room = 2.0 * half - text_width(&code, NAME_SIZE, Face::Sans) - 6.0;
     shapes.push(Shape::text(Point::new(-half, baseline), Anchor::Start, code, "node-name"));
-    let sign = Point::new(half - 5.0, baseline - 4.5);
+    let icon_position = Point::new(half - 5.0, baseline - 4.5);
     shapes.push(match status {
         Status::Up => {
             // Omit the badge if it repeats the amount or does not fit. A truncated badge would be
@@ -119,12 +122,12 @@ pub fn tag(
             let badge = if fits && is_new { card.badge.as_str() } else { "" };
             Shape::text(Point::new(half, baseline), Anchor::End, badge, badge_class(card))
         }
-        Status::Paused => marks::bars(sign, 4.5, "pause"),
-        Status::Down => marks::cross(sign, 4.5, "cross"),
+        Status::Paused => marks::bars(icon_position, 4.5, "pause"),
+        Status::Down => marks::cross(icon_position, 4.5, "cross"),
     });
     if status == Status::Up {
-        let room = Room { at: Point::new(-half, top + 25.0), wide: 2.0 * half, high: 26.0 };
-        shapes.extend(illustrations::thing(stage, id, picture, room));
+        let room = Area { at: Point::new(-half, top + 25.0), width: 2.0 * half, height: 26.0 };
+        shapes.extend(illustrations::draw(stage, id, picture, room));
     }
     shapes
 }

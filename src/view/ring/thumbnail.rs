@@ -12,18 +12,21 @@
 //! ```
 
 use super::cards;
-use super::layout::{CARD_WIDE, Form, Ring};
+use super::layout::{CARD_WIDTHS, Form, Ring};
 use super::messages;
 use super::pictures;
 use super::{Stage, TopologyOptions};
 use crate::lesson::Outline;
 use crate::run::trace::Trace;
 use crate::sim::time::NodeId;
-use crate::view::diagram::tags::{Placer, Space};
+use crate::view::diagram::tags::{BoundingBox, Placer};
 use crate::view::labels::{Face, fit, look_class, text_width};
 use crate::view::ring;
 use crate::view::shapes::{Anchor, Group, Point, Scene, Shape};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
+
+#[doc(hidden)]
+pub use crate::compat::renamed::view_ring_thumbnail::*;
 
 /// Maximum number of nodes in a thumbnail.
 pub const MOST: usize = 5;
@@ -37,7 +40,7 @@ const CAPTION_SIZE: f64 = 12.0;
 
 /// Draws a thumbnail of the nodes with these `codes` at event `cursor`. If `codes` is empty, it
 /// shows the first few nodes that have state to display.
-pub fn tableau(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64, f64)) -> Scene {
+pub fn thumbnail(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64, f64)) -> Scene {
     let cursor = cursor.min(trace.last());
     let line: Vec<NodeId> = match codes {
         [] => stateful_nodes(trace, cursor),
@@ -45,21 +48,23 @@ pub fn tableau(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64
     };
     let options = &TopologyOptions { width, height, ..TopologyOptions::default() };
     let ring = side_by_side(trace, &line, Point::new(width, height));
-    let row = cards::row(trace).filter(|row| ring.cells || row.fits_tags(ring.height));
+    let row = cards::row(trace).filter(|row| ring.has_cells || row.fits_tags(ring.height));
     let apart = match line.as_slice() {
-        [one, other, ..] => ring.places[other.index()].x - ring.places[one.index()].x - ring.width,
+        [one, other, ..] => {
+            ring.centers[other.index()].x - ring.centers[one.index()].x - ring.width
+        }
         _ => 0.0,
     };
     let stage = Stage { trace, cursor, options, ring, row, line: line.clone() };
     let mut placer = Placer::default();
     for node in &line {
-        let place = stage.ring.places[node.index()];
-        placer.take(Space::around(place, stage.ring.width, stage.ring.height));
+        let place = stage.ring.centers[node.index()];
+        placer.take(BoundingBox::around(place, stage.ring.width, stage.ring.height));
     }
     let mut shapes = Vec::new();
     if apart >= MESSAGE_GAP_MIN {
         shapes.push(links(&stage));
-        shapes.extend(messages::letters(&stage, trace.usual_latency(), &mut placer).below);
+        shapes.extend(messages::draw(&stage, trace.mean_latency(), &mut placer).below);
     }
     let groups = trace.outlines(cursor);
     for ((group, pad), is_above) in groups.iter().zip(PADS).zip([true, false]) {
@@ -93,9 +98,9 @@ fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
 fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
     let count = line.len().max(1) as f64;
     let room = (size.x - 2.0 * MARGIN - GAP * (count - 1.0)) / count;
-    let is_card = room >= CARD_WIDE.0 && size.y >= pictures::LOW.y + 2.0 * GAP;
+    let is_card = room >= CARD_WIDTHS.0 && size.y >= pictures::COMPACT_CARD.y + 2.0 * GAP;
     let (form, largest) = match is_card {
-        true => (Form::Card, pictures::LOW),
+        true => (Form::Card, pictures::COMPACT_CARD),
         false => (Form::Tag, pictures::TAG),
     };
     let width = room.min(largest.x);
@@ -109,15 +114,23 @@ fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
         places[node.index()] = Point::new(left + step * at as f64, size.y / 2.0);
     }
     let middle = Point::new(size.x / 2.0, size.y / 2.0);
-    Ring { places, form, width, height: largest.y, middle, reach: middle, cells: is_card }
+    Ring {
+        centers: places,
+        form,
+        width,
+        height: largest.y,
+        middle,
+        radii: middle,
+        has_cells: is_card,
+    }
 }
 
 /// Draws thin lines between neighbors.
 fn links(stage: &Stage<'_>) -> Shape {
-    let mut stroke = Stroke::default();
+    let mut stroke = PathData::default();
     for two in stage.line.windows(2) {
-        let [from, to] = [two[0], two[1]].map(|node| stage.ring.places[node.index()]);
-        stroke = stroke.moved(from.x, from.y).to(to.x, to.y);
+        let [from, to] = [two[0], two[1]].map(|node| stage.ring.centers[node.index()]);
+        stroke = stroke.move_to(from.x, from.y).line_to(to.x, to.y);
     }
     Shape::path(stroke, "links")
 }
@@ -129,7 +142,7 @@ fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<
     let is_in = |node: &NodeId| group.nodes.contains(node);
     let runs = stage.line.chunk_by(|one, other| is_in(one) == is_in(other));
     let ends = runs.filter(|run| is_in(&run[0])).map(|run| {
-        let [first, last] = [run[0], run[run.len() - 1]].map(|it| stage.ring.places[it.index()]);
+        let [first, last] = [run[0], run[run.len() - 1]].map(|it| stage.ring.centers[it.index()]);
         (first, last)
     });
     let ends: Vec<(Point, Point)> = ends.collect();
@@ -172,7 +185,7 @@ mod tests {
             let trace = catalog.run(&Link::of(listed.about.name)).expect("a pattern");
             for at in 0..=trace.last().min(300) {
                 for size in [(288.0, 112.0), (400.0, 130.0)] {
-                    let scene = tableau(&trace, at, &[], size);
+                    let scene = thumbnail(&trace, at, &[], size);
                     let nodes = scene.shapes.iter().filter_map(|shape| match shape {
                         Shape::Group(group) if group.class.starts_with("node ") => Some(group.at),
                         _ => None,

@@ -2,14 +2,14 @@
 //! pattern draws its scenes. This module adds what all patterns share: highlighting, message
 //! placement, animation and SVG output.
 
-mod cuts;
+mod partitions;
 mod markup;
 mod motion;
 mod placement;
 
-pub use cuts::cuts_in_words;
 pub use markup::{Element, element, to_svg};
 pub use motion::frame;
+pub use partitions::cuts_in_words;
 pub use placement::{menu_position, sides_of_line};
 
 use crate::draw::{Item, Room, Scene};

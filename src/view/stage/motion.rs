@@ -58,7 +58,7 @@ fn lerp(from: f64, to: f64, share: f64) -> f64 {
 }
 
 fn has_ended(capsule: &Capsule) -> bool {
-    !capsule.flight.is_under_way()
+    !capsule.flight.is_in_transit()
 }
 
 fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s Capsule> {
@@ -73,7 +73,7 @@ fn capsule(old: Option<&Capsule>, new: &Capsule, share: f64) -> Capsule {
     // A message that disappears into its receiver fades only during the last quarter of its
     // movement. Any other message fades during the first half of its movement. A new message
     // therefore appears as it leaves its sender.
-    let fade = if new.is_absorbed() { 4.0 * share - 3.0 } else { 2.0 * share };
+    let fade = if new.is_hidden() { 4.0 * share - 3.0 } else { 2.0 * share };
     Capsule {
         share: lerp(start, new.share, share),
         opacity: lerp(opacity, new.opacity, fade.clamp(0.0, 1.0)),
@@ -144,7 +144,9 @@ fn shape(from: &Shape, to: &Shape, share: f64) -> Shape {
         (Geometry::Text(a), Geometry::Text(b), Geometry::Text(text)) if a.anchor == b.anchor => {
             text.at = a.at.toward(b.at, share);
             text.size = lerp(a.size, b.size, share);
-            if let Some(content) = counted(&a.content, &b.content, share).filter(|_| b.counts) {
+            if let Some(content) =
+                interpolate_number(&a.content, &b.content, share).filter(|_| b.counts)
+            {
                 text.content = content;
             }
         }
@@ -168,15 +170,15 @@ fn lifted(item: &Item, by: f64) -> Item {
 
 /// Returns `from` with its first integer interpolated toward that of `to`. Returns `None` unless
 /// the two texts differ in that integer and in nothing else.
-fn counted(from: &str, to: &str, share: f64) -> Option<String> {
+fn interpolate_number(from: &str, to: &str, share: f64) -> Option<String> {
     let ((before, start, after), (new_before, end, new_after)) = (number_in(from)?, number_in(to)?);
     if (before, after) != (new_before, new_after) || start == end {
         return None;
     }
     let mut digits = (lerp(start as f64, end as f64, share).round() as u64).to_string();
     if from.contains(',') || to.contains(',') {
-        for place in (1..digits.len()).rev().skip(2).step_by(3) {
-            digits.insert(place, ',');
+        for index in (1..digits.len()).rev().skip(2).step_by(3) {
+            digits.insert(index, ',');
         }
     }
     Some(format!("{before}{digits}{after}"))
@@ -193,7 +195,7 @@ fn number_in(text: &str) -> Option<(&str, u64, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::{Cargo, Flight, Point, Progress, Rect, Room, Track};
+    use crate::draw::{CapsuleContent, Flight, Point, Progress, Rect, Room, Track};
 
     /// Returns a scene with a balance and the given messages.
     fn scene(balance: &str, messages: &[(u32, Progress)]) -> Scene {
@@ -203,7 +205,11 @@ mod tests {
         for &(id, progress) in messages {
             let y = 50.0 + 50.0 * f64::from(id);
             let track = Track::from(Point::new(100.0, y)).line_to(Point::new(900.0, y));
-            scene.send(Flight { id, is_reply: false, progress }, track, Cargo::new("PAY", "PAY"));
+            scene.send(
+                Flight { id, is_reply: false, progress },
+                track,
+                CapsuleContent::new("PAY", "PAY"),
+            );
         }
         scene.place_capsules();
         scene
@@ -261,9 +267,9 @@ mod tests {
 
     #[test]
     fn numbers_count_only_within_the_same_sentence() {
-        assert_eq!(counted("$2,500", "$500", 0.5).as_deref(), Some("$1,500"));
-        assert_eq!(counted("$0", "$2,000,000", 0.5).as_deref(), Some("$1,000,000"));
-        assert_eq!(counted("2 likes", "4 likes", 0.5).as_deref(), Some("3 likes"));
-        assert_eq!(counted("1 like", "4 likes", 0.5), None);
+        assert_eq!(interpolate_number("$2,500", "$500", 0.5).as_deref(), Some("$1,500"));
+        assert_eq!(interpolate_number("$0", "$2,000,000", 0.5).as_deref(), Some("$1,000,000"));
+        assert_eq!(interpolate_number("2 likes", "4 likes", 0.5).as_deref(), Some("3 likes"));
+        assert_eq!(interpolate_number("1 like", "4 likes", 0.5), None);
     }
 }

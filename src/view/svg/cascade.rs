@@ -264,7 +264,7 @@ mod tests {
 
     #[test]
     fn every_declaration_of_the_style_sheet_is_parsed() {
-        let css = simplify_selectors(&super::super::resolved(include_str!(
+        let css = simplify_selectors(&super::super::resolve_variables(include_str!(
             "../../../static/drawing.css"
         )));
         let mut rules = 0;

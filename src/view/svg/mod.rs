@@ -49,7 +49,7 @@ impl Sheet {
 /// Returns `scene` as an SVG file, styled by `css`, which is the text of `static/drawing.css`.
 pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
     let (width, height) = (Number(scene.width), Number(scene.height));
-    let css = simplify_selectors(&resolved(css));
+    let css = simplify_selectors(&resolve_variables(css));
     let mut writer = SvgWriter { cascade: Cascade::new(&css), out: String::new() };
     let root = writer.cascade.intern(None, "svg", "drawing");
     let sheet_group = writer.cascade.intern(Some(root), "g", sheet.word());
@@ -125,12 +125,14 @@ impl SvgWriter<'_> {
             }
             Shape::Text { at, anchor, text, .. } => {
                 let ([x, y], text) = ([at.x, at.y].map(Number), Escaped(text));
-                let place = format!("x=\"{x}\" y=\"{y}\" text-anchor=\"{}\"", anchor_word(*anchor));
+                let position =
+                    format!("x=\"{x}\" y=\"{y}\" text-anchor=\"{}\"", anchor_word(*anchor));
                 if let Some(halo) = &computed.halo {
                     let halo = Style(halo);
-                    let _ = writeln!(out, "<text {place} aria-hidden=\"true\"{halo}>{text}</text>");
+                    let _ =
+                        writeln!(out, "<text {position} aria-hidden=\"true\"{halo}>{text}</text>");
                 }
-                writeln!(out, "<text {place} class=\"{class}\"{style}>{text}</text>")
+                writeln!(out, "<text {position} class=\"{class}\"{style}>{text}</text>")
             }
             Shape::Dial(dial) if dial.track == Track::Line => {
                 let [x, y, length, offset] =
@@ -225,7 +227,7 @@ impl fmt::Display for Escaped<'_> {
 
 /// Replaces each `var(--name)` in `css` with its value from the first rule, which defines the
 /// palette, and drops that rule. Many viewers do not support variables.
-fn resolved(css: &str) -> String {
+fn resolve_variables(css: &str) -> String {
     let (palette, mut rest) = css.split_once('}').unwrap_or(("", css));
     let lines = palette.split_once('{').map_or("", |cut| cut.1).split(';');
     let values: Vec<(&str, &str)> = lines.filter_map(|line| line.split_once(':')).collect();
@@ -251,8 +253,8 @@ mod tests {
     fn variables_become_their_values() {
         let css = "/* a */ :root { --ink: #123; --mono: \"A B\", serif; }\
                    .x { fill: var(--ink); } .y { font: 1px var(--mono); }";
-        assert_eq!(resolved(css), ".x { fill: #123; } .y { font: 1px \"A B\", serif; }");
-        assert_eq!(resolved(""), "");
+        assert_eq!(resolve_variables(css), ".x { fill: #123; } .y { font: 1px \"A B\", serif; }");
+        assert_eq!(resolve_variables(""), "");
     }
 
     /// Drawings use only colors from the palette. A color defined only by the page would be lost in

@@ -34,19 +34,19 @@ fn push_whole(text: &mut String, whole: u64) {
 
 /// A builder for SVG path data.
 #[derive(Clone, Debug, Default)]
-pub struct Stroke {
+pub struct PathData {
     d: String,
 }
 
-impl Stroke {
+impl PathData {
     /// Returns an empty path with capacity for about `commands` commands.
-    pub fn with_capacity(commands: usize) -> Stroke {
-        Stroke { d: String::with_capacity(commands * 12) }
+    pub fn with_capacity(commands: usize) -> PathData {
+        PathData { d: String::with_capacity(commands * 12) }
     }
 
     /// Returns a polyline through `points`.
-    pub fn through(points: &[Point]) -> Stroke {
-        let mut stroke = Stroke::with_capacity(points.len());
+    pub fn through(points: &[Point]) -> PathData {
+        let mut stroke = PathData::with_capacity(points.len());
         for (k, point) in points.iter().enumerate() {
             stroke = stroke.point(if k == 0 { 'M' } else { 'L' }, point.x, point.y);
         }
@@ -54,42 +54,42 @@ impl Stroke {
     }
 
     /// Adds a cubic Bézier curve to `end`, with the control points `first` and `last`.
-    pub fn curve(self, first: Point, last: Point, end: Point) -> Stroke {
+    pub fn curve(self, first: Point, last: Point, end: Point) -> PathData {
         self.point('C', first.x, first.y).point(' ', last.x, last.y).point(' ', end.x, end.y)
     }
 
     /// Starts a new subpath at this point.
-    pub fn moved(self, x: f64, y: f64) -> Stroke {
+    pub fn move_to(self, x: f64, y: f64) -> PathData {
         self.point('M', x, y)
     }
 
     /// Adds a straight line to this point.
-    pub fn to(self, x: f64, y: f64) -> Stroke {
+    pub fn line_to(self, x: f64, y: f64) -> PathData {
         self.point('L', x, y)
     }
 
     /// Adds a horizontal line of length `by` to the right.
-    pub fn right(mut self, by: f64) -> Stroke {
+    pub fn right(mut self, by: f64) -> PathData {
         self.d.push('h');
         push_number(&mut self.d, by);
         self
     }
 
     /// Adds a vertical line of length `by` downward.
-    pub fn down(mut self, by: f64) -> Stroke {
+    pub fn down(mut self, by: f64) -> PathData {
         self.d.push('v');
         push_number(&mut self.d, by);
         self
     }
 
     /// Closes the current subpath.
-    pub fn closed(mut self) -> Stroke {
+    pub fn closed(mut self) -> PathData {
         self.d.push('Z');
         self
     }
 
     /// Appends another path.
-    pub fn and(mut self, other: Stroke) -> Stroke {
+    pub fn and(mut self, other: PathData) -> PathData {
         self.d.push_str(&other.d);
         self
     }
@@ -99,7 +99,7 @@ impl Stroke {
         self.d.is_empty()
     }
 
-    fn point(mut self, command: char, x: f64, y: f64) -> Stroke {
+    fn point(mut self, command: char, x: f64, y: f64) -> PathData {
         self.d.push(command);
         push_number(&mut self.d, x);
         self.d.push(' ');
@@ -108,8 +108,8 @@ impl Stroke {
     }
 }
 
-impl From<Stroke> for String {
-    fn from(stroke: Stroke) -> String {
+impl From<PathData> for String {
+    fn from(stroke: PathData) -> String {
         stroke.d
     }
 }
@@ -138,9 +138,9 @@ mod tests {
     #[test]
     fn a_path_is_written_as_svg_reads_it() {
         let d: String =
-            Stroke::default().moved(1.0, -2.5).to(3.0, 4.0).right(2.0).down(-1.0).into();
+            PathData::default().move_to(1.0, -2.5).line_to(3.0, 4.0).right(2.0).down(-1.0).into();
         assert_eq!(d, "M1 -2.5L3 4h2v-1");
         let points = [Point::new(0.0, 0.0), Point::new(5.0, 0.25)];
-        assert_eq!(String::from(Stroke::through(&points).closed()), "M0 0L5 0.3Z");
+        assert_eq!(String::from(PathData::through(&points).closed()), "M0 0L5 0.3Z");
     }
 }

@@ -92,11 +92,11 @@ fn compared_events_are_marked_and_joined_by_their_chain() {
         let chained = scene.shapes.iter().any(|shape| class_of(shape) == "chain-path");
         assert_eq!(chained, trace.relation(a, b) == Relation::Before, "{link}: {a}, {b}");
         let Some(chain) = trace.chain(a, b) else { continue };
-        for (id, letter) in (0..).zip(&trace.letters) {
-            let Ending::Arrived(end) = letter.ending else { continue };
-            let in_chain = chain.windows(2).any(|pair| pair == [letter.sent_by, end]);
+        for (id, message) in (0..).zip(&trace.letters) {
+            let Ending::Arrived(end) = message.ending else { continue };
+            let in_chain = chain.windows(2).any(|pair| pair == [message.sent_by, end]);
             let group = group_of(&scene, "letter", Target::Letter(id)).expect("drawn");
-            assert_eq!(has(&group, "chain"), in_chain, "{link}: {chain:?} and {letter:?}");
+            assert_eq!(has(&group, "chain"), in_chain, "{link}: {chain:?} and {message:?}");
         }
     }
 }
@@ -133,12 +133,12 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
             let again = cut.with(node, frontier_at(&trace, &options, node, x)).judge(&trace);
             assert_eq!(again.orphans, judged.orphans, "{link}: {node:?}");
         }
-        for (id, letter) in (0..).zip(&trace.letters) {
+        for (id, message) in (0..).zip(&trace.letters) {
             let Some(group) = group_of(&scene, "letter", Target::Letter(id)) else { continue };
-            assert_eq!(has(&group, "channel"), judged.in_channels.contains(&id), "{letter:?}");
-            assert_eq!(has(&group, "orphan"), judged.orphans.contains(&id), "{letter:?}");
+            assert_eq!(has(&group, "channel"), judged.in_channels.contains(&id), "{message:?}");
+            assert_eq!(has(&group, "orphan"), judged.orphans.contains(&id), "{message:?}");
             let marked = groups(&group.shapes).iter().any(|inner| has(inner, "orphan-mark"));
-            assert_eq!(marked, has(&group, "orphan"), "{letter:?}");
+            assert_eq!(marked, has(&group, "orphan"), "{message:?}");
         }
     }
 }
@@ -170,10 +170,10 @@ fn every_delivered_message_has_a_draggable_head() {
     for (link, trace) in short_runs() {
         let scene = spacetime(&trace, trace.last() / 2, &SpacetimeOptions::default());
         let all = groups(&scene.shapes);
-        for (id, letter) in (0..).zip(&trace.letters) {
-            let arrived = matches!(letter.ending, Ending::Arrived(_));
+        for (id, message) in (0..).zip(&trace.letters) {
+            let arrived = matches!(message.ending, Ending::Arrived(_));
             let grips = all.iter().filter(|group| group.grip == Some(Grip::Head(id))).count();
-            assert_eq!(grips, usize::from(arrived), "{link}: {letter:?}");
+            assert_eq!(grips, usize::from(arrived), "{link}: {message:?}");
         }
     }
 }
@@ -182,15 +182,15 @@ fn every_delivered_message_has_a_draggable_head() {
 fn a_dragged_message_is_shown_where_it_would_arrive() {
     for (link, trace) in short_runs() {
         let id = (0..).zip(&trace.letters);
-        let mut arrived = id.filter(|(_, letter)| matches!(letter.ending, Ending::Arrived(_)));
-        let Some((id, letter)) = arrived.next() else { continue };
-        let time = letter.sent.after(crate::sim::time::Span::ms(3));
+        let mut arrived = id.filter(|(_, message)| matches!(message.ending, Ending::Arrived(_)));
+        let Some((id, message)) = arrived.next() else { continue };
+        let time = message.sent.after(crate::sim::time::Span::ms(3));
         let dragged = Some((id, time));
         let options = SpacetimeOptions { dragged, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, trace.last(), &options);
         let preview = find(&scene, "dragged").expect("drawn");
-        let says = crate::view::labels::rounded(time).to_string();
-        assert_eq!(texts(preview), [says.as_str()], "{link}");
+        let expected = crate::view::labels::rounded(time).to_string();
+        assert_eq!(texts(preview), [expected.as_str()], "{link}");
         let old = group_of(&scene, "letter", Target::Letter(id)).expect("drawn");
         assert!(has(&old, "leaving"), "{link}");
     }
@@ -206,15 +206,15 @@ fn hovering_highlights_linked_items() {
         let linked = |scene: &Scene, class: &str, target| {
             group_of(scene, class, target).is_some_and(|group| has(&group, "linked"))
         };
-        for (id, letter) in (0..).zip(&trace.letters) {
-            let Ending::Arrived(end) = letter.ending else { continue };
+        for (id, message) in (0..).zip(&trace.letters) {
+            let Ending::Arrived(end) = message.ending else { continue };
             let scene = drawn(Some(Target::Letter(id)));
-            for event in [letter.sent_by, end] {
-                assert!(linked(&scene, "event", Target::Event(event)), "{link}: {letter:?}");
+            for event in [message.sent_by, end] {
+                assert!(linked(&scene, "event", Target::Event(event)), "{link}: {message:?}");
             }
             let scene = drawn(Some(Target::Event(end)));
-            assert!(linked(&scene, "letter", Target::Letter(id)), "{link}: {letter:?}");
-            assert!(linked(&scene, "lane", Target::Node(letter.name.to)), "{link}: {letter:?}");
+            assert!(linked(&scene, "letter", Target::Letter(id)), "{link}: {message:?}");
+            assert!(linked(&scene, "lane", Target::Node(message.name.to)), "{link}: {message:?}");
         }
         let differs = Some(trace.last() / 2);
         let options = SpacetimeOptions { differs, ..SpacetimeOptions::default() };
@@ -224,7 +224,7 @@ fn hovering_highlights_linked_items() {
 }
 
 #[test]
-fn places_times_and_shares_agree() {
+fn coordinates_times_and_fractions_agree() {
     for (link, trace) in short_runs() {
         for axis in [Axis::Time, Axis::Steps] {
             let options = SpacetimeOptions { axis, ..SpacetimeOptions::default() };
@@ -257,7 +257,7 @@ fn a_line_across_the_stage_splits_the_nodes() {
     for (link, trace) in short_runs() {
         let options = TopologyOptions::default();
         let scene = topology(&trace, 0, &options);
-        let place = |node: &NodeId| {
+        let position = |node: &NodeId| {
             let group = group_of(&scene, "node", Target::Node(*node)).expect("drawn");
             group.at
         };
@@ -265,13 +265,13 @@ fn a_line_across_the_stage_splits_the_nodes() {
         // For a line drawn downward, "left" is the right side of the screen.
         let (left, right) = sides_of_line(&trace, &options, top, low);
         assert_eq!(left.len() + right.len(), trace.cast.len(), "{link}");
-        assert!(left.iter().all(|node| place(node).x >= 380.1), "{link}: {left:?}");
-        assert!(right.iter().all(|node| place(node).x < 380.1), "{link}: {right:?}");
+        assert!(left.iter().all(|node| position(node).x >= 380.1), "{link}: {left:?}");
+        assert!(right.iter().all(|node| position(node).x < 380.1), "{link}: {right:?}");
         assert_eq!(sides_of_line(&trace, &options, low, top), (right, left), "{link}");
         let across = (Point::new(0.0, 190.1), Point::new(99.0, 190.1));
         let (above, below) = sides_of_line(&trace, &options, across.0, across.1);
-        assert!(above.iter().all(|node| place(node).y < 190.1), "{link}: {above:?}");
-        assert!(below.iter().all(|node| place(node).y > 190.1), "{link}: {below:?}");
+        assert!(above.iter().all(|node| position(node).y < 190.1), "{link}: {above:?}");
+        assert!(below.iter().all(|node| position(node).y > 190.1), "{link}: {below:?}");
     }
 }
 

@@ -1,13 +1,13 @@
 //! Invariants of any drawing: coordinates are finite and in bounds, boxes do not overlap, and
 //! groups are labeled.
 
-use crate::view::diagram::tags::Space;
+use crate::view::diagram::tags::BoundingBox;
 use crate::view::labels::{Face, SMALL, text_width};
 use crate::view::shapes::{Anchor, Group, Motion, Point, Scene, Shape, Track};
 
 /// Checks all invariants. `case` identifies the drawing in failure messages.
-pub fn check(scene: &Scene, place: &str) {
-    finite(scene, place);
+pub fn check(scene: &Scene, case: &str) {
+    assert_finite(scene, case);
     let mut spots = Vec::new();
     for shape in &scene.shapes {
         extent(shape, Point::default(), &mut spots);
@@ -15,52 +15,53 @@ pub fn check(scene: &Scene, place: &str) {
     for spot in &spots {
         let inside = (-1.0..=scene.width + 1.0).contains(&spot.x)
             && (-1.0..=scene.height + 1.0).contains(&spot.y);
-        assert!(inside, "{place}: {spot:?} is outside of {}×{}", scene.width, scene.height);
+        assert!(inside, "{case}: {spot:?} is outside of {}×{}", scene.width, scene.height);
     }
-    apart(&boxes(scene, "node"), place);
-    let texts: Vec<Space> =
+    assert_disjoint(&boxes(scene, "node"), case);
+    let texts: Vec<BoundingBox> =
         ["chip", "flag", "clocked"].iter().flat_map(|class| boxes(scene, class)).collect();
-    apart(&texts, place);
+    assert_disjoint(&texts, case);
     for group in groups(&scene.shapes) {
         if let Some(Motion { from, to, start, end }) = group.motion {
-            assert!(start <= end, "{place}: {group:?}");
+            assert!(start <= end, "{case}: {group:?}");
             for spot in [from, to] {
                 let inside = (-1.0..=scene.width + 1.0).contains(&spot.x)
                     && (-1.0..=scene.height + 1.0).contains(&spot.y);
-                assert!(inside, "{place}: moves to {spot:?}");
+                assert!(inside, "{case}: moves to {spot:?}");
             }
         }
         // Layers and the card in the center of a large ring are only containers, so they need no
         // label.
-        let holds = ["part", "focus"].contains(&&*group.class) || group.class.contains("focused");
-        let words = holds || group.label.is_some() || group.target.is_some();
-        assert!(words, "{place}: a group of which nothing is said: {:?}", group.class);
+        let is_container =
+            ["part", "focus"].contains(&&*group.class) || group.class.contains("focused");
+        let is_described = is_container || group.label.is_some() || group.target.is_some();
+        assert!(is_described, "{case}: a group of which nothing is said: {:?}", group.class);
     }
 }
 
 /// Checks that all coordinates are finite, and that the drawing has a label.
-pub fn finite(scene: &Scene, place: &str) {
-    assert!(scene.width.is_finite() && scene.height.is_finite(), "{place}");
-    assert!(!scene.label.is_empty(), "{place}");
+pub fn assert_finite(scene: &Scene, case: &str) {
+    assert!(scene.width.is_finite() && scene.height.is_finite(), "{case}");
+    assert!(!scene.label.is_empty(), "{case}");
     let mut spots = Vec::new();
     for shape in &scene.shapes {
         extent(shape, Point::default(), &mut spots);
     }
     let good = |spot: &Point| spot.x.is_finite() && spot.y.is_finite();
-    assert!(spots.iter().all(good), "{place}");
+    assert!(spots.iter().all(good), "{case}");
 }
 
-fn apart(spaces: &[Space], place: &str) {
+fn assert_disjoint(spaces: &[BoundingBox], case: &str) {
     for (at, a) in spaces.iter().enumerate() {
         for b in &spaces[at + 1..] {
-            assert!(!a.overlaps(b), "{place}: {a:?} and {b:?} overlap");
+            assert!(!a.overlaps(b), "{case}: {a:?} and {b:?} overlap");
         }
     }
 }
 
 /// Returns the bounding boxes within the groups whose first class is `class`: the node's border for
 /// "node", and the texts for any other class.
-fn boxes(scene: &Scene, class: &str) -> Vec<Space> {
+fn boxes(scene: &Scene, class: &str) -> Vec<BoundingBox> {
     let mut found = Vec::new();
     for group in groups(&scene.shapes) {
         if group.class.split(' ').next() != Some(class) {
@@ -71,7 +72,7 @@ fn boxes(scene: &Scene, class: &str) -> Vec<Space> {
                 Shape::Rect { at, width, height, class, .. } if class == "node-box" => {
                     let x = group.at.x + at.x + width / 2.0;
                     let middle = Point::new(x, group.at.y + at.y + height / 2.0);
-                    found.push(Space::around(middle, *width, *height));
+                    found.push(BoundingBox::around(middle, *width, *height));
                 }
                 Shape::Text { at, anchor, text, .. } if class != "node" => {
                     let width = text_width(text, SMALL, Face::Mono);
@@ -82,7 +83,7 @@ fn boxes(scene: &Scene, class: &str) -> Vec<Space> {
                     };
                     let x = group.at.x + at.x + shift;
                     let middle = Point::new(x, group.at.y + at.y - 4.2);
-                    found.push(Space::around(middle, width, SMALL));
+                    found.push(BoundingBox::around(middle, width, SMALL));
                 }
                 _ => {}
             }
@@ -119,41 +120,41 @@ pub fn class_of(shape: &Shape) -> &str {
 /// Appends to `spots` the points that bound a shape, offset by `origin`. A text contributes only
 /// its anchor point.
 fn extent(shape: &Shape, origin: Point, spots: &mut Vec<Point>) {
-    let place = |at: &Point| Point::new(origin.x + at.x, origin.y + at.y);
+    let translate = |at: &Point| Point::new(origin.x + at.x, origin.y + at.y);
     match shape {
-        Shape::Line { from, to, .. } => spots.extend([place(from), place(to)]),
-        Shape::Path { d, .. } => spots.extend(path_places(d).iter().map(place)),
+        Shape::Line { from, to, .. } => spots.extend([translate(from), translate(to)]),
+        Shape::Path { d, .. } => spots.extend(path_points(d).iter().map(translate)),
         Shape::Circle { at, r, .. } => {
-            spots.push(place(&Point::new(at.x - r, at.y - r)));
-            spots.push(place(&Point::new(at.x + r, at.y + r)));
+            spots.push(translate(&Point::new(at.x - r, at.y - r)));
+            spots.push(translate(&Point::new(at.x + r, at.y + r)));
         }
         Shape::Rect { at, width, height, .. } => {
             assert!(*width >= 0.0 && *height >= 0.0, "{shape:?}");
-            spots.push(place(at));
-            spots.push(place(&Point::new(at.x + width, at.y + height)));
+            spots.push(translate(at));
+            spots.push(translate(&Point::new(at.x + width, at.y + height)));
         }
         Shape::Text { at, text, .. } => {
             assert!(!text.is_empty() || class_of(shape).starts_with("node-"), "{shape:?}");
-            spots.push(place(at));
+            spots.push(translate(at));
         }
         Shape::Dial(dial) if dial.track == Track::Line => {
-            spots.push(place(&dial.at));
-            spots.push(place(&Point::new(dial.at.x + dial.length(), dial.at.y)));
+            spots.push(translate(&dial.at));
+            spots.push(translate(&Point::new(dial.at.x + dial.length(), dial.at.y)));
         }
         Shape::Dial(dial) => {
-            spots.push(place(&Point::new(dial.at.x - dial.r, dial.at.y - dial.r)));
-            spots.push(place(&Point::new(dial.at.x + dial.r, dial.at.y + dial.r)));
+            spots.push(translate(&Point::new(dial.at.x - dial.r, dial.at.y - dial.r)));
+            spots.push(translate(&Point::new(dial.at.x + dial.r, dial.at.y + dial.r)));
         }
         Shape::Group(group) => {
-            let origin = place(&group.at);
+            let origin = translate(&group.at);
             group.shapes.iter().for_each(|shape| extent(shape, origin, spots));
         }
     }
 }
 
 /// Returns the points of a path that uses the commands M, L, C, H, V, h, v, l and Z.
-fn path_places(d: &str) -> Vec<Point> {
-    let mut places = Vec::new();
+fn path_points(d: &str) -> Vec<Point> {
+    let mut points = Vec::new();
     let mut at = Point::default();
     let mut rest = d;
     while let Some(command) = rest.chars().next() {
@@ -168,7 +169,7 @@ fn path_places(d: &str) -> Vec<Point> {
             ('M' | 'L', [x, y]) => at = Point::new(*x, *y),
             // A Bézier curve stays within the convex hull of its control points.
             ('C', [a, b, c, d, x, y]) => {
-                places.extend([Point::new(*a, *b), Point::new(*c, *d)]);
+                points.extend([Point::new(*a, *b), Point::new(*c, *d)]);
                 at = Point::new(*x, *y);
             }
             ('l', [x, y]) => at = Point::new(at.x + x, at.y + y),
@@ -179,10 +180,10 @@ fn path_places(d: &str) -> Vec<Point> {
             ('Z' | 'z', []) => {}
             _ => panic!("{command} {numbers:?} in {d}"),
         }
-        places.push(at);
+        points.push(at);
         rest = &rest[end..];
     }
-    places
+    points
 }
 
 /// The texts directly in a group.

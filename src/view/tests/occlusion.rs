@@ -2,22 +2,22 @@
 //! them, and labels in the diagram do not cover each other.
 
 use super::runs;
-use crate::view::diagram::tags::Space;
+use crate::view::diagram::tags::BoundingBox;
 use crate::view::diagram::{SpacetimeOptions, spacetime};
 use crate::view::labels::{Face, SMALL, text_width};
-use crate::view::ring::overlay::{aside, beside};
+use crate::view::ring::overlay::{beside, best_side};
 use crate::view::ring::{TopologyOptions, topology};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 
 const PANEL: (f64, f64) = (400.0, 46.0);
 
 /// Returns the drawn box of each node.
-fn boxes(groups: &[&Group]) -> Vec<Space> {
+fn boxes(groups: &[&Group]) -> Vec<BoundingBox> {
     let nodes = groups.iter().filter(|group| matches!(group.target, Some(Target::Node(_))));
     let drawn = nodes.filter_map(|group| {
         group.shapes.iter().find_map(|shape| match shape {
             Shape::Rect { width, height, class, .. } if *class == "node-box" => {
-                Some(Space::around(group.at, *width, *height))
+                Some(BoundingBox::around(group.at, *width, *height))
             }
             _ => None,
         })
@@ -34,7 +34,7 @@ fn the_selection_panel_covers_no_node() {
         }
         for (width, height) in [(560.0, 300.0), (680.0, 340.0), (760.0, 380.0), (1_000.0, 420.0)] {
             let options = TopologyOptions { width, height, ..TopologyOptions::default() };
-            let side = aside(&trace, &options, PANEL);
+            let side = best_side(&trace, &options, PANEL);
             let panel = side.space(Point::new(width, height), PANEL);
             let scene = topology(&trace, 0, &options);
             let boxes = boxes(&super::invariants::groups(&scene.shapes));
@@ -44,7 +44,7 @@ fn the_selection_panel_covers_no_node() {
             for node in (0..trace.cast.len() as u16).map(crate::sim::NodeId) {
                 let at = beside(&trace, &options, node, PANEL);
                 let middle = Point::new(at.x + PANEL.0 / 2.0, at.y + PANEL.1 / 2.0);
-                let panel = Space::around(middle, PANEL.0, PANEL.1);
+                let panel = BoundingBox::around(middle, PANEL.0, PANEL.1);
                 assert!(at.x >= 0.0 && panel.right <= width && panel.bottom <= height, "{link}");
                 let covers = boxes.iter().any(|card| card.overlaps(&panel));
                 assert!(!covers, "{link} at {width} × {height}: beside {node:?}");
@@ -56,7 +56,13 @@ fn the_selection_panel_covers_no_node() {
 }
 
 /// Returns the bounding boxes of the texts with class `wanted`, offset by `by`.
-fn text_boxes(by: Point, shapes: &[Shape], wanted: &str, size: f64, face: Face) -> Vec<Space> {
+fn text_boxes(
+    by: Point,
+    shapes: &[Shape],
+    wanted: &str,
+    size: f64,
+    face: Face,
+) -> Vec<BoundingBox> {
     let space = |shape: &Shape| match shape {
         Shape::Text { at, anchor, text, class } if *class == wanted => {
             let width = text_width(text, size, face);
@@ -66,7 +72,7 @@ fn text_boxes(by: Point, shapes: &[Shape], wanted: &str, size: f64, face: Face) 
                 Anchor::End => width,
             };
             let (left, y) = (by.x + at.x - before, by.y + at.y);
-            Some(Space { left, top: y - 9.0, right: left + width, bottom: y + 1.0 })
+            Some(BoundingBox { left, top: y - 9.0, right: left + width, bottom: y + 1.0 })
         }
         _ => None,
     };
@@ -90,14 +96,14 @@ fn strand_labels_are_not_covered() {
                 let of = |class| text_boxes(group.at, &group.shapes, class, SMALL, Face::Mono);
                 of("chip-text").into_iter().chain(of("flag-text"))
             });
-            let tags: Vec<Space> = tags.collect();
+            let tags: Vec<BoundingBox> = tags.collect();
             let forks = all.iter().filter(|group| group.class.starts_with("bar fork"));
-            let words =
+            let label =
                 |fork: &&Group| text_boxes(fork.at, &fork.shapes, "bar-text", SMALL, Face::Sans);
-            for words in forks.flat_map(words) {
+            for label in forks.flat_map(label) {
                 checked += 1;
-                let covered = tags.iter().any(|tag| tag.overlaps(&words));
-                assert!(!covered, "{query}, {lane_height}: {words:?}");
+                let covered = tags.iter().any(|tag| tag.overlaps(&label));
+                assert!(!covered, "{query}, {lane_height}: {label:?}");
             }
         }
     }

@@ -28,12 +28,12 @@ fn ticks(trace: &Trace, scene: &Scene, code: &str) -> Vec<(f64, f64)> {
             continue;
         }
         for one in d.split('M').skip(1) {
-            let (at, high) = one.split_once('v').expect("a stroke down");
+            let (at, height) = one.split_once('v').expect("a stroke down");
             let (x, y) = at.split_once(' ').expect("a place");
             let number = |text: &str| text.parse::<f64>().expect("a number");
-            let (x, y, high) = (number(x), number(y), number(high));
-            if (y + high / 2.0 - lane).abs() < 0.2 {
-                found.push((x, high));
+            let (x, y, height) = (number(x), number(y), number(height));
+            if (y + height / 2.0 - lane).abs() < 0.2 {
+                found.push((x, height));
             }
         }
     }

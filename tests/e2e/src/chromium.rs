@@ -7,12 +7,12 @@ use fantoccini::error::CmdError;
 use fantoccini::wd::Capabilities;
 use serde_json::{Value, json};
 
-use crate::driver::{Device, Driver, explain};
+use crate::driver::{Device, Driver, error_summary};
 
 /// Narrower windows count as phones: overlay scroll bars, and the viewport meta tag applies.
 const PHONE_WIDTH: u32 = 700;
 
-pub fn complete(all: &mut Capabilities, profile: &Path) {
+pub fn add_capabilities(all: &mut Capabilities, profile: &Path) {
     all.remove("moz:firefoxOptions");
     let options = &mut all["goog:chromeOptions"];
     if let Some(args) = options["args"].as_array_mut() {
@@ -29,8 +29,8 @@ pub fn cdp(driver: &Driver, method: &str, params: Value) -> Result<Value, CmdErr
     driver.vendor_command("goog/cdp/execute", json!({ "cmd": method, "params": params }))
 }
 
-pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
-    let run = |method, params| cdp(driver, method, params).map(drop).map_err(explain);
+pub fn emulate(driver: &Driver, device: &Device) -> Result<(), String> {
+    let run = |method, params| cdp(driver, method, params).map(drop).map_err(error_summary);
     if let Some((width, height)) = device.size {
         // A zoomed desktop window is narrow too, but is not a phone.
         let mobile = width < PHONE_WIDTH && device.scale == 1.0;

@@ -36,7 +36,7 @@ pub enum Browser {
 
 impl Browser {
     /// Returns the browser that E2E_BROWSER names. The default is Chromium.
-    pub fn chosen() -> Result<Self, String> {
+    pub fn from_env() -> Result<Self, String> {
         match env::var("E2E_BROWSER").as_deref() {
             Err(_) | Ok("chromium") => Ok(Self::Chromium),
             Ok("firefox") => Ok(Self::Firefox),
@@ -83,10 +83,11 @@ pub struct Device {
     pub features: Vec<(String, String)>,
 }
 
-const AS_OPENED: Device = Device { size: None, scale: 1.0, medium: "screen", features: Vec::new() };
+const DEFAULT_DEVICE: Device =
+    Device { size: None, scale: 1.0, medium: "screen", features: Vec::new() };
 
 /// Maximum number of attempts to start a driver.
-const STARTS: u32 = 3;
+const START_ATTEMPTS: u32 = 3;
 
 pub struct Driver {
     pub browser: Browser,
@@ -104,15 +105,15 @@ impl Driver {
             .build()
             .map_err(|error| format!("The asynchronous runtime does not start: {error}."))?;
         let profile = new_profile_folder()?;
-        let (process, mut stdout, port) = announced(browser, &profile)?;
-        let device = RefCell::new(AS_OPENED);
+        let (process, mut stdout, port) = spawn_with_retries(browser, &profile)?;
+        let device = RefCell::new(DEFAULT_DEVICE);
         // From here on, dropping the value cleans up.
         let mut driver = Self { browser, process, profile, runtime, client: None, device };
         // Drain stdout, because a full pipe would block the driver and its browser.
         thread::spawn(move || io::copy(&mut stdout, &mut io::sink()));
         driver.client = Some(driver.open_session(port)?);
         if browser == Browser::Firefox {
-            firefox::prepare(&driver).map_err(explain)?;
+            firefox::record_console(&driver).map_err(error_summary)?;
         }
         Ok(driver)
     }
@@ -121,8 +122,8 @@ impl Driver {
         let mut capabilities: Capabilities = serde_json::from_str(WEBDRIVER_JSON)
             .map_err(|error| format!("webdriver.json is not valid: {error}."))?;
         match self.browser {
-            Browser::Chromium => chromium::complete(&mut capabilities, &self.profile),
-            Browser::Firefox => firefox::complete(&mut capabilities),
+            Browser::Chromium => chromium::add_capabilities(&mut capabilities, &self.profile),
+            Browser::Firefox => firefox::add_capabilities(&mut capabilities),
         }
         // The default of 30 s is too short for axe-core on a busy machine.
         capabilities.insert("timeouts".to_owned(), json!({ "script": 180_000 }));
@@ -136,7 +137,7 @@ impl Driver {
     }
 
     /// Resets the browser to one new tab, with no keys held, no emulation and an empty console.
-    pub fn renew(&self) -> Result<(), String> {
+    pub fn reset(&self) -> Result<(), String> {
         let client = self.client();
         let replaced = self.block_on(async {
             client.release_actions().await?;
@@ -148,9 +149,9 @@ impl Driver {
             }
             client.switch_to_window(new).await
         });
-        replaced.map_err(explain)?;
-        self.pretend(|device| *device = AS_OPENED)?;
-        self.console_errors().map(drop).map_err(explain)
+        replaced.map_err(error_summary)?;
+        self.emulate(|device| *device = DEFAULT_DEVICE)?;
+        self.console_errors().map(drop).map_err(error_summary)
     }
 
     pub fn client(&self) -> &Client {
@@ -162,20 +163,20 @@ impl Driver {
     }
 
     /// Applies `change` to the emulated device.
-    pub fn pretend(&self, change: impl FnOnce(&mut Device)) -> Result<(), String> {
+    pub fn emulate(&self, change: impl FnOnce(&mut Device)) -> Result<(), String> {
         let mut device = self.device.borrow_mut();
         change(&mut device);
         match self.browser {
-            Browser::Chromium => chromium::pretend(self, &device),
-            Browser::Firefox => firefox::pretend(self, &device),
+            Browser::Chromium => chromium::emulate(self, &device),
+            Browser::Firefox => firefox::emulate(self, &device),
         }
     }
 
     /// Reapplies the emulation, because Firefox loses part of it when it opens another document.
-    pub fn pretend_on(&self) -> Result<(), String> {
+    pub fn reapply_emulation(&self) -> Result<(), String> {
         match self.browser {
             Browser::Chromium => Ok(()),
-            Browser::Firefox => firefox::pretend(self, &self.device.borrow()),
+            Browser::Firefox => firefox::emulate(self, &self.device.borrow()),
         }
     }
 
@@ -208,7 +209,7 @@ impl Drop for Driver {
 }
 
 /// Returns the first line of the driver's message. The rest is the driver's stack trace.
-pub fn explain(error: CmdError) -> String {
+pub fn error_summary(error: CmdError) -> String {
     let text = error.to_string();
     text.lines().next().unwrap_or_default().to_owned()
 }
@@ -231,28 +232,28 @@ fn spawn(browser: Browser, profile: &Path) -> Result<(Child, BufReader<ChildStdo
 
 /// Starts a driver and returns it with its port. Retries, because on a busy machine about one start
 /// in hundreds exits immediately.
-fn announced(
+fn spawn_with_retries(
     browser: Browser,
     profile: &Path,
 ) -> Result<(Child, BufReader<ChildStdout>, u16), String> {
-    for _ in 0..STARTS {
+    for _ in 0..START_ATTEMPTS {
         let (mut process, mut stdout) = spawn(browser, profile)?;
-        if let Some(port) = port_announced(&mut stdout) {
+        if let Some(port) = read_port(&mut stdout) {
             return Ok((process, stdout, port));
         }
         let _ = process.wait();
     }
     let _ = fs::remove_dir_all(profile);
-    Err(format!("{} ended {STARTS} times without naming its port.", browser.program().1))
+    Err(format!("{} ended {START_ATTEMPTS} times without naming its port.", browser.program().1))
 }
 
 /// Reads the port from the driver's output. The driver picks it, so two processes cannot race for
 /// the same free port.
-fn port_announced(stdout: &mut impl BufRead) -> Option<u16> {
-    stdout.lines().map_while(Result::ok).find_map(|line| port_in(&line))
+fn read_port(stdout: &mut impl BufRead) -> Option<u16> {
+    stdout.lines().map_while(Result::ok).find_map(|line| parse_port(&line))
 }
 
-fn port_in(line: &str) -> Option<u16> {
+fn parse_port(line: &str) -> Option<u16> {
     let chromium = line.split_once("started successfully on port ");
     let firefox = || line.split_once("Listening on 127.0.0.1:");
     chromium.or_else(firefox)?.1.trim_end_matches('.').parse().ok()
@@ -290,7 +291,7 @@ impl WebDriverCompatibleCommand for VendorCommand {
 
 #[cfg(test)]
 mod tests {
-    use super::port_in;
+    use super::parse_port;
 
     #[test]
     fn each_driver_announces_its_port() {
@@ -299,7 +300,7 @@ mod tests {
             ("1795368056108\tgeckodriver\tINFO\tListening on 127.0.0.1:46177", Some(46177)),
             ("Starting ChromeDriver on port 0", None),
         ] {
-            assert_eq!(port_in(line), port);
+            assert_eq!(parse_port(line), port);
         }
     }
 }

@@ -10,21 +10,21 @@ use fantoccini::error::CmdError;
 use fantoccini::wd::Capabilities;
 use serde_json::{Value, json};
 
-use crate::driver::{Device, Driver, explain};
-use crate::page::PATIENCE;
+use crate::driver::{Device, Driver, error_summary};
+use crate::page::TIMEOUT;
 
 /// BiDi is not used, and its fixed port would keep a second driver from starting.
 pub const DRIVER_ARGS: [&str; 2] = ["--allow-system-access", "--websocket-port=0"];
 
 const LISTEN: &str = include_str!("firefox/listen.js");
 const ERRORS: &str = include_str!("firefox/errors.js");
-const PRETEND: &str = include_str!("firefox/pretend.js");
+const EMULATE: &str = include_str!("firefox/pretend.js");
 /// A script that lists the resources that the current document failed to load.
 const NOT_FOUND: &str = "return performance.getEntriesByType('resource')
     .filter((file) => file.responseStatus >= 400)
     .map((file) => `${file.name} - the server answered ${file.responseStatus}`)";
 
-pub fn complete(all: &mut Capabilities) {
+pub fn add_capabilities(all: &mut Capabilities) {
     all.remove("goog:chromeOptions");
     if let Some(browser) = env::var_os("FIREFOX") {
         all["moz:firefoxOptions"]["binary"] = json!(PathBuf::from(browser));
@@ -32,11 +32,11 @@ pub fn complete(all: &mut Capabilities) {
 }
 
 /// Starts recording the console.
-pub fn prepare(driver: &Driver) -> Result<(), CmdError> {
+pub fn record_console(driver: &Driver) -> Result<(), CmdError> {
     privileged(driver, LISTEN, Vec::new()).map(drop)
 }
 
-pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
+pub fn emulate(driver: &Driver, device: &Device) -> Result<(), String> {
     let mut prefs = serde_json::Map::new();
     // Firefox stores these features as numeric preferences, where 0 means light or the default.
     for name in ["ui.systemUsesDarkTheme", "ui.prefersReducedMotion"] {
@@ -55,7 +55,7 @@ pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
     let (width, height) = device.size.unzip();
     let args = vec![json!(width), json!(height), json!(device.scale), json!(device.medium)];
     let args = args.into_iter().chain([Value::Object(prefs)]).collect();
-    privileged(driver, PRETEND, args).map_err(explain)?;
+    privileged(driver, EMULATE, args).map_err(error_summary)?;
     wait_for_size(driver, device.size)
 }
 
@@ -63,9 +63,10 @@ pub fn pretend(driver: &Driver, device: &Device) -> Result<(), String> {
 fn wait_for_size(driver: &Driver, size: Option<(u32, u32)>) -> Result<(), String> {
     let Some((width, height)) = size else { return Ok(()) };
     let script = "return [innerWidth, innerHeight]";
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     while Instant::now() < deadline {
-        let now = driver.block_on(driver.client().execute(script, Vec::new())).map_err(explain)?;
+        let now =
+            driver.block_on(driver.client().execute(script, Vec::new())).map_err(error_summary)?;
         if now == json!([width, height]) {
             return Ok(());
         }
@@ -77,9 +78,9 @@ fn wait_for_size(driver: &Driver, size: Option<(u32, u32)>) -> Result<(), String
 /// Returns uncaught errors, rejections, missing or blocked scripts, `console.error` output, and the
 /// files that the current document failed to load.
 pub fn console_errors(driver: &Driver) -> Result<Vec<String>, CmdError> {
-    let said = privileged(driver, ERRORS, Vec::new())?;
+    let logged = privileged(driver, ERRORS, Vec::new())?;
     let missing = driver.block_on(driver.client().execute(NOT_FOUND, Vec::new()))?;
-    let lines = [said, missing].into_iter().flat_map(|list| match list {
+    let lines = [logged, missing].into_iter().flat_map(|list| match list {
         Value::Array(lines) => lines,
         _ => Vec::new(),
     });

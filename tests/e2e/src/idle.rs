@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::driver::explain;
+use crate::driver::error_summary;
 use crate::page::Page;
 
 const IDLE: &str = include_str!("idle.js");
@@ -67,7 +67,11 @@ impl Page {
     #[track_caller]
     fn wait_quiet(&self, frames: u32, css: Option<&str>) {
         self.eventually("see the page idle", async |client| {
-            match client.execute(IDLE, vec![json!(frames), json!(css)]).await.map_err(explain)? {
+            match client
+                .execute(IDLE, vec![json!(frames), json!(css)])
+                .await
+                .map_err(error_summary)?
+            {
                 Value::String(work) => Err(work),
                 _ => Ok(()),
             }

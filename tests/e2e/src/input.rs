@@ -33,7 +33,7 @@ impl Page {
     /// Moves the mouse over the middle of an element and leaves it there.
     #[track_caller]
     pub fn hover(&self, css: &str) {
-        let (x, y) = self.centre(css);
+        let (x, y) = self.center(css);
         self.mouse(&format!("point at `{css}`"), &[PointerAction::MoveTo { duration: None, x, y }]);
     }
 
@@ -52,8 +52,8 @@ impl Page {
     /// Drags from the middle of one element to the middle of another.
     #[track_caller]
     pub fn drag(&self, from: &str, to: &str) {
-        let from = self.centre(from);
-        self.drag_from_to(from, self.centre(to));
+        let from = self.center(from);
+        self.drag_from_to(from, self.center(to));
     }
 
     /// Drags from one point of the viewport to another, with moves between them.
@@ -75,7 +75,7 @@ impl Page {
     /// Clicks the center of an SVG group, as soon as nothing covers it.
     #[track_caller]
     pub(crate) fn click_group(&self, css: &str) {
-        let (x, y) = self.centre(css);
+        let (x, y) = self.center(css);
         let hit = format!(
             "document.querySelector({css:?})?.contains(document.elementFromPoint({x}, {y}))"
         );
@@ -89,7 +89,7 @@ impl Page {
     /// Scrolls the wheel over the middle of an element by the given number of pixels.
     #[track_caller]
     pub fn wheel(&self, css: &str, delta_x: i64, delta_y: i64) {
-        let (x, y) = self.centre(css);
+        let (x, y) = self.center(css);
         let scroll = WheelAction::Scroll {
             duration: None,
             x: x.round() as i64,
@@ -126,7 +126,7 @@ impl Page {
 
     /// Scrolls an element into view and returns its center.
     #[track_caller]
-    pub fn centre(&self, css: &str) -> (f64, f64) {
+    pub fn center(&self, css: &str) -> (f64, f64) {
         self.wait_for(css);
         let near = "{ block: 'nearest', inline: 'nearest', behavior: 'instant' }";
         self.exec(&format!("document.querySelector({css:?}).scrollIntoView({near})"));

@@ -12,13 +12,13 @@ use fantoccini::{Client, Locator};
 use serde_json::{Value, json};
 
 use crate::chromium;
-use crate::driver::{Browser, ColorScheme, explain};
-use crate::pool::Lent;
+use crate::driver::{Browser, ColorScheme, error_summary};
+use crate::pool::PooledDriver;
 use crate::server::StaticServer;
 
 /// Timeout for every wait. Only a failing test waits this long, so the limit allows for a machine
 /// that is many times slower than usual.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(90);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(90);
 const DESKTOP: (u32, u32) = (1440, 900);
 const POLL: Duration = Duration::from_millis(40);
 
@@ -29,7 +29,7 @@ const POLL: Duration = Duration::from_millis(40);
 /// a message that names what it was waiting for. Any failing test leaves a screenshot in
 /// `target/e2e-failures/`.
 pub struct Page {
-    driver: Lent,
+    driver: PooledDriver,
     server: StaticServer,
 }
 
@@ -49,7 +49,7 @@ impl Page {
                 page.visit(link);
                 page
             }
-            Err(sentence) => panic!("{sentence}"),
+            Err(message) => panic!("{message}"),
         }
     }
 
@@ -61,7 +61,7 @@ impl Page {
     /// Like `start`, but serves the page from `folder`.
     pub fn start_at(folder: PathBuf) -> Result<Self, String> {
         let server = StaticServer::start(folder)?;
-        Ok(Self { driver: Lent::take()?, server })
+        Ok(Self { driver: PooledDriver::take()?, server })
     }
 
     /// Returns the browser that shows the page.
@@ -82,7 +82,7 @@ impl Page {
         // page.
         self.once("leave the page", async |client| client.goto("about:blank").await);
         self.once(&format!("open `{url}`"), async |client| client.goto(url).await);
-        self.pretend_on();
+        self.reapply_emulation();
         self.wait_loaded();
     }
 
@@ -95,7 +95,7 @@ impl Page {
     #[track_caller]
     pub fn reload(&self) {
         self.once("reload the page", async |client| client.refresh().await);
-        self.pretend_on();
+        self.reapply_emulation();
         self.wait_loaded();
     }
 
@@ -131,14 +131,14 @@ impl Page {
         self.wait_until(&format!("`{css}` gone"), &format!("!document.querySelector({css:?})"));
     }
 
-    /// Waits until the element's visible text contains `words`.
+    /// Waits until the element's visible text contains `expected`.
     #[track_caller]
-    pub fn wait_text(&self, css: &str, words: &str) {
+    pub fn wait_text(&self, css: &str, expected: &str) {
         self.wait_idle();
-        let goal = format!("see \"{words}\" in `{css}`");
+        let goal = format!("see \"{expected}\" in `{css}`");
         self.eventually(&goal, async |client| {
-            let text = find(client, css).await?.text().await.map_err(explain)?;
-            if text.contains(words) { Ok(()) } else { Err(format!("it says \"{text}\"")) }
+            let text = find(client, css).await?.text().await.map_err(error_summary)?;
+            if text.contains(expected) { Ok(()) } else { Err(format!("it says \"{text}\"")) }
         });
     }
 
@@ -147,7 +147,7 @@ impl Page {
     pub fn wait_until(&self, goal: &str, expression: &str) {
         let script = format!("return Boolean({expression})");
         self.eventually(&format!("see {goal}"), async |client| {
-            let value = client.execute(&script, Vec::new()).await.map_err(explain)?;
+            let value = client.execute(&script, Vec::new()).await.map_err(error_summary)?;
             if value == json!(true) { Ok(()) } else { Err("it did not come true".to_owned()) }
         });
     }
@@ -190,7 +190,7 @@ impl Page {
 
     /// Waits until at least `least` elements match.
     #[track_caller]
-    pub fn wait_least(&self, css: &str, least: usize) {
+    pub fn wait_at_least(&self, css: &str, least: usize) {
         let found = format!("document.querySelectorAll({css:?}).length");
         self.wait_until(&format!("{least} of `{css}`"), &format!("{found} >= {least}"));
     }
@@ -220,8 +220,8 @@ impl Page {
         );
         self.wait_drawn();
         self.eventually(&format!("click the text \"{text}\""), async |client| {
-            let element = client.find(Locator::XPath(&path)).await.map_err(explain)?;
-            element.click().await.map_err(explain)
+            let element = client.find(Locator::XPath(&path)).await.map_err(error_summary)?;
+            element.click().await.map_err(error_summary)
         });
     }
 
@@ -243,8 +243,8 @@ impl Page {
     #[track_caller]
     pub fn cdp(&self, method: &str, params: Value) -> Value {
         assert_eq!(self.browser(), Browser::Chromium, "{method} needs the DevTools protocol");
-        let result = chromium::cdp(&self.driver, method, params).map_err(explain);
-        succeed(&format!("run {method}"), result)
+        let result = chromium::cdp(&self.driver, method, params).map_err(error_summary);
+        unwrap_or_fail(&format!("run {method}"), result)
     }
 
     /// Sets the viewport in CSS pixels, even below the minimum size of a window.
@@ -257,8 +257,8 @@ impl Page {
     #[track_caller]
     pub fn set_zoomed_viewport(&self, width: u32, height: u32, zoom: f64) {
         let size = Some((width, height));
-        let result = self.driver.pretend(|device| (device.size, device.scale) = (size, zoom));
-        succeed(&format!("be {width} by {height} pixels large"), result);
+        let result = self.driver.emulate(|device| (device.size, device.scale) = (size, zoom));
+        unwrap_or_fail(&format!("be {width} by {height} pixels large"), result);
         self.wait_drawn();
     }
 
@@ -276,27 +276,27 @@ impl Page {
     pub fn emulate_media(&self, features: &[(&str, &str)]) {
         let own = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
         let features: Vec<_> = features.iter().map(own).collect();
-        let result = self.driver.pretend(|device| device.features = features);
-        succeed("emulate media features", result);
+        let result = self.driver.emulate(|device| device.features = features);
+        unwrap_or_fail("emulate media features", result);
         self.wait_drawn();
     }
 
     /// Emulates print media at the current viewport width.
     #[track_caller]
     pub fn emulate_print(&self) {
-        succeed("emulate paper", self.driver.pretend(|device| device.medium = "print"));
+        unwrap_or_fail("emulate paper", self.driver.emulate(|device| device.medium = "print"));
         self.wait_drawn();
     }
 
     #[track_caller]
-    fn pretend_on(&self) {
-        succeed("be the same device as before", self.driver.pretend_on());
+    fn reapply_emulation(&self) {
+        unwrap_or_fail("be the same device as before", self.driver.reapply_emulation());
     }
 
     /// Saves a screenshot of the viewport as a PNG file.
     #[track_caller]
     pub fn screenshot(&self, file: &Path) {
-        succeed(&format!("save {}", file.display()), self.try_screenshot(file));
+        unwrap_or_fail(&format!("save {}", file.display()), self.try_screenshot(file));
     }
 
     /// Returns the console errors since the last call. Both browsers report exceptions, rejections,
@@ -304,7 +304,7 @@ impl Page {
     /// for the current document.
     #[track_caller]
     pub fn console_errors(&self) -> Vec<String> {
-        succeed("read the console", self.driver.console_errors().map_err(explain))
+        unwrap_or_fail("read the console", self.driver.console_errors().map_err(error_summary))
     }
 
     #[track_caller]
@@ -315,7 +315,7 @@ impl Page {
 
     fn try_screenshot(&self, file: &Path) -> Result<(), String> {
         let client = self.driver.client();
-        let png = self.driver.block_on(client.screenshot()).map_err(explain)?;
+        let png = self.driver.block_on(client.screenshot()).map_err(error_summary)?;
         let folder = file.parent().unwrap_or(Path::new("."));
         let saved = fs::create_dir_all(folder).and_then(|()| fs::write(file, png));
         saved.map_err(|error| error.to_string())
@@ -329,7 +329,9 @@ impl Page {
         act: impl AsyncFn(&Element) -> Result<T, CmdError>,
     ) -> T {
         self.wait_idle();
-        self.eventually(goal, async |client| act(&find(client, css).await?).await.map_err(explain))
+        self.eventually(goal, async |client| {
+            act(&find(client, css).await?).await.map_err(error_summary)
+        })
     }
 
     #[track_caller]
@@ -338,8 +340,8 @@ impl Page {
         goal: &str,
         act: impl AsyncFn(&Client) -> Result<T, CmdError>,
     ) -> T {
-        let result = self.driver.block_on(act(self.driver.client())).map_err(explain);
-        succeed(goal, result)
+        let result = self.driver.block_on(act(self.driver.client())).map_err(error_summary);
+        unwrap_or_fail(goal, result)
     }
 
     /// Retries until the call succeeds, because the page renders asynchronously and replaces
@@ -350,7 +352,7 @@ impl Page {
         goal: &str,
         act: impl AsyncFn(&Client) -> Result<T, String>,
     ) -> T {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         let result = self.driver.block_on(async {
             loop {
                 match act(self.driver.client()).await {
@@ -359,7 +361,7 @@ impl Page {
                 }
             }
         });
-        succeed(goal, result.map_err(|error| format!("{error} (waited {PATIENCE:?})")))
+        unwrap_or_fail(goal, result.map_err(|error| format!("{error} (waited {TIMEOUT:?})")))
     }
 }
 
@@ -376,11 +378,11 @@ impl Drop for Page {
 }
 
 async fn find(client: &Client, css: &str) -> Result<Element, String> {
-    client.find(Locator::Css(css)).await.map_err(explain)
+    client.find(Locator::Css(css)).await.map_err(error_summary)
 }
 
 #[track_caller]
-fn succeed<T>(goal: &str, result: Result<T, String>) -> T {
+fn unwrap_or_fail<T>(goal: &str, result: Result<T, String>) -> T {
     match result {
         Ok(value) => value,
         Err(error) => panic!("could not {goal}: {error}"),

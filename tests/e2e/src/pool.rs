@@ -17,20 +17,20 @@ fn idle() -> MutexGuard<'static, Vec<Driver>> {
 }
 
 /// Exclusive use of a browser until this value is dropped.
-pub struct Lent(Option<Driver>);
+pub struct PooledDriver(Option<Driver>);
 
-impl Lent {
+impl PooledDriver {
     /// Takes an idle browser, or starts a new one.
     pub fn take() -> Result<Self, String> {
         static AT_EXIT: Once = Once::new();
-        AT_EXIT.call_once(|| assert_eq!(atexit(end_all), 0, "browsers would be left running"));
+        AT_EXIT.call_once(|| assert_eq!(atexit(close_all), 0, "browsers would be left running"));
         let waiting = idle().pop();
-        let driver = waiting.map_or_else(|| Driver::start(Browser::chosen()?), Ok)?;
+        let driver = waiting.map_or_else(|| Driver::start(Browser::from_env()?), Ok)?;
         Ok(Self(Some(driver)))
     }
 }
 
-impl Deref for Lent {
+impl Deref for PooledDriver {
     type Target = Driver;
 
     fn deref(&self) -> &Driver {
@@ -39,9 +39,9 @@ impl Deref for Lent {
 }
 
 /// Returns the browser to the pool, unless the test or the reset failed.
-impl Drop for Lent {
+impl Drop for PooledDriver {
     fn drop(&mut self) {
-        if let Some(driver) = self.0.take().filter(|it| !thread::panicking() && it.renew().is_ok())
+        if let Some(driver) = self.0.take().filter(|it| !thread::panicking() && it.reset().is_ok())
         {
             idle().push(driver);
         }
@@ -55,7 +55,7 @@ unsafe extern "C" {
 
 /// Closes all idle browsers. Uses a new thread, because the exiting thread has already lost the
 /// thread-locals that tokio needs.
-extern "C" fn end_all() {
+extern "C" fn close_all() {
     let all = mem::take(&mut *idle());
     let _ = thread::spawn(move || drop(all)).join();
 }

@@ -16,7 +16,7 @@ use std::time::Duration;
 /// break.
 const MOUNT: &str = "/some/where/";
 /// Read timeout, because a browser opens connections in advance and may never use them.
-const PATIENCE: Duration = Duration::from_secs(20);
+const READ_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A static host's rules for mapping URLs to files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub enum Host {
 
 pub struct StaticServer {
     address: SocketAddr,
-    over: Arc<AtomicBool>,
+    is_stopped: Arc<AtomicBool>,
     thread: Option<JoinHandle<()>>,
 }
 
@@ -48,23 +48,25 @@ impl StaticServer {
             let folder = folder.display();
             return Err(format!("There is no page in {folder}: run `cargo xtask build` first."));
         }
-        let (listener, address) = listen_anew()
+        let (listener, address) = listen_on_new_port()
             .map_err(|error| format!("The page cannot be served on a local port: {error}."))?;
-        let over = Arc::new(AtomicBool::new(false));
+        let is_stopped = Arc::new(AtomicBool::new(false));
         let thread = thread::spawn({
-            let (over, folder) = (Arc::clone(&over), Arc::<Path>::from(folder));
+            let (is_stopped, folder) = (Arc::clone(&is_stopped), Arc::<Path>::from(folder));
             move || {
                 for stream in listener.incoming() {
-                    if over.load(Ordering::Relaxed) {
+                    if is_stopped.load(Ordering::Relaxed) {
                         return;
                     }
                     let folder = Arc::clone(&folder);
                     // An error only means that the browser closed the connection.
-                    thread::spawn(move || stream.and_then(|stream| answer(&stream, host, &folder)));
+                    thread::spawn(move || {
+                        stream.and_then(|stream| handle_request(&stream, host, &folder))
+                    });
                 }
             }
         });
-        Ok(Self { address, over, thread: Some(thread) })
+        Ok(Self { address, is_stopped, thread: Some(thread) })
     }
 
     /// Returns the URL of the page, without a fragment.
@@ -75,7 +77,7 @@ impl StaticServer {
 
 impl Drop for StaticServer {
     fn drop(&mut self) {
-        self.over.store(true, Ordering::Relaxed);
+        self.is_stopped.store(true, Ordering::Relaxed);
         // Connect to unblock the accept loop, which then closes the port.
         let _ = TcpStream::connect(self.address);
         if let Some(thread) = self.thread.take() {
@@ -86,22 +88,22 @@ impl Drop for StaticServer {
 
 /// Listens on a port that this process has not used before, because browsers keep storage per
 /// origin.
-fn listen_anew() -> io::Result<(TcpListener, SocketAddr)> {
+fn listen_on_new_port() -> io::Result<(TcpListener, SocketAddr)> {
     static HAD: Mutex<Vec<SocketAddr>> = Mutex::new(Vec::new());
-    let mut had = HAD.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut used = HAD.lock().unwrap_or_else(PoisonError::into_inner);
     loop {
         let listener = TcpListener::bind("127.0.0.1:0")?;
         let address = listener.local_addr()?;
-        if !had.contains(&address) {
-            had.push(address);
+        if !used.contains(&address) {
+            used.push(address);
             return Ok((listener, address));
         }
     }
 }
 
 /// Reads one request and answers it.
-fn answer(stream: &TcpStream, host: Host, folder: &Path) -> io::Result<()> {
-    stream.set_read_timeout(Some(PATIENCE))?;
+fn handle_request(stream: &TcpStream, host: Host, folder: &Path) -> io::Result<()> {
+    stream.set_read_timeout(Some(READ_TIMEOUT))?;
     let mut lines = BufReader::new(stream).lines();
     let request = lines.next().unwrap_or_else(|| Ok(String::new()))?;
     for header in lines {

@@ -21,7 +21,7 @@ fn checker(query: &str, commands: Vec<(NodeId, Command)>) -> Checker<FailureDete
 }
 
 #[test]
-fn no_order_of_events_moves_traffic_without_ground() {
+fn no_order_of_events_causes_an_unjustified_failover() {
     let stop = vec![(NodeId(FIRST), Command::Stop), (NodeId(FIRST), Command::Restore)];
     for (query, crashes, duplicates) in [("services=1", 0, 1), ("services=1", 1, 0)] {
         let checker =
@@ -34,12 +34,12 @@ fn no_order_of_events_moves_traffic_without_ground() {
 }
 
 #[test]
-fn the_shortest_failover_without_ground() {
+fn the_shortest_unjustified_failover() {
     let checker = checker("services=1&mistake=acts-on-alert", Vec::new());
     let explored = checker.explore(&[FOUNDED]);
     let violation = explored.violation.expect("a violation");
-    let words: Vec<String> =
+    let moves: Vec<String> =
         violation.path.iter().map(|step| step.words(&checker.protocol)).collect();
-    assert_eq!(words.len(), 3, "{words:?}");
-    assert!(words[2].contains("alert"), "{words:?}");
+    assert_eq!(moves.len(), 3, "{moves:?}");
+    assert!(moves[2].contains("alert"), "{moves:?}");
 }

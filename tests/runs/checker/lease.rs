@@ -15,7 +15,7 @@ const SIX_TO_FOUR: &str = "lease=600ms&deadline=400ms&retry=300ms&work=0";
 const NOT_RENEWED: &str = "renew=600ms";
 const RENEWED: &str = "renew=200ms";
 
-fn counted(query: &str, commands: Vec<(NodeId, Command)>) -> TimedChecker<Lease> {
+fn timed_checker(query: &str, commands: Vec<(NodeId, Command)>) -> TimedChecker<Lease> {
     let link = Link::parse(&format!("lease?{SIX_TO_FOUR}&{query}"));
     let (values, complaints) = Lease::params().resolve(&link.params);
     assert_eq!(complaints, []);
@@ -38,18 +38,18 @@ fn path(explored: &Explored<Lease>, lease: &Lease) -> Vec<String> {
 
 /// Proves `property` and returns the number of distinct states.
 #[track_caller]
-fn proves(counted: &TimedChecker<Lease>, property: &str) -> u32 {
-    let explored = counted.explore(&[property]);
+fn proves(checker: &TimedChecker<Lease>, property: &str) -> u32 {
+    let explored = checker.explore(&[property]);
     if let Some(violation) = &explored.violation {
-        panic!("{violation}: {:#?}", path(&explored, &counted.protocol));
+        panic!("{violation}: {:#?}", path(&explored, &checker.protocol));
     }
     assert!(explored.complete, "gave up after {} states", explored.states);
     explored.states
 }
 
 #[track_caller]
-fn shortest(counted: &TimedChecker<Lease>, property: &str) -> Vec<String> {
-    path(&counted.explore(&[property]), &counted.protocol)
+fn shortest(checker: &TimedChecker<Lease>, property: &str) -> Vec<String> {
+    path(&checker.explore(&[property]), &checker.protocol)
 }
 
 /// At the drift bound, slowing A's clock by one more part per million causes a violation.
@@ -57,7 +57,7 @@ fn shortest(counted: &TimedChecker<Lease>, property: &str) -> Vec<String> {
 fn the_bound_is_exact() {
     let with = |rate: u32| TimedChecker {
         rates: vec![(A, vec![rate, 1_000_000])],
-        ..counted(NOT_RENEWED, vec![])
+        ..timed_checker(NOT_RENEWED, vec![])
     };
     let states =
         [proves(&with(666_667), guarantees::ONE), proves(&with(666_667), guarantees::COVERED)];
@@ -75,8 +75,8 @@ fn the_bound_is_exact() {
 fn three_clocks_within_the_bound_never_make_two_holders() {
     let rates = || vec![820_000, 1_000_000, 1_220_000];
     let all = vec![(A, rates()), (B, rates()), (L, rates())];
-    let slow = TimedChecker { rates: all.clone(), ..counted(NOT_RENEWED, vec![]) };
-    let checked = TimedChecker { rates: all, longest: 0, ..counted(RENEWED, vec![]) };
+    let slow = TimedChecker { rates: all.clone(), ..timed_checker(NOT_RENEWED, vec![]) };
+    let checked = TimedChecker { rates: all, longest: 0, ..timed_checker(RENEWED, vec![]) };
     let lossy = TimedChecker { drops: 1, ticks: 8, ..checked.clone() };
     let found = [
         proves(&slow, guarantees::ONE),
@@ -99,7 +99,7 @@ fn a_pause_needs_fencing() {
         failing: vec![A],
         longest: 0,
         ticks: 8,
-        ..counted(&format!("{NOT_RENEWED}&fencing={fencing}"), story.clone())
+        ..timed_checker(&format!("{NOT_RENEWED}&fencing={fencing}"), story.clone())
     };
     let states = [proves(&with("on"), guarantees::ORDER), proves(&with("on"), guarantees::HIGHEST)];
     assert_eq!(states, [33_022, 33_022]);
@@ -116,7 +116,7 @@ fn a_coordinator_that_crashes_grants_nothing_twice() {
             restarts: 2,
             longest: 0,
             failing: vec![B, L],
-            ..counted(&format!("{NOT_RENEWED}&coordinator={keeping}"), vec![])
+            ..timed_checker(&format!("{NOT_RENEWED}&coordinator={keeping}"), vec![])
         };
         let states = proves(&checked, guarantees::ONE);
         assert!(states > 1_000, "{keeping}: {states}");
@@ -132,7 +132,7 @@ fn a_majority_of_three_is_exclusive() {
         crashes: 1,
         restarts: 1,
         failing: vec![L],
-        ..counted(&format!("{NOT_RENEWED}&coordinator=replicated"), vec![])
+        ..timed_checker(&format!("{NOT_RENEWED}&coordinator=replicated"), vec![])
     };
     let states = proves(&checked, guarantees::ONE);
     assert!(states > 1_000, "{states}");

@@ -43,7 +43,7 @@ fn proves(checker: &Checker<Quorum>, property: &str) -> u32 {
 }
 
 #[test]
-fn meeting_quorums_never_read_stale_in_any_order_with_loss_and_duplication() {
+fn overlapping_quorums_never_read_stale_with_loss_and_duplication() {
     let story = vec![write(A, "penicillin"), read(B)];
     for query in ["n=3&r=2&w=2&read_repair=off", "n=2&r=1&w=2", "n=2&r=2&w=1"] {
         for (drops, duplicates) in [(0, 0), (1, 0), (0, 1)] {
@@ -83,7 +83,7 @@ fn a_crash_and_a_restart_lose_no_confirmed_write() {
 }
 
 #[test]
-fn quorums_that_do_not_meet_read_stale_and_the_shortest_way_is_short() {
+fn disjoint_quorums_read_stale_after_six_moves() {
     let checker = checker("n=3&r=1&w=1", vec![write(A, "penicillin"), read(B)]);
     let explored = checker.explore(&[guarantees::FRESH]);
     // Six moves: the write, one clinic stores and acknowledges it, the read, and another clinic

@@ -18,7 +18,7 @@ use patternscope::patterns::state_machine_replication::Raft;
 use patternscope::patterns::state_machine_replication::guarantees::{
     COMMITTED, COMPLETE, FORWARD, IN_ORDER, LED, MATCHING, ONE_LEADER, ONE_VOTE, SAME, STOPPED,
 };
-use patternscope::patterns::state_machine_replication::machine::Ask;
+use patternscope::patterns::state_machine_replication::machine::Action;
 use patternscope::patterns::state_machine_replication::message::Command;
 use patternscope::sim::{Checker, Explored, NodeId};
 
@@ -36,13 +36,13 @@ fn checker(query: &str, timeouts: u8, commands: Vec<(NodeId, Command)>) -> Check
 /// Asserts that every guarantee holds, in exactly `states` states.
 #[track_caller]
 fn proves(checker: &Checker<Raft>, states: u32) -> Explored<Raft> {
-    keeps(checker, &[], states)
+    proves_only(checker, &[], states)
 }
 
 /// Asserts that these guarantees hold in every state.
 #[track_caller]
-fn keeps(checker: &Checker<Raft>, promises: &[&str], states: u32) -> Explored<Raft> {
-    let explored = checker.explore(promises);
+fn proves_only(checker: &Checker<Raft>, guarantees: &[&str], states: u32) -> Explored<Raft> {
+    let explored = checker.explore(guarantees);
     if let Some(violation) = &explored.violation {
         panic!("{}: {}: {:?}", violation.property, violation.why, violation.path);
     }
@@ -66,7 +66,7 @@ fn a_crash_and_a_restart_at_any_moment() {
 #[test]
 fn an_alert_in_any_order_of_messages() {
     let sensor = NodeId(3);
-    let alert = vec![(sensor, Command::Ask(Ask::Alert))];
+    let alert = vec![(sensor, Command::Ask(Action::Alert))];
     let explored = proves(&checker("force=off", 1, alert), 59_666);
     assert!(!explored.reached.contains(&STOPPED), "without a heartbeat nobody is told");
     assert_eq!(explored.reached, [LED, COMMITTED]);
@@ -79,18 +79,18 @@ fn a_log_that_is_lost_and_a_node_that_is_repaired() {
     // Once a disk is damaged, committed entries are no longer guaranteed to be on a majority of
     // disks.
     let all = [ONE_LEADER, ONE_VOTE, COMPLETE, FORWARD, MATCHING, SAME, IN_ORDER];
-    keeps(&Checker { crashes: 1, restarts: 1, ..calm }, &all, 45_625);
+    proves_only(&Checker { crashes: 1, restarts: 1, ..calm }, &all, 45_625);
 }
 
 /// Starts at Figure 8(b) of the Raft paper, after two leaders have each appended an entry that
 /// reached no other node. With the paper's commit rule, no committed entry is lost.
 /// `tests/runs/checks.rs` has the counterexample without that rule.
 #[test]
-fn figure_8_from_its_b_on() {
+fn no_committed_entry_is_lost_from_figure_8b_on() {
     let check = Raft::checks().iter().find(|check| check.params.contains("old-terms"));
     let opening = check.expect("a check of the mistake").bounds.opening;
     let calm = checker("force=off&batch=1", 2, Vec::new());
-    keeps(&Checker { opening, ..calm }, &[COMPLETE, SAME], 724_246);
+    proves_only(&Checker { opening, ..calm }, &[COMPLETE, SAME], 724_246);
 }
 
 /// Guards against a vacuous model: the same search finds a counterexample when a rule is missing.
@@ -100,9 +100,10 @@ fn without_comparing_logs_a_committed_entry_is_lost() {
     let explored = checker.explore(&[COMPLETE]);
     let violation = explored.violation.expect("it breaks");
     assert_eq!(violation.why, "Node B leads term 2 without entry 1, committed in term 1");
-    let told: Vec<String> = violation.path.iter().map(|way| way.words(&checker.protocol)).collect();
+    let moves: Vec<String> =
+        violation.path.iter().map(|step| step.words(&checker.protocol)).collect();
     assert_eq!(
-        told,
+        moves,
         [
             "Node A, timer: the election timeout is over",
             "Node A → Node B: VOTE? T1, log 0 arrives",

@@ -18,7 +18,7 @@ use patternscope::patterns::failure_detector::FailureDetector;
 use patternscope::patterns::failure_detector::swim::guarantees::{
     FORWARD, LIVES, OWNER, REFUTES, SUICIDE,
 };
-use patternscope::sim::{Checker, Explored, Mail};
+use patternscope::sim::{Checker, DeliveryMode, Explored};
 
 /// The unconditional guarantees.
 const SAFE: [&str; 5] = [OWNER, SUICIDE, FORWARD, REFUTES, LIVES];
@@ -30,7 +30,7 @@ fn checker(query: &str) -> Checker<FailureDetector> {
     Checker::new(FailureDetector::new(&values), Vec::new())
 }
 
-fn words(explored: &Explored<FailureDetector>, protocol: &FailureDetector) -> Vec<String> {
+fn counterexample(explored: &Explored<FailureDetector>, protocol: &FailureDetector) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.words(protocol)).collect()
 }
@@ -40,7 +40,7 @@ fn words(explored: &Explored<FailureDetector>, protocol: &FailureDetector) -> Ve
 fn proves(checker: &Checker<FailureDetector>, states: u32) {
     let explored = checker.explore(&SAFE);
     if let Some(violation) = &explored.violation {
-        panic!("{violation}: {:#?}", words(&explored, &checker.protocol));
+        panic!("{violation}: {:#?}", counterexample(&explored, &checker.protocol));
     }
     assert!(explored.complete, "gave up after {} states", explored.states);
     assert_eq!(explored.states, states);
@@ -59,7 +59,7 @@ fn a_period_with_suspicions_and_refutations_is_safe() {
 /// Indirect probes give too many states for a complete search, so this only shows that there is no
 /// violation up to some depth.
 #[test]
-fn indirect_probes_and_gossip_are_safe_as_far_as_was_looked() {
+fn indirect_probes_and_gossip_are_safe_up_to_the_search_depth() {
     let checker = Checker { crashes: 1, restarts: 1, ..checker("periods=2") };
     let explored = Checker { states_max: 100_000, ..checker }.explore(&SAFE);
     assert!(explored.violation.is_none() && !explored.complete, "{:?}", explored.violation);
@@ -68,10 +68,10 @@ fn indirect_probes_and_gossip_are_safe_as_far_as_was_looked() {
 
 /// Three restarts at any moment, including during a disk write.
 #[test]
-fn no_life_is_used_twice() {
+fn no_instance_number_is_reused_after_a_restart() {
     let calm = Checker { timers: false, ..checker("") };
     proves(&Checker { crashes: 3, restarts: 3, ..calm.clone() }, 2_853);
-    proves(&Checker { crashes: 2, restarts: 2, mail: Mail::Kept, ..calm }, 241);
+    proves(&Checker { crashes: 2, restarts: 2, mail: DeliveryMode::Kept, ..calm }, 241);
 }
 
 /// Disabling any rule yields a shortest counterexample.
@@ -86,11 +86,11 @@ fn every_mistake_is_found() {
         let checker = checker(&format!("mistake={mistake}"));
         let checker = Checker { crashes: 1, restarts: 1, ..checker };
         let explored = checker.explore(&[property]);
-        let path = words(&explored, &checker.protocol);
+        let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{mistake}: {path:#?}");
     }
     // Without time to refute, the member first learns that it has been declared dead.
     let checker = checker("mistake=no-refutation&suspicion=0&k=0");
-    let path = words(&checker.explore(&[SUICIDE]), &checker.protocol);
+    let path = counterexample(&checker.explore(&[SUICIDE]), &checker.protocol);
     assert_eq!(path.len(), 3, "{path:#?}");
 }

@@ -1,13 +1,13 @@
 //! Tests that symmetry reduction visits fewer states and gives the same results as the full search.
 
 use patternscope::check::run_on_threads;
-use patternscope::lesson::{Bounds, Check, Expected, Found, Lesson, Timers};
+use patternscope::lesson::{Bounds, Check, CheckResult, Expected, Lesson, Timers};
 use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::patterns::quorum::{self, Quorum, guarantees::FRESH};
 use patternscope::patterns::two_phase_commit::{self, TwoPhaseCommit};
-use patternscope::run::trace::Standing;
-use patternscope::sim::{Checker, Mail, NodeId};
+use patternscope::run::trace::PropertyStatus;
+use patternscope::sim::{Checker, DeliveryMode, NodeId};
 use std::num::NonZeroUsize;
 
 fn checker<L: Lesson>(query: &str, commands: Vec<(NodeId, L::Command)>) -> Checker<L> {
@@ -74,7 +74,7 @@ fn commits_have_the_same_verdicts_and_counterexamples() {
     let timed = |checker| Checker { timeouts: 1, ..checker };
     let crash = |checker| Checker { crashes: 1, restarts: 1, timers: false, ..checker };
     let violated = [
-        Checker { mail: Mail::Kept, ..banks("protocol=presumed-abort", 1_000) },
+        Checker { mail: DeliveryMode::Kept, ..banks("protocol=presumed-abort", 1_000) },
         crash(banks("protocol=basic", 1_000)),
         crash(banks("mistake=forget-prepared", 1_000)),
         timed(banks("protocol=cooperative", 3_000)),
@@ -114,9 +114,9 @@ fn a_reduced_counterexample_replays_on_any_number_of_threads() {
         run_on_threads(lesson, &check, 100_000, NonZeroUsize::new(threads).expect("not 0"))
     });
     assert_eq!(format!("{four:?}"), format!("{one:?}"));
-    let Some(Found::Broken(shown)) = one.found else { panic!("{one:?}") };
+    let Some(CheckResult::Broken(shown)) = one.found else { panic!("{one:?}") };
     assert_eq!(Expected::Breaks(shown.moves.len()), check.expected);
     let trace = lesson.run(&shown.run.expect("a link").0);
     let fresh = trace.verdicts.iter().find(|verdict| verdict.name == FRESH).expect("a verdict");
-    assert!(matches!(fresh.standing, Standing::Broken(..)), "{fresh:?}");
+    assert!(matches!(fresh.standing, PropertyStatus::Broken(..)), "{fresh:?}");
 }

@@ -1,7 +1,7 @@
 //! Tests that a model check gives the same result on any number of threads.
 
 use patternscope::check::run_on_threads;
-use patternscope::lesson::{AnyLesson, Check, Expected, Found};
+use patternscope::lesson::{AnyLesson, Check, CheckResult, Expected};
 use patternscope::patterns::catalog;
 use std::num::NonZeroUsize;
 
@@ -53,5 +53,5 @@ fn a_search_that_reaches_the_limit_proves_nothing() {
     let lesson = catalog().get("quorum").expect("a pattern");
     let threads = NonZeroUsize::new(2).expect("two");
     let checked = run_on_threads(lesson, &lesson.checks()[0], 1_000, threads);
-    assert!(matches!(checked.found, Some(Found::TooMany)), "{checked:?}");
+    assert!(matches!(checked.found, Some(CheckResult::TooMany)), "{checked:?}");
 }

@@ -23,7 +23,7 @@ use patternscope::patterns::two_phase_commit::guarantees::{
     UNANIMITY,
 };
 use patternscope::patterns::two_phase_commit::message::Command;
-use patternscope::sim::{Checker, Explored, Mail, NodeId};
+use patternscope::sim::{Checker, DeliveryMode, Explored, NodeId};
 
 const C: NodeId = NodeId(0);
 
@@ -42,16 +42,16 @@ fn checker(query: &str) -> Checker<TwoPhaseCommit> {
 }
 
 /// Allows `crashes` crashes and recoveries, and any loss, delay or duplication of messages.
-fn stormy(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
-    Checker { mail: Mail::Kept, crashes, restarts: crashes, ..checker(query) }
+fn with_faults(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
+    Checker { mail: DeliveryMode::Kept, crashes, restarts: crashes, ..checker(query) }
 }
 
-/// Like `stormy`, but no node crashes twice.
+/// Like `with_faults`, but no node crashes twice.
 fn each_once(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
-    Checker { crashes_each: 1, ..stormy(query, crashes) }
+    Checker { crashes_each: 1, ..with_faults(query, crashes) }
 }
 
-fn words(explored: &Explored<TwoPhaseCommit>, protocol: &TwoPhaseCommit) -> Vec<String> {
+fn counterexample(explored: &Explored<TwoPhaseCommit>, protocol: &TwoPhaseCommit) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.words(protocol)).collect()
 }
@@ -61,7 +61,7 @@ fn words(explored: &Explored<TwoPhaseCommit>, protocol: &TwoPhaseCommit) -> Vec<
 fn proves(checker: &Checker<TwoPhaseCommit>, least: u32) {
     let explored = checker.explore(&SAFE);
     if let Some(violation) = &explored.violation {
-        panic!("{violation}: {:#?}", words(&explored, &checker.protocol));
+        panic!("{violation}: {:#?}", counterexample(&explored, &checker.protocol));
     }
     assert!(explored.complete, "gave up after {} states", explored.states);
     assert!(explored.states >= least, "only {} states", explored.states);
@@ -78,17 +78,17 @@ fn finds_nothing(checker: Checker<TwoPhaseCommit>, only: &[&str], states_max: u3
 
 #[test]
 fn basic_is_safe_with_two_participants_and_three_crashes() {
-    proves(&stormy("protocol=basic", 3), 100_000);
+    proves(&with_faults("protocol=basic", 3), 100_000);
 }
 
 #[test]
 fn basic_is_safe_with_three_participants_and_a_crash() {
-    proves(&stormy("protocol=basic&participants=3", 1), 200_000);
+    proves(&with_faults("protocol=basic&participants=3", 1), 200_000);
 }
 
 #[test]
 fn presumed_abort_is_safe() {
-    proves(&stormy("protocol=presumed-abort", 3), 25_000);
+    proves(&with_faults("protocol=presumed-abort", 3), 25_000);
 }
 
 #[test]
@@ -104,21 +104,21 @@ fn cooperative_is_safe_with_two_participants_when_everybody_crashes() {
 /// Three cooperating participants give too many states for a complete search, so this only shows
 /// that there is no violation up to some depth.
 #[test]
-fn cooperative_is_safe_with_three_participants_as_far_as_was_looked() {
-    finds_nothing(stormy("protocol=cooperative&participants=3", 1), &SAFE, 100_000, 12);
+fn cooperative_is_safe_with_three_participants_up_to_the_search_depth() {
+    finds_nothing(with_faults("protocol=cooperative&participants=3", 1), &SAFE, 100_000, 12);
 }
 
 /// The unconditional guarantees of three-phase commit do not include agreement.
 #[test]
-fn three_phase_keeps_what_it_promises_as_far_as_was_looked() {
+fn three_phase_keeps_its_guarantees_up_to_the_search_depth() {
     let promised = [UNANIMITY, GROUNDED, OVERDRAFT, LOGGED, LOCKED];
-    finds_nothing(stormy("protocol=three-phase", 1), &promised, 60_000, 10);
+    finds_nothing(with_faults("protocol=three-phase", 1), &promised, 60_000, 10);
 }
 
 /// Of two concurrent transfers, the second waits for the lock and then finds insufficient funds.
 #[test]
 fn two_transfers_at_once_cannot_overdraw() {
-    let checker = stormy("protocol=presumed-abort&amount=1500", 0);
+    let checker = with_faults("protocol=presumed-abort&amount=1500", 0);
     let commands = [checker.commands.clone(), checker.commands.clone()].concat();
     finds_nothing(Checker { commands, ..checker }, &SAFE, 60_000, 14);
 }
@@ -127,17 +127,17 @@ fn two_transfers_at_once_cannot_overdraw() {
 #[test]
 fn a_transfer_that_is_refused_is_safe() {
     for protocol in ["basic", "presumed-abort", "cooperative"] {
-        proves(&stormy(&format!("protocol={protocol}&amount=3000"), 1), 500);
+        proves(&with_faults(&format!("protocol={protocol}&amount=3000"), 1), 500);
     }
 }
 
 /// A saga applies all steps or none and conserves money, under any messages and timers and two
 /// crashes.
 #[test]
-fn a_saga_is_whole_with_two_participants_and_two_crashes() {
-    let checker = stormy("protocol=saga", 2);
+fn a_saga_is_atomic_with_two_participants_and_two_crashes() {
+    let checker = with_faults("protocol=saga", 2);
     let explored = checker.explore(&[ATOMIC, MONEY, OVERDRAFT]);
-    assert!(explored.violation.is_none(), "{:#?}", words(&explored, &checker.protocol));
+    assert!(explored.violation.is_none(), "{:#?}", counterexample(&explored, &checker.protocol));
     assert!(explored.complete && explored.states >= 10_000, "{} states", explored.states);
 }
 
@@ -150,7 +150,7 @@ fn another_coordinator_finds_out_what_was_decided() {
     finds_nothing(crash, &SAFE, 200_000, 12);
     let checker = replicated("coordinators=3&off=ask-majority");
     let explored = checker.explore(&[AGREEMENT]);
-    let path = words(&explored, &checker.protocol);
+    let path = counterexample(&explored, &checker.protocol);
     assert_eq!(path.len(), 18, "{path:#?}");
 }
 
@@ -161,7 +161,7 @@ fn the_shortest_blocked_run_of_basic() {
         let checker = checker(&format!("protocol={protocol}"));
         let checker = Checker { crashes: 1, ..checker };
         let explored = checker.explore(&[TERMINATION]);
-        let path = words(&explored, &checker.protocol);
+        let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{protocol}: {path:#?}");
         assert!(path.iter().any(|step| step == "Coordinator crashes"), "{path:#?}");
     }
@@ -172,7 +172,7 @@ fn the_shortest_blocked_run_of_basic() {
 fn the_shortest_disagreement_of_three_phase() {
     let checker = checker("protocol=three-phase");
     let explored = checker.explore(&[AGREEMENT]);
-    let path = words(&explored, &checker.protocol);
+    let path = counterexample(&explored, &checker.protocol);
     assert!(path.iter().any(|step| step.contains("is silent about T1")), "{path:#?}");
     assert!(!path.iter().any(|step| step.contains("crashes")), "{path:#?}");
     assert_eq!(path.len(), 12, "{path:#?}");
@@ -189,15 +189,15 @@ fn every_mistake_is_found() {
         ("send-early", GROUNDED, 11),
         ("forget-prepared", LOCKED, 4),
     ] {
-        let checker = stormy(&format!("mistake={mistake}"), 1);
+        let checker = with_faults(&format!("mistake={mistake}"), 1);
         let explored = checker.explore(&[property]);
-        let path = words(&explored, &checker.protocol);
+        let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{mistake}: {path:#?}");
     }
     let checker = Checker { timers: false, ..checker("mistake=no-locks&amount=1500") };
     let commands = [checker.commands.clone(), checker.commands.clone()].concat();
     let checker = Checker { commands, ..checker };
     let explored = checker.explore(&[OVERDRAFT]);
-    let path = words(&explored, &checker.protocol);
+    let path = counterexample(&explored, &checker.protocol);
     assert_eq!(path.len(), 18, "two transfers overdraw without locks: {path:#?}");
 }

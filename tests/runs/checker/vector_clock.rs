@@ -44,12 +44,12 @@ fn proves(checker: &Checker<VectorClocks>) -> u32 {
     let explored = checker.explore(&[]);
     assert!(explored.complete, "gave up after {} states", explored.states);
     if let Some(violation) = &explored.violation {
-        panic!("{violation}: {:?}", words(&explored, &checker.protocol));
+        panic!("{violation}: {:?}", counterexample(&explored, &checker.protocol));
     }
     explored.states
 }
 
-fn words(explored: &Explored<VectorClocks>, lesson: &VectorClocks) -> Vec<String> {
+fn counterexample(explored: &Explored<VectorClocks>, lesson: &VectorClocks) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.words(lesson)).collect()
 }
@@ -74,14 +74,14 @@ fn breaks(checker: &Checker<VectorClocks>, property: &str) -> Vec<String> {
         }
     }
     assert_eq!(holds(lesson, &world), Err(violation.why.clone()));
-    words(&explored, lesson)
+    counterexample(&explored, lesson)
 }
 
 /// Returns every permutation of `commands`.
-fn orders(commands: &[(NodeId, Command)]) -> Vec<Vec<(NodeId, Command)>> {
+fn permutations(commands: &[(NodeId, Command)]) -> Vec<Vec<(NodeId, Command)>> {
     let Some((first, rest)) = commands.split_first() else { return vec![Vec::new()] };
     let mut all = Vec::new();
-    for order in orders(rest) {
+    for order in permutations(rest) {
         for at in 0..=order.len() {
             let mut one = order.clone();
             one.insert(at, first.clone());
@@ -96,7 +96,7 @@ const BOUNDS: [(u8, u8); 4] = [(0, 0), (1, 0), (0, 1), (1, 1)];
 
 #[test]
 fn two_servers_keep_every_promise_in_every_order() {
-    let orders = orders(&[like(S1, "B"), like(S2, "C"), sync(S1), sync(S2), sync(S1)]);
+    let orders = permutations(&[like(S1, "B"), like(S2, "C"), sync(S1), sync(S2), sync(S1)]);
     assert_eq!(orders.len(), 120);
     for (merge, states) in [
         ("per-slot-max", [4_910, 8_932, 24_964, 44_054]),

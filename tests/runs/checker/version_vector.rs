@@ -18,21 +18,21 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
-type Asked = (NodeId, Command);
+type NodeCommand = (NodeId, Command);
 
-fn receive(at: NodeId, pieces: i64) -> Asked {
+fn receive(at: NodeId, pieces: i64) -> NodeCommand {
     (at, Command::Receive(pieces))
 }
 
-fn ship(at: NodeId, pieces: i64) -> Asked {
+fn ship(at: NodeId, pieces: i64) -> NodeCommand {
     (at, Command::Ship(pieces))
 }
 
-fn sync(at: NodeId) -> Asked {
+fn sync(at: NodeId) -> NodeCommand {
     (at, Command::Sync)
 }
 
-fn checker(query: &str, commands: Vec<Asked>) -> Checker<VersionVectors> {
+fn checker(query: &str, commands: Vec<NodeCommand>) -> Checker<VersionVectors> {
     let link = Link::parse(&format!("version-vector?sync=off&{query}"));
     let (values, complaints) = VersionVectors::params().resolve(&link.params);
     assert_eq!(complaints, []);
@@ -45,12 +45,12 @@ fn proves(checker: &Checker<VersionVectors>) -> u32 {
     let explored = checker.explore(&[]);
     assert!(explored.complete, "gave up after {} states", explored.states);
     if let Some(violation) = &explored.violation {
-        panic!("{violation}: {:?}", words(&explored, &checker.protocol));
+        panic!("{violation}: {:?}", counterexample(&explored, &checker.protocol));
     }
     explored.states
 }
 
-fn words(explored: &Explored<VersionVectors>, lesson: &VersionVectors) -> Vec<String> {
+fn counterexample(explored: &Explored<VersionVectors>, lesson: &VersionVectors) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.words(lesson)).collect()
 }
@@ -74,14 +74,14 @@ fn breaks(checker: &Checker<VersionVectors>, property: &str) -> Vec<String> {
         }
     }
     assert_eq!(holds(lesson, &world), Err(violation.why.clone()));
-    words(&explored, lesson)
+    counterexample(&explored, lesson)
 }
 
 /// Returns every permutation of `commands`.
-fn orders(commands: &[Asked]) -> Vec<Vec<Asked>> {
+fn permutations(commands: &[NodeCommand]) -> Vec<Vec<NodeCommand>> {
     let Some((first, rest)) = commands.split_first() else { return vec![Vec::new()] };
     let mut all = Vec::new();
-    for order in orders(rest) {
+    for order in permutations(rest) {
         for at in 0..=order.len() {
             let mut one = order.clone();
             one.insert(at, first.clone());
@@ -92,9 +92,14 @@ fn orders(commands: &[Asked]) -> Vec<Vec<Asked>> {
 }
 
 /// Proves all guarantees for every order of these commands, and returns the total number of states.
-fn proves_in_every_order(query: &str, commands: &[Asked], (drops, duplicates): (u8, u8)) -> u32 {
-    let one = |order: Vec<Asked>| proves(&Checker { drops, duplicates, ..checker(query, order) });
-    orders(commands).into_iter().map(one).sum()
+fn proves_in_every_order(
+    query: &str,
+    commands: &[NodeCommand],
+    (drops, duplicates): (u8, u8),
+) -> u32 {
+    let one =
+        |order: Vec<NodeCommand>| proves(&Checker { drops, duplicates, ..checker(query, order) });
+    permutations(commands).into_iter().map(one).sum()
 }
 
 #[test]
@@ -122,7 +127,7 @@ fn three_warehouses_keep_every_promise() {
 }
 
 #[test]
-fn clerks_and_people_who_decide_break_no_promise_of_dots() {
+fn dotted_vectors_keep_their_guarantees_with_clerks_and_manual_merges() {
     let (k1, k2) = (NodeId(2), NodeId(3));
     let clerks = vec![
         (k1, Command::Look(A)),
@@ -155,20 +160,20 @@ fn two_clerks_with_one_context_lose_a_write_of_a_version_vector_and_none_of_dots
         (k1, Command::Book(A, 20)),
         (k2, Command::Book(A, -40)),
     ];
-    let words = breaks(&checker("warehouses=2&clerks=2", story.clone()), guarantees::KEEPS);
-    assert_eq!(words.len(), 6);
-    assert_eq!(words[5], "Clerk 2 → Warehouse A: BOOK −40, no vector arrives");
+    let path = breaks(&checker("warehouses=2&clerks=2", story.clone()), guarantees::KEEPS);
+    assert_eq!(path.len(), 6);
+    assert_eq!(path[5], "Clerk 2 → Warehouse A: BOOK −40, no vector arrives");
     let query = "warehouses=2&clerks=2&scheme=dotted";
     assert_eq!(proves(&Checker { drops: 1, duplicates: 1, ..checker(query, story) }), 14_015);
 }
 
 #[test]
-fn a_time_loses_a_write_after_four_moves() {
+fn last_writer_wins_loses_a_write_after_four_moves() {
     let story = vec![receive(A, 20), ship(B, 40), sync(A), sync(B)];
     let lww = "warehouses=2&scheme=last-writer-wins";
-    let words = breaks(&checker(lww, story.clone()), guarantees::KEEPS);
+    let path = breaks(&checker(lww, story.clone()), guarantees::KEEPS);
     assert_eq!(
-        words,
+        path,
         [
             "Warehouse A: receive 20 items",
             "Warehouse B: ship 40 items",
@@ -181,10 +186,10 @@ fn a_time_loses_a_write_after_four_moves() {
 }
 
 #[test]
-fn a_pruned_vector_finds_a_conflict_that_is_none_and_loses_nothing() {
+fn a_pruned_vector_finds_a_false_conflict_and_loses_nothing() {
     let story = vec![receive(A, 20), sync(A), receive(B, 10), sync(B), ship(C, 30)];
-    let words = breaks(&checker("prune=2", story.clone()), guarantees::TRUE_CONFLICTS);
-    assert_eq!(words.len(), 8);
+    let path = breaks(&checker("prune=2", story.clone()), guarantees::TRUE_CONFLICTS);
+    assert_eq!(path.len(), 8);
     for scheme in ["version-vector", "dotted"] {
         let checker = checker(&format!("prune=2&scheme={scheme}"), story.clone());
         let explored = checker.explore(&[guarantees::KEEPS, guarantees::COUNTED]);

@@ -64,11 +64,11 @@ impl Client {
     }
 
     pub fn get(&mut self, path: &str, headers: &[&str]) -> Response {
-        self.ask("GET", path, headers);
+        self.request("GET", path, headers);
         self.receive("GET")
     }
 
-    pub fn ask(&mut self, method: &str, path: &str, headers: &[&str]) {
+    pub fn request(&mut self, method: &str, path: &str, headers: &[&str]) {
         let headers: String = headers.iter().flat_map(|header| [header, "\r\n"]).collect();
         self.send(&format!("{method} {path} HTTP/1.1\r\nHost: localhost\r\n{headers}\r\n"));
     }

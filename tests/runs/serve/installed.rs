@@ -34,7 +34,7 @@ fn build_folders(server: &Server) -> [String; 2] {
 }
 
 /// Runs a command that must fail, and returns the last line of its standard error.
-fn refusal(command: &mut Command) -> String {
+fn error_line(command: &mut Command) -> String {
     let output = command.output().unwrap();
     assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0), "{output:?}");
     String::from_utf8(output.stderr).unwrap().lines().last().unwrap().to_string()
@@ -72,11 +72,11 @@ fn the_build_uses_cargo_target_dir_and_leaves_it_there() {
 #[test]
 fn a_missing_cargo_and_a_failed_build_are_errors() {
     let folder = Folder::new("errors");
-    let missing = refusal(&mut command(&folder.0, "0", 64));
+    let missing = error_line(&mut command(&folder.0, "0", 64));
     assert!(missing.contains("cargo") && missing.contains("PATH"), "{missing}");
     assert!(!folder.0.join("cache").exists());
     install_cargo(&folder, "exit 7");
-    let failed = refusal(&mut command(&folder.0, "0", 64));
+    let failed = error_line(&mut command(&folder.0, "0", 64));
     assert!(failed.contains("cargo xtask build") && failed.contains("status: 7"), "{failed}");
 }
 
@@ -86,6 +86,6 @@ fn a_port_in_use_is_reported_before_the_build() {
     install_cargo(&folder, BUILD);
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = taken.local_addr().unwrap().to_string();
-    assert!(refusal(&mut command(&folder.0, &address, 64)).contains(&address));
+    assert!(error_line(&mut command(&folder.0, &address, 64)).contains(&address));
     assert!(!folder.0.join("cache").exists());
 }

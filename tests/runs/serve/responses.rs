@@ -78,7 +78,7 @@ fn head_and_range_requests_are_answered() {
     let folder = Folder::with_page("head");
     let server = Server::on(&folder, 64);
     let mut client = server.client();
-    client.ask("HEAD", "/engine.wasm", &[GZIP]);
+    client.request("HEAD", "/engine.wasm", &[GZIP]);
     let (head, get) = (client.receive("HEAD"), client.get("/engine.wasm", &[GZIP]));
     for name in ["content-length", "content-encoding", "etag"] {
         assert_eq!(head.header(name), Some(get.header(name).unwrap()), "{name}");
@@ -98,7 +98,7 @@ fn only_the_page_is_served() {
     for path in ["/missing.js", "/../notes.txt", "/%2e%2e/notes.txt", "/index.html/x"] {
         assert_eq!(client.get(path, &[]).status, 404, "{path}");
     }
-    client.ask("DELETE", "/index.html", &[]);
+    client.request("DELETE", "/index.html", &[]);
     assert_eq!(client.receive("DELETE").status, 405);
 }
 

@@ -4,14 +4,14 @@
 use super::{falls, measured, rises};
 
 #[test]
-fn claim_3_the_longest_grows_slowly_the_sum_does_not() {
+fn claim_3_parallel_latency_grows_more_slowly_than_sequential() {
     let sources = measured("federated-query", "sources");
     let means = |line| sources.means(line, "latency_ms");
     let (sum, longest) = (means("one after another"), means("at once"));
     assert!(rises(&sum) && rises(&longest), "{sum:?} {longest:?}");
     // In theory, n sources with mean latency m take m · H(n) in parallel and m · n in sequence,
     // where H(n) is the harmonic number.
-    assert!(sources.meets_theory("latency_ms", 0.02) >= 10);
+    assert!(sources.assert_matches_theory("latency_ms", 0.02) >= 10);
     for (at, hedged) in means("at once, hedged").iter().enumerate() {
         assert!(*hedged < longest[at] && longest[at] < sum[at], "{hedged} at {at}");
     }
@@ -33,7 +33,7 @@ fn claim_4_pushdown_saves_more_the_more_rows_there_are() {
 }
 
 #[test]
-fn claim_5_cached_rows_are_sooner_and_older_and_a_bound_ends_it() {
+fn claim_5_caching_trades_freshness_for_latency_up_to_an_age_bound() {
     let cache = measured("federated-query", "cache");
     let (any, bound) = ("any age", "no older than 3 s");
     assert!(rises(&cache.means(any, "age_ms")));

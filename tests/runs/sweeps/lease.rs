@@ -9,8 +9,8 @@ fn claim_7_short_leases_fail_over_faster_and_cost_more() {
         assert!(rises(&leases.means(line, "unavailable_ms")), "{line}");
         assert!(falls(&leases.means(line, "renewals_per_min")), "{line}");
     }
-    assert!(leases.meets_theory("unavailable_ms", 0.0) >= 5);
-    assert!(leases.meets_theory("renewals_per_min", 0.01) >= 5);
+    assert!(leases.assert_matches_theory("unavailable_ms", 0.0) >= 5);
+    assert!(leases.assert_matches_theory("renewals_per_min", 0.01) >= 5);
     // No node waits for longer than a lease and a few delays.
     let longest = [1.0, 2.0, 5.0, 10.0, 20.0, 60.0].map(|s: f64| 1_000.0 * s);
     for (row, lease) in leases.survey.lines[0].rows.iter().zip(longest) {

@@ -12,7 +12,7 @@ mod two_phase_commit;
 mod vector_clock;
 mod version_vector;
 
-use patternscope::lesson::{Figures, Plot, Setting, Sweep};
+use patternscope::lesson::{MetricKind, Plot, Setting, Sweep};
 use patternscope::patterns::catalog;
 use patternscope::session::survey::Survey;
 use std::collections::BTreeSet;
@@ -47,14 +47,14 @@ impl Measured {
     /// Asserts that every mean matches theory within twice the 95% interval (about four standard
     /// errors), plus a relative `slack` for effects that the theory omits. Returns the number of
     /// means compared.
-    fn meets_theory(&self, metric: &str, slack: f64) -> usize {
+    fn assert_matches_theory(&self, metric: &str, slack: f64) -> usize {
         let (plot, mut compared) = (self.plot(metric), 0);
         for row in self.survey.rows() {
             let Some(theory) = row.expected(metric) else { continue };
             let seen = row.summary(plot).expect("measured");
-            let room = seen.margin() + slack * theory.mean + 1e-9;
+            let tolerance = seen.margin() + slack * theory.mean + 1e-9;
             assert!(
-                seen.holds(theory.mean, room),
+                seen.holds(theory.mean, tolerance),
                 "{}: {seen:?}, theory {}",
                 row.value,
                 theory.mean
@@ -74,7 +74,7 @@ fn falls(values: &[f64]) -> bool {
 }
 
 /// Returns the deviation from the line of best fit, relative to the largest value.
-fn bent(xs: &[f64], ys: &[f64]) -> f64 {
+fn nonlinearity(xs: &[f64], ys: &[f64]) -> f64 {
     let mean = |all: &[f64]| all.iter().sum::<f64>() / all.len() as f64;
     let (x, y) = (mean(xs), mean(ys));
     let over: f64 = xs.iter().zip(ys).map(|(a, b)| (a - x) * (b - y)).sum();
@@ -97,33 +97,33 @@ fn every_sweep_can_be_measured() {
             .collect();
         let mut names = BTreeSet::new();
         for sweep in lesson.sweeps() {
-            let place = format!("{name}: {}", sweep.name);
-            assert!(names.insert(sweep.name), "{place}: two of this name");
-            assert!(claims.contains(&sweep.claim), "{place}: there is no claim {}", sweep.claim);
-            assert!(sweep.title.len() > 10 && sweep.watch.ends_with('.'), "{place}");
+            let context = format!("{name}: {}", sweep.name);
+            assert!(names.insert(sweep.name), "{context}: two of this name");
+            assert!(claims.contains(&sweep.claim), "{context}: there is no claim {}", sweep.claim);
+            assert!(sweep.title.len() > 10 && sweep.watch.ends_with('.'), "{context}");
             let settings = sweep.settings();
-            assert!((2..=Sweep::VALUES_MAX).contains(&sweep.values.len()), "{place}");
-            assert!(settings.len() <= Sweep::LINES_MAX, "{place}");
-            assert!((1..=Sweep::PLOTS_MAX).contains(&sweep.plots.len()), "{place}");
+            assert!((2..=Sweep::VALUES_MAX).contains(&sweep.values.len()), "{context}");
+            assert!(settings.len() <= Sweep::LINES_MAX, "{context}");
+            assert!((1..=Sweep::PLOTS_MAX).contains(&sweep.plots.len()), "{context}");
             let runs = sweep.values.len() * settings.len() * sweep.seeds as usize;
-            assert!(sweep.seeds >= 10 && runs <= Sweep::RUNS_MAX, "{place}: {runs} runs");
+            assert!(sweep.seeds >= 10 && runs <= Sweep::RUNS_MAX, "{context}: {runs} runs");
             let lines: BTreeSet<&str> = settings.iter().map(|setting| setting.name).collect();
-            assert_eq!(lines.len(), settings.len(), "{place}: two lines of one name");
+            assert_eq!(lines.len(), settings.len(), "{context}: two lines of one name");
             let mut survey = Survey::declared(lesson, &Sweep { seeds: 1, ..*sweep });
             while survey.advance(lesson) {}
             for row in survey.rows() {
                 let link = row.link(1);
                 let (_, complaints) = params.resolve(&link.params);
-                assert_eq!(complaints, [], "{place}: {link}");
-                assert_eq!(lesson.run(&link).complaints, [], "{place}: {link}");
+                assert_eq!(complaints, [], "{context}: {link}");
+                assert_eq!(lesson.run(&link).complaints, [], "{context}: {link}");
             }
             for plot in sweep.plots {
                 let label = survey.label(plot.metric);
-                assert!(!label.is_empty(), "{place}: nobody measures {}", plot.metric);
+                assert!(!label.is_empty(), "{context}: nobody measures {}", plot.metric);
                 let rows = survey.rows().filter_map(|row| row.samples.get(plot.metric));
                 for figure in rows.flat_map(|sample| &sample.figures) {
                     let share = *figure == 0.0 || *figure == 1.0;
-                    assert!(share || plot.figures == Figures::Amounts, "{place}: {figure}");
+                    assert!(share || plot.figures == MetricKind::Amounts, "{context}: {figure}");
                 }
             }
         }

@@ -9,14 +9,14 @@ fn claim_7_larger_quorums_cost_latency() {
         assert!(rises(&quorums.means(line, "write_latency_ms")), "{line}");
     }
     // The WARS figures are estimates too, from 5,000 samples each.
-    assert_eq!(quorums.meets_theory("write_latency_ms", 0.05), 15);
-    assert_eq!(quorums.meets_theory("fresh", 0.01), 15);
+    assert_eq!(quorums.assert_matches_theory("write_latency_ms", 0.05), 15);
+    assert_eq!(quorums.assert_matches_theory("fresh", 0.01), 15);
 }
 
 #[test]
 fn claim_4_the_share_of_fresh_reads_meets_theory() {
     let reads = measured("quorum", "fresh");
-    assert_eq!(reads.meets_theory("fresh", 0.0), 15);
+    assert_eq!(reads.assert_matches_theory("fresh", 0.0), 15);
     for (line, w) in [("W = 1", 1), ("W = 2", 2), ("W = 3", 3)] {
         let fresh = reads.means(line, "fresh");
         assert!(rises(&fresh[..6 - w]), "{line}: {fresh:?}");

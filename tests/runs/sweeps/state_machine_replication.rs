@@ -10,8 +10,8 @@ fn claim_9_a_narrow_range_splits_the_vote() {
         let shares = elections.means(line, "split_share");
         assert!(shares[0] > 0.1 && shares[shares.len() - 1] < 0.1, "{line}: {shares:?}");
     }
-    assert!(elections.meets_theory("split_share", 0.0) >= 20);
-    assert!(elections.meets_theory("election_ms", 0.02) >= 10);
+    assert!(elections.assert_matches_theory("split_share", 0.0) >= 20);
+    assert!(elections.assert_matches_theory("election_ms", 0.02) >= 10);
 }
 
 #[test]
@@ -20,7 +20,7 @@ fn claim_12_consensus_costs_a_round_trip_and_a_forced_write() {
     for line in ["constant", "uniform", "exponential"] {
         assert!(rises(&commits.means(line, "messages")), "{line}");
     }
-    assert!(commits.meets_theory("commit_ms", 0.005) == 18);
+    assert!(commits.assert_matches_theory("commit_ms", 0.005) == 18);
     // A single node only writes to disk. A leader with one follower waits for that follower, and a
     // leader with two waits for the faster one.
     let exponential = commits.means("exponential", "commit_ms");

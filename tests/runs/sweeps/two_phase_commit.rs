@@ -1,7 +1,7 @@
 //! Sweeps for two-phase commit claim 11: cost grows linearly with the number of participants, but
 //! latency does not.
 
-use super::{bent, measured, rises};
+use super::{measured, nonlinearity, rises};
 
 const PARTICIPANTS: [f64; 5] = [2.0, 3.0, 4.0, 5.0, 6.0];
 
@@ -13,19 +13,19 @@ fn claim_11_costs_grow_linearly_with_the_participants() {
     {
         for (metric, each) in [("messages", messages), ("forced_writes", forced)] {
             let seen = costs.means(line, metric);
-            assert!(bent(&PARTICIPANTS, &seen) < 1e-9, "{line}: {seen:?}");
+            assert!(nonlinearity(&PARTICIPANTS, &seen) < 1e-9, "{line}: {seen:?}");
             assert!((seen[4] - seen[0] - 4.0 * each).abs() < 1e-9, "{line}: {seen:?}");
         }
     }
-    assert_eq!(costs.meets_theory("messages", 0.0), 15);
-    assert_eq!(costs.meets_theory("forced_writes", 0.0), 15);
+    assert_eq!(costs.assert_matches_theory("messages", 0.0), 15);
+    assert_eq!(costs.assert_matches_theory("forced_writes", 0.0), 15);
 }
 
 /// Participants are asked in parallel, so tripling their number adds less than 15% to the latency.
 #[test]
 fn claim_11_time_grows_slowly() {
     let costs = measured("two-phase-commit", "time");
-    assert_eq!(costs.meets_theory("commit_ms", 0.0), 10);
+    assert_eq!(costs.assert_matches_theory("commit_ms", 0.0), 10);
     for line in ["two-phase", "three-phase"] {
         let took = costs.means(line, "commit_ms");
         assert!(rises(&took) && took[4] < 1.15 * took[0], "{line}: {took:?}");

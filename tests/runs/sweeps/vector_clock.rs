@@ -1,6 +1,6 @@
 //! Sweep for vector clock claim 9: a clock's size grows with the number of servers.
 
-use super::{bent, measured, rises};
+use super::{measured, nonlinearity, rises};
 
 const SERVERS: [f64; 5] = [2.0, 3.0, 4.0, 5.0, 6.0];
 
@@ -9,7 +9,7 @@ fn claim_9_clocks_grow_with_the_servers() {
     let grown = measured("vector-clock", "clock-size");
     for line in ["full", "ring", "line"] {
         let bytes = grown.means(line, "clock_bytes");
-        assert!(rises(&bytes) && bent(&SERVERS, &bytes) < 0.03, "{line}: {bytes:?}");
+        assert!(rises(&bytes) && nonlinearity(&SERVERS, &bytes) < 0.03, "{line}: {bytes:?}");
         assert!(bytes[4] > 2.0 * bytes[0], "{line}: {bytes:?}");
         assert!(rises(&grown.means(line, "converge_ms")), "{line}");
     }

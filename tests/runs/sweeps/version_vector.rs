@@ -1,6 +1,6 @@
 //! Sweeps for version vector claims 9 and 10: the cost of vectors and of syncs.
 
-use super::{bent, falls, measured, rises};
+use super::{falls, measured, nonlinearity, rises};
 
 const WAREHOUSES: [f64; 6] = [2.0, 3.0, 4.0, 5.0, 6.0, 7.0];
 
@@ -14,11 +14,11 @@ fn claim_9_vectors_grow_with_the_warehouses() {
     for metric in ["vector_bytes", "sync_vector_bytes"] {
         assert_eq!(grown.means("last writer wins", metric), [12.0; 6]);
     }
-    assert_eq!(grown.meets_theory("vector_bytes", 0.0), 18);
+    assert_eq!(grown.assert_matches_theory("vector_bytes", 0.0), 18);
     // Many siblings exist during the run, and the dotted scheme shares one vector among them.
     let dotted = grown.means("dotted", "sync_vector_bytes");
     let each = grown.means("version vector", "sync_vector_bytes");
-    assert!(rises(&dotted) && bent(&WAREHOUSES, &dotted) < 0.02, "{dotted:?}");
+    assert!(rises(&dotted) && nonlinearity(&WAREHOUSES, &dotted) < 0.02, "{dotted:?}");
     assert!(rises(&each) && dotted.iter().zip(&each).all(|(one, all)| one < all), "{each:?}");
     assert!(each[5] > 2.0 * dotted[5], "{each:?}");
 }

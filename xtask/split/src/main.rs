@@ -57,7 +57,7 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
     files.sort();
     let patterns: Vec<&str> = needs.keys().filter_map(|name| name.strip_suffix(CHECKS)).collect();
     // The linker places read-only data first, followed by mutable data.
-    let constants_end = data(&program)?.get(1).map_or(0, |mutable| mutable.start);
+    let constants_end = data_ranges(&program)?.get(1).map_or(0, |mutable| mutable.start);
     // The splitter emits one piece (a wasm file) for every set of split points that share code.
     // There are dozens, most of them smaller than the overhead of an HTTP request, so they are
     // merged into a few modules.
@@ -67,9 +67,9 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
         let users = needs.iter().filter(|(_, pieces)| pieces.contains(&piece));
         let users: Vec<&str> = users.map(|(name, _)| name.as_str()).collect();
         let bytes = fs::read(&file)?;
-        let is_constant = data(&bytes)?.iter().all(|place| place.end <= constants_end);
+        let is_constant = data_ranges(&bytes)?.iter().all(|range| range.end <= constants_end);
         let own = piece.strip_prefix("split_").map(|own| vec![own]);
-        for part in own.unwrap_or_else(|| parts_of(&users, &patterns, is_constant)) {
+        for part in own.unwrap_or_else(|| target_modules(&users, &patterns, is_constant)) {
             parts.entry(part.to_owned()).or_default().push(bytes.clone());
         }
     }
@@ -81,8 +81,8 @@ fn split(program: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
 }
 
 /// Returns the memory ranges of a module's active data segments.
-fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
-    let mut places = Vec::new();
+fn data_ranges(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
+    let mut ranges = Vec::new();
     for payload in Parser::new(0).parse_all(module) {
         let Payload::DataSection(section) = payload? else { continue };
         for segment in section {
@@ -92,11 +92,11 @@ fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
                 return Err("a data segment has no constant offset".into());
             };
             let start = usize::try_from(value)?;
-            places.push(start..start + segment.data.len());
+            ranges.push(start..start + segment.data.len());
         }
     }
-    places.retain(|place| !place.is_empty());
-    Ok(places)
+    ranges.retain(|range| !range.is_empty());
+    Ok(ranges)
 }
 
 /// Returns the modules that a shared piece is copied into. `users` are the split points that need
@@ -108,7 +108,7 @@ fn data(module: &[u8]) -> Result<Vec<Range<usize>>, Box<dyn Error>> {
 ///
 /// A piece with mutable data is never duplicated, because loading a second copy would reset that
 /// data. If several modules need such a piece, it goes into `COMMON`.
-fn parts_of<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -> Vec<&'n str> {
+fn target_modules<'n>(users: &[&'n str], patterns: &[&str], is_constant: bool) -> Vec<&'n str> {
     let (mut parts, others): (Vec<&str>, Vec<&str>) =
         users.iter().partition(|it| patterns.contains(it));
     if parts.len() == patterns.len() {
@@ -145,7 +145,7 @@ mod tests {
             (["later", "lease"], false, "common"),
             (["later", "lease"], true, "lease search"),
         ] {
-            let found = super::parts_of(&users, &["lease", "quorum"], is_constant);
+            let found = super::target_modules(&users, &["lease", "quorum"], is_constant);
             assert_eq!(found.join(" "), parts, "{users:?}");
         }
     }
@@ -160,7 +160,7 @@ mod tests {
             (&["lease", "quorum"], false, "common"),
             (&["later", "lease", "quorum", "sharding"], true, "common"),
         ] {
-            let found = super::parts_of(users, &["lease", "quorum", "sharding"], is_constant);
+            let found = super::target_modules(users, &["lease", "quorum", "sharding"], is_constant);
             assert_eq!(found.join(" "), parts, "{users:?}");
         }
     }

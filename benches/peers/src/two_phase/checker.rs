@@ -10,8 +10,8 @@
 use super::{Graph, Rm, Tm, TwoPhase, is_consistent};
 use patternscope::sim::protocol::{judged, promised};
 use patternscope::sim::{
-    Checker, Context, Explored, Input, Mail, NodeId, Property, Protocol, Role, Scope, SortedSet,
-    Span, Symmetry, When, World,
+    Checker, Context, DeliveryMode, Explored, Input, NodeId, Property, Protocol, Role, Scope,
+    SortedSet, Span, Symmetry, When, World,
 };
 use std::convert::Infallible;
 use std::fmt::{self, Debug, Display, Formatter};
@@ -103,12 +103,12 @@ impl Protocol for TwoPhase {
             Property { name, about: "", when, scope, promised, holds, judged }
         };
         vec![
-            property("consistent", When::Always, |_, world| told(is_consistent(rms(world)))),
+            property("consistent", When::Always, |_, world| to_result(is_consistent(rms(world)))),
             property("all commit", When::Sometimes, |_, world| {
-                told(rms(world).all(|rm| rm == Rm::Committed))
+                to_result(rms(world).all(|rm| rm == Rm::Committed))
             }),
             property("all abort", When::Sometimes, |_, world| {
-                told(rms(world).all(|rm| rm == Rm::Aborted))
+                to_result(rms(world).all(|rm| rm == Rm::Aborted))
             }),
         ]
     }
@@ -141,7 +141,7 @@ impl TwoPhase {
             }
             _ => return,
         };
-        decided(io);
+        cancel_timers(io);
         (1..=self.managers).for_each(|rm| io.send(NodeId(rm), message));
     }
 }
@@ -159,11 +159,11 @@ fn resource(state: &mut Rm, input: Input<TwoPhase>, io: &mut Context<'_, TwoPhas
         Input::Message { message: Message::Commit, .. } => Rm::Committed,
         _ => Rm::Aborted,
     };
-    decided(io);
+    cancel_timers(io);
 }
 
 /// Cancels all spontaneous actions of a manager.
-fn decided(io: &mut Context<'_, TwoPhase>) {
+fn cancel_timers(io: &mut Context<'_, TwoPhase>) {
     io.disarm(Choice::GoOn);
     io.disarm(Choice::Abort);
 }
@@ -177,7 +177,7 @@ fn rms(world: &World<TwoPhase>) -> impl Iterator<Item = Rm> + Clone {
 
 /// Converts `holds` to a property result. The error has no message, to avoid formatting one in
 /// every state.
-fn told(holds: bool) -> Result<(), String> {
+fn to_result(holds: bool) -> Result<(), String> {
     if holds { Ok(()) } else { Err(String::new()) }
 }
 
@@ -193,7 +193,7 @@ pub fn explore_reduced(managers: u16) -> Graph {
 
 fn checker(managers: u16) -> Checker<TwoPhase> {
     let plain = Checker::new(TwoPhase { managers }, Vec::new());
-    Checker { mail: Mail::Kept, states_max: u32::MAX, ..plain }
+    Checker { mail: DeliveryMode::Kept, states_max: u32::MAX, ..plain }
 }
 
 fn graph(found: &Explored<TwoPhase>) -> Graph {

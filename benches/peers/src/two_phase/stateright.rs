@@ -50,13 +50,13 @@ impl Model for TwoPhase {
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {
         let is_open = state.tm == Tm::Init;
-        let is_said = |message| state.messages.contains(&message);
+        let is_sent = |message| state.messages.contains(&message);
         let mut may = |action, is_enabled: bool| actions.extend(is_enabled.then_some(action));
         may(Action::TmCommit, is_open && state.prepared.iter().all(|prepared| *prepared));
         may(Action::TmAbort, is_open);
-        let (commit, abort) = (is_said(Message::Commit), is_said(Message::Abort));
+        let (commit, abort) = (is_sent(Message::Commit), is_sent(Message::Abort));
         for (rm, now) in state.rms.iter().enumerate() {
-            may(Action::TmRcvPrepared(rm), is_open && is_said(Message::Prepared(rm)));
+            may(Action::TmRcvPrepared(rm), is_open && is_sent(Message::Prepared(rm)));
             may(Action::RmPrepare(rm), *now == Rm::Working);
             may(Action::RmChooseToAbort(rm), *now == Rm::Working);
             may(Action::RmRcvCommitMsg(rm), commit);

@@ -3,10 +3,10 @@
 
 use crate::exercise::solver::Solver;
 use crate::widgets::icon::icon;
-use patternscope::lesson::text::many;
+use patternscope::lesson::text::pluralize;
 use patternscope::link::Link;
 use patternscope::session::draft::Solvability;
-use patternscope::session::jobs::Sought;
+use patternscope::session::jobs::SolveResult;
 use yew::prelude::*;
 
 const ALREADY: &str = "The goal is met before a student does anything. Choose another goal, or \
@@ -24,7 +24,7 @@ pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
     // Key the search result by the run, the goals and the budget only, so that it stays valid when
     // the task's text or a note is edited.
     let exercise = Link { goal: link.goal.clone(), may: link.may.clone(), ..link.experiment() };
-    let search = use_state(|| None::<(Link, Option<Sought>)>);
+    let search = use_state(|| None::<(Link, Option<SolveResult>)>);
     let found = search.as_ref().filter(|(link, _)| *link == exercise).map(|(_, found)| *found);
     let notify = {
         let (search, exercise) = (search.setter(), exercise.clone());
@@ -33,7 +33,7 @@ pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
     let own = match solvability {
         Solvability::AlreadySolved => warning(ALREADY),
         Solvability::Solved(count) => {
-            success(&format!("Your solution works, with {}.", many(*count, "intervention")))
+            success(&format!("Your solution works, with {}.", pluralize(*count, "intervention")))
         }
         Solvability::Unsolved(why) => warning(&format!("Your solution fails: {why}.")),
         Solvability::Untried => html! { <p class="hint">{ "You have not solved it yet." }</p> },
@@ -45,11 +45,11 @@ pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
                 onclick={notify.reform(|_: MouseEvent| None)}>{ "Search for a solution" }</button>
         },
         Some(None) => html! { <Solver link={exercise} notify={notify.reform(Some)} /> },
-        Some(Some(Sought::Already)) => warning(ALREADY),
-        Some(Some(Sought::With(count))) => {
-            success(&format!("It can be solved with {}.", many(count, "intervention")))
+        Some(Some(SolveResult::Already)) => warning(ALREADY),
+        Some(Some(SolveResult::With(count))) => {
+            success(&format!("It can be solved with {}.", pluralize(count, "intervention")))
         }
-        Some(Some(Sought::Nothing)) => {
+        Some(Some(SolveResult::Nothing)) => {
             warning("The search found no solution, but it tries only short ones.")
         }
     };

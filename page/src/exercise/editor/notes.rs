@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 const NEW_NOTE: &str = "#make-note";
 /// Approximate number of characters in a line of a note's field.
-const LINE: usize = 38;
+const LINE_CHARS: usize = 38;
 
 pub(super) fn notes(form: &Form) -> Html {
     let (draft, session) = (&form.draft, &form.panel.session);
@@ -67,11 +67,11 @@ fn new_note(form: &Form) -> Html {
     };
     // These step buttons repeat those of the playback controls, which are far away in the tab
     // order.
-    let step = |label: &'static str, sign: &'static str, by: i32| {
+    let step = |label: &'static str, icon_name: &'static str, by: i32| {
         html! {
             <button class="button square small" aria-label={label} title={label}
-                data-test={format!("note-{sign}")} onclick={form.panel.on(Action::Step(by))}>
-                { icon(sign) }</button>
+                data-test={format!("note-{icon_name}")} onclick={form.panel.on(Action::Step(by))}>
+                { icon(icon_name) }</button>
         }
     };
     let is_blank = draft.new_note.trim().is_empty();
@@ -117,7 +117,7 @@ fn note(form: &Form, number: usize, note: &DraftNote) -> Html {
         focus(NEW_NOTE);
     });
     let remove = form.on(move |draft, _, ()| draft.remove_note(id));
-    let rows = (note.text.chars().count() / LINE + 1).clamp(2, 8);
+    let rows = (note.text.chars().count() / LINE_CHARS + 1).clamp(2, 8);
     let is_blank = note.text.trim().is_empty();
     html! {
         <li key={id} class={classes!((event == session.cursor).then_some("here"))}>

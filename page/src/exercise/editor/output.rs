@@ -5,7 +5,7 @@ use super::controls::focus;
 use crate::browser::{href, window};
 use crate::save::copy;
 use crate::worksheet::add_to_draft;
-use patternscope::lesson::text::many;
+use patternscope::lesson::text::pluralize;
 use patternscope::link::Link;
 use patternscope::session::draft::{Review, Solvability};
 use std::rc::Rc;
@@ -13,7 +13,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Link length above which some programs truncate links.
-const LONG: usize = 2_000;
+const LONG_LINK: usize = 2_000;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -62,9 +62,9 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
                 <button class="inline" data-test="add-to-worksheet"
                     onclick={move |_: MouseEvent| add_to_draft(&address)}>
                     { "Add to my worksheet" }</button></p>
-            if url.len() > LONG {
+            if url.len() > LONG_LINK {
                 <p class="problem">{ format!("The link has {} characters, and some programs cut \
-                    links after {LONG}.", url.len()) }</p>
+                    links after {LONG_LINK}.", url.len()) }</p>
             }
             <div class="row">
                 <input id="made-link" class="text mono grow" readonly=true data-test="made-link"
@@ -84,7 +84,7 @@ fn summary(review: &Review, link: &Link) -> String {
     let kind = if link.goal.is_some() || link.exercise.is_some() { "exercise" } else { "run" };
     let notes = match review.notes {
         0 => String::new(),
-        count => format!(", with {}", many(count as u64, "note")),
+        count => format!(", with {}", pluralize(count as u64, "note")),
     };
     let caveat = match review.solvability {
         Some(Solvability::AlreadySolved) => " It is already solved.",

@@ -6,8 +6,8 @@
 
 use super::controls::remove_button;
 use super::state::Form;
-use crate::text::{capital, time};
-use patternscope::run::trace::{Planned, Source};
+use crate::text::{capitalize, time};
+use patternscope::run::trace::{PlannedIntervention, Source};
 use patternscope::session::Action;
 use patternscope::session::draft::Role;
 use yew::prelude::*;
@@ -55,8 +55,8 @@ pub(super) fn roles(form: &Form) -> Html {
     }
 }
 
-fn item(form: &Form, index: u32, act: &Planned, now: Role) -> Html {
-    let text = capital(&act.text);
+fn item(form: &Form, index: u32, act: &PlannedIntervention, now: Role) -> Html {
+    let text = capitalize(&act.text);
     let button = |(role, label, test): (Role, &'static str, &'static str)| {
         let onclick = form.on(move |draft, session, _: MouseEvent| {
             draft.set_role(&session.link, index as usize, role);

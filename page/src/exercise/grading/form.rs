@@ -32,7 +32,7 @@ impl Grading {
                                 data-test="mark-exercise" placeholder={TASKS_EXAMPLE}
                                 value={self.inputs.tasks.clone()} oninput={typed} /></label>
                         <p class="row">
-                            { chooser(link, "Choose a worksheet's file", "mark-sheet") }
+                            { file_button(link, "Choose a worksheet's file", "mark-sheet") }
                             <a href="#/worksheet">{ "Build a worksheet" }</a>
                         </p>
                     </div>
@@ -43,7 +43,7 @@ impl Grading {
                                 data-test="mark-list" placeholder={LIST_EXAMPLE}
                                 ref={self.pasted.clone()} oninput={pasted} /></label>
                         <p class="row">
-                            { chooser(link, "Choose files", "mark-file") }
+                            { file_button(link, "Choose files", "mark-file") }
                             <span class="hint">{ "or drop them on this page" }</span>
                         </p>
                         <ul class="row attached">
@@ -59,10 +59,10 @@ impl Grading {
                         { if is_busy { "Stop" } else { "Grade the class" } }</button>
                     <p role="status" data-test="mark-news">{ self.status() }</p>
                     if let State::Grading(grader, _) = &self.state {
-                        <ProgressBar label="Grading" share={share(grader.progress())} />
+                        <ProgressBar label="Grading" fraction={fraction(grader.progress())} />
                     }
                 </div>
-                if self.inputs.size() > 0 || !self.marks.0.is_empty() { { self.keeping(link) } }
+                if self.inputs.size() > 0 || !self.marks.0.is_empty() { { self.storage_notice(link) } }
                 if let Some(error) = &self.error {
                     <p class="notice bad" role="alert" data-test="mark-error">
                         <span>{ error }</span></p>
@@ -73,7 +73,7 @@ impl Grading {
 
     /// The note on how long the lecturer's work is kept, and a button that clears the work. The
     /// button asks for confirmation first.
-    fn keeping(&self, link: &Scope<Grading>) -> Html {
+    fn storage_notice(&self, link: &Scope<Grading>) -> Html {
         let (class, note) = if self.are_inputs_stored && self.are_marks_stored {
             ("hint", "This tab keeps the list and your points until you close it.")
         } else {
@@ -109,7 +109,7 @@ impl Grading {
     }
 }
 
-fn share((done, all): (usize, usize)) -> f64 {
+fn fraction((done, all): (usize, usize)) -> f64 {
     done as f64 / all.max(1) as f64
 }
 
@@ -118,7 +118,7 @@ pub(super) fn files(list: Option<FileList>) -> Vec<File> {
 }
 
 /// A button for choosing files. A worksheet is recognized by its content, whichever button is used.
-fn chooser(link: &Scope<Grading>, label: &'static str, test: &'static str) -> Html {
+fn file_button(link: &Scope<Grading>, label: &'static str, test: &'static str) -> Html {
     let onchange = link.callback(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let chosen = files(field.files());

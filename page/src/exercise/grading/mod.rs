@@ -9,7 +9,7 @@
 
 mod answers;
 mod form;
-mod kept;
+mod storage;
 mod marks;
 mod results;
 
@@ -17,10 +17,9 @@ use crate::browser::read_file;
 use crate::chunks::when_loaded;
 use crate::context::AppContext;
 use crate::save::save_text;
-use crate::text::capital;
+use crate::text::capitalize;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
-use kept::{Attachment, Inputs};
 use marks::Marks;
 use patternscope::encoding::text_of;
 use patternscope::exercise::gradebook::{BYTES_MAX, Gradebook, Grader, Ids, Plan, Repeats};
@@ -29,6 +28,7 @@ use patternscope::lesson::Catalog;
 use patternscope::worksheet::Worksheet;
 use results::Listing;
 use std::rc::Rc;
+use storage::{Attachment, Inputs};
 use web_sys::{File, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -128,7 +128,7 @@ impl Component for Grading {
 
     fn create(ctx: &Context<Self>) -> Grading {
         let Props { context, exercise } = ctx.props().clone();
-        let (mut inputs, marks) = (Inputs::restored(), Marks::restored());
+        let (mut inputs, marks) = (Inputs::load(), Marks::load());
         // Prefill the form only if the address names a new exercise. The Back button returns to the
         // same address as before, and must not undo the lecturer's edits since then.
         if !exercise.is_empty() && exercise != inputs.opened_with {
@@ -138,9 +138,9 @@ impl Component for Grading {
         Grading {
             catalog: context.catalog,
             pasted: NodeRef::default(),
-            files_chosen: inputs.files.last().map_or(0, |file| file.place + 1),
-            are_inputs_stored: inputs.keep(),
-            are_marks_stored: marks.keep(),
+            files_chosen: inputs.files.last().map_or(0, |file| file.position + 1),
+            are_inputs_stored: inputs.store(),
+            are_marks_stored: marks.store(),
             is_asking_to_clear: false,
             inputs,
             state: State::Idle,
@@ -164,7 +164,7 @@ impl Component for Grading {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let is_frequent = matches!(msg, Msg::Slice | Msg::Mark(..) | Msg::List(_));
         if let Err(why) = self.handle(ctx, msg) {
-            self.error = Some(format!("{}.", capital(&why).trim_end_matches('.')));
+            self.error = Some(format!("{}.", capitalize(&why).trim_end_matches('.')));
             if !matches!(self.state, State::Done(..)) {
                 self.state = State::Idle;
             }
@@ -172,7 +172,7 @@ impl Component for Grading {
         let is_graded = !matches!(self.state, State::Idle);
         if !is_frequent || is_graded != self.inputs.is_graded {
             self.inputs.is_graded = is_graded;
-            self.are_inputs_stored = self.inputs.keep();
+            self.are_inputs_stored = self.inputs.store();
         }
         true
     }
@@ -214,9 +214,9 @@ impl Grading {
             Msg::Clear => self.clear(),
             Msg::Files(files) => self.read(ctx, files)?,
             Msg::Read(_, _, text) if Worksheet::is_file(&text) => self.inputs.tasks = text,
-            Msg::Read(place, name, text) => {
-                let at = self.inputs.files.partition_point(|file| file.place < place);
-                self.inputs.files.insert(at, Attachment { place, name, text: text.into() });
+            Msg::Read(position, name, text) => {
+                let at = self.inputs.files.partition_point(|file| file.position < position);
+                self.inputs.files.insert(at, Attachment { position, name, text: text.into() });
             }
             Msg::Remove(at) if at < self.inputs.files.len() => drop(self.inputs.files.remove(at)),
             Msg::Grade => self.start(ctx, Ids::Detect)?,
@@ -241,7 +241,7 @@ impl Grading {
             Msg::Mark(student, item, typed) => {
                 if let State::Done(_, book) = &mut self.state {
                     self.marks.set(book, student, item, typed);
-                    self.are_marks_stored = self.marks.keep();
+                    self.are_marks_stored = self.marks.store();
                 }
             }
             Msg::Save(export) => self.save(export),
@@ -259,7 +259,7 @@ impl Grading {
         (self.inputs, self.marks) = (Inputs::default(), Marks::default());
         (self.state, self.error, self.is_asking_to_clear) = (State::Idle, None, false);
         self.pass += 1;
-        self.are_marks_stored = self.marks.keep();
+        self.are_marks_stored = self.marks.store();
         self.show_pasted();
     }
 
@@ -270,10 +270,10 @@ impl Grading {
             return Err(format!("the files are larger than {} MB together", BYTES_MAX >> 20));
         }
         for file in files {
-            let (link, place, name) = (ctx.link().clone(), self.files_chosen, file.name());
+            let (link, position, name) = (ctx.link().clone(), self.files_chosen, file.name());
             self.files_chosen += 1;
             read_file(&file, move |bytes| {
-                link.send_message(Msg::Read(place, name, text_of(&bytes)))
+                link.send_message(Msg::Read(position, name, text_of(&bytes)))
             });
         }
         Ok(())

@@ -25,7 +25,7 @@ pub enum Filter {
 }
 
 impl Filter {
-    fn admits(self, student: &Student) -> bool {
+    fn matches(self, student: &Student) -> bool {
         match self {
             Filter::All => true,
             Filter::Flagged => !student.flags.is_empty(),
@@ -47,13 +47,13 @@ impl Listing {
     /// Returns the students on the current page, each with their index in the gradebook.
     pub(super) fn students(self, book: &Gradebook) -> impl Iterator<Item = (usize, &Student)> {
         let admitted =
-            book.students.iter().enumerate().filter(move |(_, it)| self.filter.admits(it));
+            book.students.iter().enumerate().filter(move |(_, it)| self.filter.matches(it));
         admitted.skip(self.page * PAGE_SIZE).take(PAGE_SIZE)
     }
 
     /// The buttons for the previous and the next students, if there is more than one page.
     pub(super) fn pager(self, link: &Scope<Grading>, book: &Gradebook) -> Html {
-        let count = book.students.iter().filter(|it| self.filter.admits(it)).count();
+        let count = book.students.iter().filter(|it| self.filter.matches(it)).count();
         let (first, last) = (self.page * PAGE_SIZE + 1, count.min((self.page + 1) * PAGE_SIZE));
         let go = |page| link.callback(move |_: MouseEvent| Msg::List(Listing { page, ..self }));
         html! {
@@ -156,7 +156,7 @@ impl Grading {
 
     fn controls(&self, link: &Scope<Grading>, grader: &Grader, book: &Gradebook) -> Html {
         let chip = |(filter, label): (Filter, &str)| {
-            let count = book.students.iter().filter(|it| filter.admits(it)).count();
+            let count = book.students.iter().filter(|it| filter.matches(it)).count();
             let is_on = filter == self.listing.filter;
             let onclick =
                 link.callback(move |_| Msg::List(Listing { filter, ..Listing::default() }));
@@ -262,7 +262,7 @@ fn points(grade: &Grade, number: usize) -> Html {
         Some(points) => points_text(points),
         None => "?".to_string(),
     };
-    let (tone, sign) = match grade.status {
+    let (tone, status_icon) = match grade.status {
         _ if grade.overruled.is_some() => ("tone-active", icon("pencil")),
         Status::Right => ("tone-good", icon("check")),
         Status::Wrong => ("tone-bad", icon("cross")),
@@ -272,11 +272,11 @@ fn points(grade: &Grade, number: usize) -> Html {
     html! {
         <td class={classes!("points", tone)} title={grade.explanation()}>
             if grade.link.is_empty() {
-                { sign }{ text }
+                { status_icon }{ text }
             } else {
                 <a href={format!("#/{}", grade.link)} target="_blank" rel="noopener"
                     data-test="mark-open">
-                    { sign }{ text }
+                    { status_icon }{ text }
                     <span class="hidden">{ format!(": open the run of item {number}") }</span>
                 </a>
             }

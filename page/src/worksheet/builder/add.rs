@@ -5,13 +5,13 @@ use crate::browser::href;
 use crate::chunks::when_loaded;
 use crate::context::AppContext;
 use crate::widgets::icon::icon;
-use crate::worksheet::controls::{line, sentence};
+use crate::worksheet::controls::{sentence, text_field};
 use crate::worksheet::storage::Slot;
 use patternscope::exercise::assignment::{is_practice_only, variant_count};
 use patternscope::exercise::{Exercise, declared};
 use patternscope::guide::home::entries;
 use patternscope::lesson::storyboard::Chapter;
-use patternscope::lesson::{Catalog, Listed};
+use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::link::Link;
 use patternscope::patterns::catalog_with_exercises;
 use patternscope::worksheet::limits::ITEMS_MAX;
@@ -31,12 +31,12 @@ pub enum Msg {
     /// List the chapters and exercises of the pattern with this name.
     Choose(String),
     /// Loading the named pattern's engine has finished. The flag is `true` on success.
-    Listed(String, bool),
+    PatternLoaded(String, bool),
     Type(String),
     /// Add an item for the link in the text field.
     Submit,
     /// Loading the engine for this submitted link has finished. The flag is `true` on success.
-    Check(Box<Link>, bool),
+    LinkLoaded(Box<Link>, bool),
 }
 
 /// The panel that adds items.
@@ -57,8 +57,8 @@ impl Component for Add {
         let (pattern, error) = Default::default();
         // The editor of notes and exercises may have left a link for the builder to add. Treat that
         // link as if it were pasted, so that it gets the same checks.
-        let typed = Slot::Offered.get().unwrap_or_default();
-        Slot::Offered.set("");
+        let typed = Slot::PendingLink.get().unwrap_or_default();
+        Slot::PendingLink.set("");
         if !typed.is_empty() && !ctx.props().is_full {
             ctx.link().send_message(Msg::Submit);
         }
@@ -70,11 +70,13 @@ impl Component for Add {
         match msg {
             Msg::Choose(pattern) => {
                 (self.pattern, self.chapters) = (pattern.clone(), None);
-                when_loaded(&self.pattern, move |ok| scope.send_message(Msg::Listed(pattern, ok)));
+                when_loaded(&self.pattern, move |ok| {
+                    scope.send_message(Msg::PatternLoaded(pattern, ok))
+                });
             }
-            Msg::Listed(pattern, _) if pattern != self.pattern => return false,
-            Msg::Listed(_, false) => self.chapters = Some(Err(())),
-            Msg::Listed(pattern, true) => {
+            Msg::PatternLoaded(pattern, _) if pattern != self.pattern => return false,
+            Msg::PatternLoaded(_, false) => self.chapters = Some(Err(())),
+            Msg::PatternLoaded(pattern, true) => {
                 let storyboard = context.catalog.get(&pattern).and_then(|it| it.storyboard());
                 self.chapters = Some(Ok(storyboard.map_or(&[], |it| it.chapters)));
             }
@@ -82,10 +84,12 @@ impl Component for Add {
             Msg::Submit => {
                 let link = context.catalog.called_by_name(Link::parse(&self.typed));
                 let pattern = link.pattern.clone();
-                when_loaded(&pattern, move |ok| scope.send_message(Msg::Check(link.into(), ok)));
+                when_loaded(&pattern, move |ok| {
+                    scope.send_message(Msg::LinkLoaded(link.into(), ok))
+                });
             }
-            Msg::Check(_, false) => self.error = NOT_LOADED.to_string(),
-            Msg::Check(link, true) => match Item::from_link(&context.catalog, *link) {
+            Msg::LinkLoaded(_, false) => self.error = NOT_LOADED.to_string(),
+            Msg::LinkLoaded(link, true) => match Item::from_link(&context.catalog, *link) {
                 Ok(item) => {
                     (self.typed, self.error) = Default::default();
                     add.emit(item);
@@ -118,7 +122,7 @@ impl Component for Add {
                     { self.pattern_select(ctx) }
                     if let Some(listed) = chosen { { self.lists(ctx, listed) } }
                     <form class="with-button" {onsubmit}>
-                        { line("A run or your own exercise: paste its link", "item-link",
+                        { text_field("A run or your own exercise: paste its link", "item-link",
                             &self.typed, &link.callback(Msg::Type)) }
                         <button class="button" data-test="add-link">{ "Add link" }</button>
                     </form>
@@ -171,7 +175,7 @@ impl Add {
         }
     }
 
-    fn lists(&self, ctx: &Context<Self>, listed: &Listed) -> Html {
+    fn lists(&self, ctx: &Context<Self>, listed: &CatalogEntry) -> Html {
         let pattern = listed.about.name;
         let chapter = |it: &Chapter| {
             button(

@@ -4,10 +4,10 @@
 use super::{Builder, Msg};
 use crate::browser::href;
 use crate::widgets::icon::icon;
-use crate::worksheet::controls::{focus, line, lines, on_line, sentence};
-use crate::worksheet::student::{card, describe};
+use crate::worksheet::controls::{focus, on_input, sentence, text_area, text_field};
+use crate::worksheet::student::{card_selector, describe};
 use patternscope::exercise::assignment::{practice_reason, variant_count};
-use patternscope::lesson::{Catalog, Listed};
+use patternscope::lesson::{Catalog, CatalogEntry};
 use patternscope::worksheet::limits::{OPTIONS_MAX, POINTS_MAX};
 use patternscope::worksheet::{Item, Kind, Problem};
 use web_sys::HtmlInputElement;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 /// Returns the CSS selector of the control whose `data-test` is `name`, in the item at index `at`.
 pub fn selector(at: usize, name: &str) -> String {
-    format!("{} [data-test={name}]", card(at))
+    format!("{} [data-test={name}]", card_selector(at))
 }
 
 /// The item being edited, with its index and the callback that sends edits to the builder.
@@ -50,7 +50,7 @@ impl Editor<'_> {
     }
 }
 
-fn listed<'c>(catalog: &'c Catalog, item: &Item) -> Option<&'c Listed> {
+fn listed<'c>(catalog: &'c Catalog, item: &Item) -> Option<&'c CatalogEntry> {
     let pattern = &item.link()?.pattern;
     catalog.listed().iter().find(|it| it.about.name == pattern)
 }
@@ -110,21 +110,21 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
     }
 }
 
-fn form(editor: &Editor<'_>, listed: Option<&Listed>) -> Html {
+fn form(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
     let item = editor.item;
     let title = editor.on(|item, text| item.title = text);
     html! {
         <div class="stack form">
             if item.link().is_some() {
-                { line("Title", "item-title", &item.title, &title) }
+                { text_field("Title", "item-title", &item.title, &title) }
             } else {
-                { lines("Question", "item-title", &item.title, &title) }
+                { text_area("Question", "item-title", &item.title, &title) }
             }
-            { lines("Instructions (optional)", "item-text", &item.text,
+            { text_area("Instructions (optional)", "item-text", &item.text,
                 &editor.on(|item, text| item.text = text)) }
             { match &item.kind {
                 Kind::Choice { options, key } => choices(editor, options, *key),
-                Kind::Text { key } => lines("Model answer (optional, only in your file)",
+                Kind::Text { key } => text_area("Model answer (optional, only in your file)",
                     "model-answer", key, &editor.on(|item, key| item.kind = Kind::Text { key })),
                 Kind::Exercise(_) => variants(editor, listed),
                 Kind::Chapter(_) | Kind::Run(_) => html! {},
@@ -154,7 +154,7 @@ fn points(editor: &Editor<'_>) -> Html {
     }
 }
 
-fn variants(editor: &Editor<'_>, listed: Option<&Listed>) -> Html {
+fn variants(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
     let id = editor.item.link().and_then(|link| link.exercise.as_deref());
     let Some((id, text)) = id.zip(listed.map(|it| it.exercises)) else {
         return html! {
@@ -197,7 +197,7 @@ fn choices(editor: &Editor<'_>, options: &[String], key: Option<usize>) -> Html 
                     onchange={editor.on_options(move |_, key, _: Event| *key = Some(at))} />
                 <input class="text" type="text" autocomplete="off" data-test="option"
                     aria-label={format!("Option {}", at + 1)} value={text.clone()}
-                    oninput={on_line(&set)} />
+                    oninput={on_input(&set)} />
                 <button class="button square bare" aria-label={format!("Remove option {}", at + 1)}
                     disabled={options.len() <= 2} onclick={remove}>{ icon("cross") }</button>
             </div>
@@ -205,7 +205,7 @@ fn choices(editor: &Editor<'_>, options: &[String], key: Option<usize>) -> Html 
     };
     let add = editor.on_options(move |options, _, _: MouseEvent| {
         options.push(String::new());
-        let css = format!("{} .option-row:last-of-type .text", card(item));
+        let css = format!("{} .option-row:last-of-type .text", card_selector(item));
         // The new option's field exists only after the next render, so focus it later.
         gloo_timers::callback::Timeout::new(0, move || focus(&css)).forget();
     });

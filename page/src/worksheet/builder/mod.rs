@@ -6,7 +6,7 @@ mod hand_out;
 mod item;
 mod open;
 
-use super::controls::{counted, focus, line, lines, storage_warning};
+use super::controls::{focus, pluralize, storage_warning, text_area, text_field};
 use super::storage::{self, Slot, Watcher};
 use crate::browser::{set_title, window};
 use crate::context::AppContext;
@@ -122,10 +122,10 @@ impl Component for Builder {
                 <div class="columns">
                     <div class="stack">
                         <section class="card stack" aria-label="Heading">
-                            { line("Title", "title", &sheet.title, &link.callback(Msg::Title)) }
-                            { lines("Introduction (optional)", "intro", &sheet.intro,
+                            { text_field("Title", "title", &sheet.title, &link.callback(Msg::Title)) }
+                            { text_area("Introduction (optional)", "intro", &sheet.intro,
                                 &link.callback(Msg::Intro)) }
-                            { line("Ask students for (optional)", "id-label", &sheet.id_label,
+                            { text_field("Ask students for (optional)", "id-label", &sheet.id_label,
                                 &link.callback(Msg::IdLabel)) }
                             <p class="hint">{ "Name the ID that your class list uses, such as \
                                 “University email”. Otherwise the field says “Student ID”." }</p>
@@ -169,7 +169,7 @@ impl Builder {
         html! {
             <div class="list-heading">
                 <h2 id="items" tabindex="-1">
-                    { format!("{}, {}", counted(count, "item"), counted(points, "point")) }</h2>
+                    { format!("{}, {}", pluralize(count, "item"), pluralize(points, "point")) }</h2>
                 <p class="soft" role="status" data-test="builder-status">{ &self.status }</p>
                 if Slot::PreviousDraft.get().is_some() {
                     <button class="button small" data-test="undo"
@@ -208,7 +208,7 @@ impl Builder {
     }
 
     fn remove(&mut self, at: usize) {
-        self.keep_previous();
+        self.back_up();
         self.sheet.items.remove(at);
         self.status = format!("Removed item {}.", at + 1);
         let next = self.sheet.items.len().checked_sub(1).map(|last| last.min(at));
@@ -224,7 +224,7 @@ impl Builder {
             self.status = "This worksheet is already open.".to_string();
             return;
         }
-        self.keep_previous();
+        self.back_up();
         Slot::HandedOut.set("");
         self.is_checked = !sheet.items.is_empty();
         (self.sheet, self.status) = (sheet, status);
@@ -234,14 +234,14 @@ impl Builder {
         let previous = Slot::PreviousDraft.get().and_then(|it| Worksheet::from_draft(&it).ok());
         let Some(previous) = previous else { return };
         Slot::PreviousDraft.set("");
-        self.keep_previous();
+        self.back_up();
         self.sheet = previous;
         self.status = "Restored the previous draft.".to_string();
         self.focus = Some("#items".to_string());
     }
 
     /// Backs up the draft for undo, before a change that discards text. Also closes the open form.
-    fn keep_previous(&mut self) {
+    fn back_up(&mut self) {
         if self.sheet != Worksheet::default() {
             Slot::PreviousDraft.set(&self.sheet.to_file());
         }

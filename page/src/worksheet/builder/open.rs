@@ -2,7 +2,7 @@
 //! can be a built-in ("ready") worksheet, one from a file or a link, or an empty one.
 
 use crate::browser::read_file;
-use crate::worksheet::controls::{line, sentence};
+use crate::worksheet::controls::{sentence, text_field};
 use patternscope::encoding::text_of;
 use patternscope::patterns::ready_worksheets;
 use patternscope::worksheet::Worksheet;
@@ -99,7 +99,7 @@ impl Component for Open {
                         onclick={link.callback(|_: MouseEvent| Msg::OpenReady)}>{ "Open" }</button>
                 </div>
                 <form class="with-button" {onsubmit}>
-                    { line("A worksheet’s link", "sheet-link", &self.typed,
+                    { text_field("A worksheet’s link", "sheet-link", &self.typed,
                         &link.callback(Msg::Type)) }
                     <button class="button" data-test="open-link" aria-label="Open the link">
                         { "Open" }</button>

@@ -1,7 +1,7 @@
 //! Renders the outer layout of the static page that is shown while the engine loads: its header,
 //! menus and playback controls.
 
-use super::{icon, live, stage, story};
+use super::{icon, live_selector, stage, story};
 use crate::lesson::storyboard::Part;
 use crate::session::verdict::Sign;
 use crate::session::{SPEEDS, Session};
@@ -10,25 +10,25 @@ use maud::{Markup, html};
 
 /// Renders the counterpart of `page/src/page.rs`, with an empty stage.
 pub(super) fn page(session: &Session, part: &Part) -> Markup {
-    let is_charted = !session.trace.charts.is_empty();
-    let is_staged = !session.trace.algorithm.rows.is_empty();
+    let has_charts = !session.trace.charts.is_empty();
+    let has_algorithm = !session.trace.algorithm.rows.is_empty();
     let hides_mechanism = session.chapter().is_some_and(|(_, chapter)| chapter.hides_mechanism);
     let asks = session.question().is_some();
     let tabs = [
         Some(("story", if asks { "Question" } else { "Story" })),
-        is_staged.then_some(("code", "Code")),
+        has_algorithm.then_some(("code", "Code")),
         Some(("diagram", "Diagram")),
-        is_charted.then_some(("chart", "Chart")),
+        has_charts.then_some(("chart", "Chart")),
         Some(("more", "More")),
     ];
     html! {
-        div.lab.chaptered.charted[is_charted].staged[is_staged].scenic[is_staged]
+        div.lab.chaptered.charted[has_charts].staged[has_algorithm].scenic[has_algorithm]
             .no-mechanism[hides_mechanism] data-room="story" data-code="handler"
             data-diagram="auto" style={ "--lanes:" (session.trace.cast.len()) } {
             (header(session))
             aside.left aria-label="Story" {
                 (story::column(session, part))
-                @if is_staged { (algorithm(session)) }
+                @if has_algorithm { (algorithm(session)) }
             }
             // This is not a `main` element, because the loading screen already is the page's
             // `main`.
@@ -42,10 +42,10 @@ pub(super) fn page(session: &Session, part: &Part) -> Markup {
             nav.tabs aria-label="Rooms" {
                 @for (name, label) in tabs.into_iter().flatten() {
                     button.tab.asks[asks && name == "story"] aria-pressed=(name == "story")
-                        data-live=(live(&format!("tab-{name}"))) { (label) }
+                        data-live=(live_selector(&format!("tab-{name}"))) { (label) }
                 }
             }
-            (transport(session))
+            (playback_controls(session))
         }
     }
 }
@@ -54,7 +54,7 @@ fn header(session: &Session) -> Markup {
     let about = session.declared.about;
     html! {
         header.top {
-            a.brand href="#/" aria-label="patternscope: all patterns" data-live=(live("brand")) {
+            a.brand href="#/" aria-label="patternscope: all patterns" data-live=(live_selector("brand")) {
                 svg.logo viewBox="0 0 32 32" width="22" height="22" aria-hidden="true" {
                     path.lanes d="M3 8h26M3 24h26" {}
                     path.there d="M7 8l8 16" {}
@@ -65,21 +65,21 @@ fn header(session: &Session) -> Markup {
             span.slash aria-hidden="true" { "/" }
             h1 title=(about.scenario) { (about.title) }
             nav.modes aria-label="Ways to learn" {
-                button aria-current="page" data-live=(live("mode-story")) { "Story" }
-                button data-live=(live("mode-experiments")) { "Experiments" }
-                button data-live=(live("mode-exercises")) { "Exercises" }
-                button data-live=(live("free-play")) { "Free play" }
+                button aria-current="page" data-live=(live_selector("mode-story")) { "Story" }
+                button data-live=(live_selector("mode-experiments")) { "Experiments" }
+                button data-live=(live_selector("mode-exercises")) { "Exercises" }
+                button data-live=(live_selector("free-play")) { "Free play" }
             }
             span.space {}
-            button.button.present data-live=(live("present")) {
+            button.button.present data-live=(live_selector("present")) {
                 (icon("screen")) span { "Present" }
             }
             // The live button is also disabled until its lazily loaded code has arrived.
             button.button.primary disabled { "Share" }
-            button.button.square.keys aria-label="Keyboard" data-live=(live("help")) {
+            button.button.square.keys aria-label="Keyboard" data-live=(live_selector("help")) {
                 (icon("keyboard"))
             }
-            button.button.square.theme aria-label="Colours" data-live=(live("theme")) {
+            button.button.square.theme aria-label="Colours" data-live=(live_selector("theme")) {
                 (icon("system")) (icon("sun")) (icon("moon"))
             }
         }
@@ -99,7 +99,7 @@ fn algorithm(session: &Session) -> Markup {
                         1 => span.tone-bad { "1 rule is off" },
                         more => span.tone-bad { (more) " rules are off" },
                     }
-                    button.inline.whole-algorithm data-live=(live("whole-algorithm")) {
+                    button.inline.whole-algorithm data-live=(live_selector("whole-algorithm")) {
                         span.when-open { "Whole algorithm" }
                         span.when-collapsed { "Show the algorithm" }
                     }
@@ -123,7 +123,7 @@ fn menu(session: &Session) -> Markup {
     html! {
         nav.menu aria-label="Tools" {
             @for (name, label) in panels.into_iter().flatten() {
-                button class={ "to-" (name) } data-live=(live(&format!("panel-{name}"))) {
+                button class={ "to-" (name) } data-live=(live_selector(&format!("panel-{name}"))) {
                     (label)
                     @if name == "guarantees" { span class=(tone) { (icon(sign)) } }
                 }
@@ -132,7 +132,7 @@ fn menu(session: &Session) -> Markup {
     }
 }
 
-fn transport(session: &Session) -> Markup {
+fn playback_controls(session: &Session) -> Markup {
     let (cursor, last) = (session.cursor, session.trace.last());
     let button = |label: &str, name: &str| {
         let is_disabled = match name {
@@ -142,7 +142,7 @@ fn transport(session: &Session) -> Markup {
         };
         html! {
             button.round.big[name == "play"] aria-label=(label) disabled[is_disabled]
-                data-live=(live(name)) { (icon(name)) }
+                data-live=(live_selector(name)) { (icon(name)) }
         }
     };
     let times = |percent: u16| match percent {
@@ -174,7 +174,7 @@ fn transport(session: &Session) -> Markup {
                 span { span.word { "event " } (cursor) " / " (last) }
                 span.clock { (stage::time(session)) }
             }
-            (story::onward(session, "next-part"))
+            (story::next_button(session, "next-part"))
         }
     }
 }

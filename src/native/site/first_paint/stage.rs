@@ -2,9 +2,9 @@
 //! above it and the caption below it. The markup mirrors that of `page/src/stage`.
 
 use super::story::prose;
-use super::{icon, live};
+use super::{icon, live_selector};
 use crate::draw::{Color, Item, Scene, Subject};
-use crate::lesson::text::capital;
+use crate::lesson::text::capitalize;
 use crate::lesson::{Choice, Kind, Param, Switch, Value};
 use crate::session::Session;
 use crate::view::stage::{Element, element};
@@ -15,7 +15,7 @@ const STEPS_MAX: i64 = 20;
 /// Maximum range of a number setting that gets a slider.
 const STOPS_MAX: i64 = 1_000;
 /// Length of the caption, in bytes, above which its font shrinks.
-const LONG: usize = 130;
+const LONG_CAPTION_BYTES: usize = 130;
 
 /// Renders a scene. The script sets its `viewBox`, which depends on the size of the stage.
 pub(super) fn scene(scene: &Scene) -> Markup {
@@ -52,8 +52,8 @@ fn tag(Element { tag, attributes, text }: &Element) -> Markup {
 
 /// Renders the scene's verdict, which stands beside the settings.
 pub(super) fn verdict(scene: &Scene) -> Markup {
-    let Some((words, color)) = &scene.verdict else { return html! {} };
-    let (first, rest) = words.split_at(words.find(':').unwrap_or(words.len()));
+    let Some((text, color)) = &scene.verdict else { return html! {} };
+    let (first, rest) = text.split_at(text.find(':').unwrap_or(text.len()));
     html! {
         strong style={ "color:var(" (color.variable()) ")" } {
             @if *color == Color::Answer { (icon("check")) }
@@ -94,7 +94,7 @@ fn setting(session: &Session, param: &Param, label: &str) -> Markup {
                 html! {
                     button aria-label={ (verb) " " (label) }
                         disabled[!(least..=most).contains(&(number + by))]
-                        data-live=(live(&format!("{id}{by:+}"))) { (sign) }
+                        data-live=(live_selector(&format!("{id}{by:+}"))) { (sign) }
                 }
             };
             html! {
@@ -152,19 +152,19 @@ pub(super) fn caption(session: &Session) -> Markup {
     html! {
         section.caption aria-label="What happened" {
             p.mono.soft aria-hidden="true" { (time(session)) }
-            p.sentence.long[length > LONG] {
+            p.sentence.long[length > LONG_CAPTION_BYTES] {
                 (prose(&record.text))
                 @for note in notes {
                     span.note {
-                        " " (prose(&capital(&note.text)))
+                        " " (prose(&capitalize(&note.text)))
                         @if !note.text.ends_with(['.', '?', ':']) { "." }
                     }
                 }
             }
             span.diagram-size {
-                button.when-shown data-live=(live("diagram-large")) { "Enlarge" }
-                button.when-shown data-live=(live("diagram-hidden")) { "Hide" }
-                button.when-hidden data-live=(live("diagram-shown")) { "Show diagram" }
+                button.when-shown data-live=(live_selector("diagram-large")) { "Enlarge" }
+                button.when-shown data-live=(live_selector("diagram-hidden")) { "Hide" }
+                button.when-hidden data-live=(live_selector("diagram-shown")) { "Show diagram" }
             }
         }
     }

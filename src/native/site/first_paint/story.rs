@@ -1,7 +1,7 @@
 //! Renders the story column of the static page that is shown while the engine loads. The markup
 //! mirrors that of `page/src/story`.
 
-use super::{icon, live};
+use super::{icon, live_selector};
 use crate::draw::Color;
 use crate::guide::terms::{Piece, pieces};
 use crate::lesson::storyboard::{Part, Word};
@@ -25,16 +25,16 @@ pub(super) fn column(session: &Session, part: &Part) -> Markup {
         }
         div.steps {
             button.button disabled { "Back" }
-            (onward(session, "beat-next"))
+            (next_button(session, "beat-next"))
         }
     }
 }
 
 /// Renders the button that advances the story. `name` identifies its live counterpart.
-pub(super) fn onward(session: &Session, name: &str) -> Markup {
+pub(super) fn next_button(session: &Session, name: &str) -> Markup {
     let asks = session.question().is_some();
     html! {
-        button.button.next.primary[!asks] data-live=(live(name)) {
+        button.button.next.primary[!asks] data-live=(live_selector(name)) {
             @if asks { "Skip question" } @else { "Next part" (icon("right")) }
         }
     }
@@ -51,21 +51,21 @@ fn progress(session: &Session, part: &Part) -> Markup {
                     div {
                         a href={ "#" (chapter.link(&session.link.pattern).address()) }
                             aria-current=[is_current.then_some("step")]
-                            data-live=(live(&format!("chapter-{}", index + 1))) {
+                            data-live=(live_selector(&format!("chapter-{}", index + 1))) {
                             (index + 1) " " (chapter.title)
                         }
                         div.bars aria-hidden="true" {
                             @for number in 1..=chapter.parts.len() {
                                 i.bar.done[is_current && number < shown]
                                     .now[is_current && number == shown]
-                                    data-live=[is_current.then(|| live("beat"))] {}
+                                    data-live=[is_current.then(|| live_selector("beat"))] {}
                             }
                         }
                     }
                 }
             }
             details {
-                summary data-live=(live("beat-count")) {
+                summary data-live=(live_selector("beat-count")) {
                     "Part " (shown) " of " (session.stops().len())
                 }
                 ol.parts { li { button.plain data-live=".parts .plain" { (part.title) } } }
@@ -86,7 +86,7 @@ fn paragraph(session: &Session, part: &Part) -> Markup {
                         @match piece {
                             Piece::Words(words) => { (prose(words)) }
                             Piece::Term(words, _) => {
-                                button.term data-live=(live("term")) { (words) }
+                                button.term data-live=(live_selector("term")) { (words) }
                             }
                         }
                     }
@@ -123,7 +123,7 @@ fn extras(session: &Session, part: &Part) -> Markup {
             div.offered {
                 @for (label, query) in part.runs {
                     @let link = Link::parse(&format!("{}?{query}", session.link.pattern));
-                    a.button href={ "#" (link.address()) } data-live=(live("offered-run")) {
+                    a.button href={ "#" (link.address()) } data-live=(live_selector("offered-run")) {
                         (label)
                     }
                 }
@@ -138,9 +138,9 @@ fn question(session: &Session) -> Markup {
         section.predict aria-label="Prediction" {
             h3 { (question.question) }
             div.options {
-                @for (place, option) in session.option_order(question).into_iter().enumerate() {
-                    button.option data-live=(live("option")) {
-                        kbd aria-hidden="true" { (place + 1) }
+                @for (index, option) in session.option_order(question).into_iter().enumerate() {
+                    button.option data-live=(live_selector("option")) {
+                        kbd aria-hidden="true" { (index + 1) }
                         span { (question.options[option]) }
                     }
                 }

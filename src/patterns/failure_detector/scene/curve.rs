@@ -5,7 +5,7 @@
 
 use super::fleet::Fleet;
 use super::monitor::threshold;
-use super::row::View;
+use super::row::MonitorView;
 use super::{caption, cue, label, seconds};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
@@ -36,7 +36,7 @@ struct Plot {
 }
 
 impl Plot {
-    fn new(detector: &FailureDetector, view: &View<'_>, frame: Rect) -> Plot {
+    fn new(detector: &FailureDetector, view: &MonitorView<'_>, frame: Rect) -> Plot {
         let limit = detector.crossing(&view.watch.gaps, detector.threshold());
         // Extend the axis only by doubling. If the axis grew in proportion to `limit`, it would
         // cancel out any widening of the curve, and the viewer would not see the change.
@@ -78,25 +78,25 @@ impl Plot {
         Shape::polygon(&points)
     }
 
-    fn upright(&self, span: Span, height: f64) -> Shape {
+    fn vertical_line(&self, span: Span, height: f64) -> Shape {
         Shape::path(self.on_axis(span.0 as f64), format!("M0 2V-{}", height as u32))
     }
 }
 
 /// Returns how many of the oldest gaps are bootstrap estimates rather than measurements.
-pub(super) fn guesses(detector: &FailureDetector, gaps: &Gaps) -> usize {
+pub(super) fn bootstrap_count(detector: &FailureDetector, gaps: &Gaps) -> usize {
     let first = Gaps::around(detector.heartbeat);
     gaps.iter().take(2).take_while(|gap| first.iter().any(|guess| guess == *gap)).count()
 }
 
 /// Returns the hollow dot that marks an estimated (bootstrap) gap.
-pub(super) fn guessed(at: Point, radius: f64) -> Shape {
+pub(super) fn bootstrap_dot(at: Point, radius: f64) -> Shape {
     Shape::circle(at, radius).fill(Color::Panel).stroke(Color::Request, 1.2)
 }
 
 /// Returns the plot without any text, filling `frame`: the curve, a dot for each recent gap, and
 /// lines at the current silence and at the failover threshold.
-pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
+pub(super) fn bare_plot(fleet: &Fleet<'_>, view: &MonitorView<'_>, frame: Rect) -> Item {
     let (plot, gaps) = (Plot::new(fleet.detector, view, frame), &view.watch.gaps);
     let (silence, color) = (view.silence.0 as f64, view.alarm().unwrap_or(Color::Answer));
     // Highlight the tail only once the silence exceeds the mean gap. Before that, the highlight
@@ -106,17 +106,17 @@ pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
     let underline = Rect::new(start.x, start.y - 1.5, frame.right() - start.x, 3.0);
     let radius = (frame.height / 12.0).min(2.8);
     let older = gaps.iter().len().saturating_sub(DOTS);
-    let guesses = guesses(fleet.detector, gaps);
+    let guesses = bootstrap_count(fleet.detector, gaps);
     let dots = gaps.iter().enumerate().skip(older).map(|(index, gap)| {
         let at = plot.on_axis(gap.0 as f64).offset(0.0, -2.0 * radius * (1 + index % 3) as f64);
         let dot = if index < guesses {
-            guessed(at, 1.2 * radius)
+            bootstrap_dot(at, 1.2 * radius)
         } else {
             Shape::circle(at, radius).solid(Color::Request)
         };
         Item::new(format!("gap-{index}"), Rect::around(at, 6.0, 6.0)).shape(dot).backdrop()
     });
-    let limit = plot.upright(plot.limit, frame.height.min(16.0));
+    let limit = plot.vertical_line(plot.limit, frame.height.min(16.0));
     Item::new("sketch", frame)
         .shapes([
             Shape::line(&[plot.on_axis(0.0), plot.on_axis(plot.end)]).stroke(Color::Edge, 1.5),
@@ -124,15 +124,15 @@ pub(super) fn sketch(fleet: &Fleet<'_>, view: &View<'_>, frame: Rect) -> Item {
             plot.area(tail).solid(color),
             Shape::rect(underline, 0.0).solid(color),
             limit.stroke(Color::Bad, 1.5).dash(Dash::Dashed),
-            plot.upright(view.silence, frame.height).stroke(color, 2.2),
+            plot.vertical_line(view.silence, frame.height).stroke(color, 2.2),
         ])
         .children(dots)
         .backdrop()
 }
 
-/// Returns the plot that `sketch` draws, with labels added. Once the tail is too thin to see, a
+/// Returns the plot that `bare_plot` draws, with labels added. Once the tail is too thin to see, a
 /// magnifying lens is added too.
-pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
+pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> Item {
     let detector = fleet.detector;
     let frame = space.part(0.0, 16.0, space.width, space.height - 34.0);
     let plot = Plot::new(detector, view, frame);
@@ -158,11 +158,11 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
         let (span, words) = (detector.crossing(&view.watch.gaps, phi), threshold(phi));
         let at = plot.on_axis(span.0 as f64).offset(4.0, 4.0 - up);
         let text = label(at, format!("φ = {words}"), Color::Ink).anchor(Anchor::Start);
-        Item::of_text(format!("phi-{words}"), text).shape(plot.upright(span, up)).backdrop()
+        Item::of_text(format!("phi-{words}"), text).shape(plot.vertical_line(span, up)).backdrop()
     });
     Item::new("curve", space)
         .shape(silence)
-        .child(sketch(fleet, view, frame))
+        .child(bare_plot(fleet, view, frame))
         .child(limit)
         .children(has_room.then_some(period))
         .children(scale)
@@ -172,7 +172,7 @@ pub(super) fn curve(fleet: &Fleet<'_>, view: &View<'_>, space: Rect) -> Item {
 
 /// Returns a label for the newest gap if the chapter requests it with the `WIDENED` or `OUTAGE`
 /// cue.
-fn newest_gap(fleet: &Fleet<'_>, view: &View<'_>, plot: &Plot) -> Option<Item> {
+fn newest_gap(fleet: &Fleet<'_>, view: &MonitorView<'_>, plot: &Plot) -> Option<Item> {
     let gap = view.gap?;
     let at = plot.on_axis(gap.0 as f64);
     let (words, anchor, mark) = if fleet.shot.has_cue(cue::WIDENED) {

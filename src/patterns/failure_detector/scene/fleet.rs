@@ -4,7 +4,8 @@
 use super::layout::Layout;
 use super::row::{Row, monitor_status};
 use super::{
-    DetectorShot, cargo, cue, inset, latest_outage, machines, monitor, remark, seconds, traffic,
+    DetectorShot, cue, explanation, inset, latest_outage, machines, messages, monitor, seconds,
+    traffic,
 };
 use crate::draw::{Color, Progress, Room, Scene, things};
 use crate::patterns::failure_detector::message::{
@@ -31,22 +32,24 @@ pub(super) fn draw(
     let fleet = Fleet { detector, shot, layout, rows };
     let subject = fleet.subject();
     let mut scene = Scene::new(room);
-    scene.items.extend(fleet.rows.iter().filter_map(|row| monitor::spot(&fleet, row)));
+    scene.items.extend(fleet.rows.iter().filter_map(|row| monitor::highlight(&fleet, row)));
     scene.add(machines::gateway_floor(&fleet));
     fleet.add_tracks(&mut scene);
     traffic::add(&fleet, &mut scene);
     machines::add(&fleet, &mut scene);
     scene.add(monitor::monitor(&fleet));
-    let remark = remark::cued(&fleet, subject);
-    let brief = remark.as_ref().and_then(|it| it.brief.as_deref());
+    let explanation = explanation::from_cues(&fleet, subject);
+    let brief = explanation.as_ref().and_then(|it| it.brief.as_deref());
     scene.add(inset::inset(&fleet, subject, brief).part_of(subject.id));
-    scene.items.extend(remark.zip(fleet.layout.remark()).map(|(it, frame)| it.panel(frame)));
+    scene
+        .items
+        .extend(explanation.zip(fleet.layout.explanation()).map(|(it, frame)| it.panel(frame)));
     for (flight, sent) in shot.flights() {
         if shot.has_cue(cue::VERDICTS) && flight.progress == Progress::Lost {
             continue;
         }
         let track = fleet.layout.track(sent.from, sent.to);
-        let cargo = cargo::cargo(&fleet.layout, sent.message);
+        let cargo = messages::cargo(&fleet.layout, sent.message);
         if matches!(sent.message, Message::Heartbeat { .. }) {
             scene.deliver(flight, track, cargo);
         } else {
@@ -60,7 +63,7 @@ pub(super) fn draw(
 
 /// Returns the service that a note is about, or `None` if the note reports a routine heartbeat or
 /// is not about a service.
-fn concerned(node: NodeId, note: &Note) -> Option<NodeId> {
+fn affected_service(node: NodeId, note: &Note) -> Option<NodeId> {
     match note {
         Note::Heard { was: Level::Trusted, .. } => None,
         Note::Heard { service, .. }
@@ -74,7 +77,7 @@ fn concerned(node: NodeId, note: &Note) -> Option<NodeId> {
 
 impl<'s> Fleet<'s> {
     /// Returns the service that the inset (detail panel) shows. A notable event is a crash, a
-    /// pause, or a note for which `concerned` returns a service. The choices are tried in this
+    /// pause, or a note for which `affected_service` returns a service. The choices are tried in this
     /// order:
     ///
     /// 1. Service 2, if a cue selects it.
@@ -85,8 +88,10 @@ impl<'s> Fleet<'s> {
     /// 5. Service 1.
     fn subject(&self) -> &Row<'s> {
         let notes = self.shot.notes();
-        let noted =
-            notes.iter().rev().find_map(|(at, node, note)| Some((*at, concerned(*node, note)?)));
+        let noted = notes
+            .iter()
+            .rev()
+            .find_map(|(at, node, note)| Some((*at, affected_service(*node, note)?)));
         let latest = noted.max(latest_outage(self.shot, FIRST)).map(|(_, id)| id);
         let first_heard = || {
             notes.iter().find_map(|(.., note)| match note {
@@ -96,8 +101,8 @@ impl<'s> Fleet<'s> {
         };
         let cued = self.shot.has_cue(cue::SERVICE_2).then_some(NodeId(FIRST + 1));
         let named = || self.shot.named().filter(|id| id.0 >= FIRST);
-        let told = named().find(|id| Some(*id) == latest).or_else(|| named().next());
-        let id = cued.or(told).or(latest).or_else(first_heard);
+        let mentioned = named().find(|id| Some(*id) == latest).or_else(|| named().next());
+        let id = cued.or(mentioned).or(latest).or_else(first_heard);
         self.rows.iter().find(|row| Some(row.id) == id).unwrap_or(&self.rows[0])
     }
 
@@ -128,8 +133,8 @@ impl<'s> Fleet<'s> {
             return ("No service is being watched".to_string(), Color::Bad);
         };
         let limit = seconds(self.detector.crossing(&view.watch.gaps, self.detector.threshold()));
-        let words = format!("{}: {} after {limit}", name(subject.id), self.action());
-        (words, view.alarm().unwrap_or(Color::Soft))
+        let text = format!("{}: {} after {limit}", name(subject.id), self.action());
+        (text, view.alarm().unwrap_or(Color::Soft))
     }
 
     fn summary(&self, subject: &Row<'_>) -> String {
@@ -150,7 +155,7 @@ impl<'s> Fleet<'s> {
                 let reading = monitor::reading(self.detector, view);
                 format!(", silent for {} (monitor: {reading})", seconds(view.silence))
             });
-            let clients = match (row.waiting, row.site) {
+            let clients = match (row.current_downtime, row.site) {
                 (Some(_), _) => "get no answers",
                 (None, Site::Own) => "get answers",
                 (None, Site::Standby) => "get answers from the standby",

@@ -4,13 +4,13 @@
 //! story can instead request bars that compare three thresholds for φ.
 
 use super::fleet::Fleet;
-use super::layout::BRIEF;
+use super::layout::BRIEF_HEIGHT;
 use super::monitor::{reading, threshold};
-use super::row::{Row, View};
+use super::row::{MonitorView, Row};
 use super::{INSET, caption, cue, curve, label, seconds};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign, things};
-use crate::patterns::failure_detector::message::{Learning, Level, Note, name};
+use crate::patterns::failure_detector::message::{GapHandling, Level, Note, name};
 use crate::patterns::failure_detector::text::odds;
 use crate::sim::Span;
 
@@ -40,48 +40,49 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>, brief: Option<&str>) -> It
                     format!("Next heartbeat: after {back_after}"),
                     format!("Back after {back_after}"),
                 ];
-                (Some(thresholds(fleet, view, back, plot)), (wordings, Color::Request))
+                (Some(threshold_bars(fleet, view, back, plot)), (wordings, Color::Request))
             }
             None if fleet.detector.model.is_graded() => {
-                (Some(curve::curve(fleet, view, plot)), by_phi(fleet, view))
+                (Some(curve::curve(fleet, view, plot)), phi_conclusion(fleet, view))
             }
             None => {
                 let gap = last_gap(fleet, row, view);
-                (Some(timeout_bars(fleet, view, gap, plot)), by_timeout(fleet, view, gap))
+                (Some(timeout_bars(fleet, view, gap, plot)), timeout_conclusion(fleet, view, gap))
             }
         },
     };
     if fleet.layout.is_narrow() {
         let plate = Shape::rect(frame, 8.0).stroke(Color::Edge, 1.0);
-        if let Some(words) = brief {
-            let words = label(frame.center(), words, Color::Request);
-            return Item::new(INSET, frame).shapes([plate, words]);
+        if let Some(text) = brief {
+            let text = label(frame.center(), text, Color::Request);
+            return Item::new(INSET, frame).shapes([plate, text]);
         }
         let has_curve = fleet.detector.model.is_graded();
         let view = row.view.as_ref().filter(|_| has_curve);
-        let sketch = view.map(|view| curve::sketch(fleet, view, frame.part(7.0, 2.0, 84.0, 20.0)));
+        let sketch =
+            view.map(|view| curve::bare_plot(fleet, view, frame.part(7.0, 2.0, 84.0, 20.0)));
         let taken = if sketch.is_some() { 92.0 } else { 0.0 };
         let room = frame.part(taken, 0.0, frame.width - taken, frame.height);
-        let named = |words: &String| {
-            if words.starts_with(&service) { words.clone() } else { format!("{service}: {words}") }
+        let named = |text: &String| {
+            if text.starts_with(&service) { text.clone() } else { format!("{service}: {text}") }
         };
         let wordings: Vec<String> = wordings.iter().map(named).collect();
-        let words = first_fitting(&wordings, MIN_SIZE, room.width - 4.0);
+        let text = first_fitting(&wordings, MIN_SIZE, room.width - 4.0);
         return Item::new(INSET, frame)
-            .shapes([plate, label(room.center(), words, color)])
+            .shapes([plate, label(room.center(), text, color)])
             .children(sketch);
     }
-    let words = first_fitting(&wordings, MIN_SIZE, plot.width);
-    let result = Shape::text(frame.at(12.0, frame.height - 11.0), words, 16.0).bold();
+    let text = first_fitting(&wordings, MIN_SIZE, plot.width);
+    let result = Shape::text(frame.at(12.0, frame.height - 11.0), text, 16.0).bold();
     things::inset(INSET, frame, &title, Color::Edge)
         .shape(result.fit(plot.width).fill(color))
-        .children(picture.filter(|_| frame.height > BRIEF))
+        .children(picture.filter(|_| frame.height > BRIEF_HEIGHT))
 }
 
-fn by_phi(fleet: &Fleet<'_>, view: &View<'_>) -> Conclusion {
+fn phi_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>) -> Conclusion {
     let phi = reading(fleet.detector, view).replace("φ ", "φ = ").replace("= >", ">");
     let (gaps, has) = (&view.watch.gaps, |cue: &str| fleet.shot.has_cue(cue));
-    let guesses = curve::guesses(fleet.detector, gaps);
+    let guesses = curve::bootstrap_count(fleet.detector, gaps);
     let wordings = match view.suspicion {
         _ if has(cue::SCALE) && view.alarm().is_none() => {
             vec!["A rarer silence has a higher φ".to_string(), "1 gap in 10 is φ = 1".to_string()]
@@ -116,17 +117,17 @@ fn by_phi(fleet: &Fleet<'_>, view: &View<'_>) -> Conclusion {
 
 /// Returns the gap between the service's last two heartbeats, or `None` unless both came from the
 /// same instance.
-fn last_gap(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option<Span> {
+fn last_gap(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<Span> {
     let latest = fleet.shot.notes().iter().rev().find_map(|(.., note)| match note {
         Note::Heard { service, gap, learning, newest, .. } if *service == row.id => {
-            Some((*learning != Learning::Invents && newest.1 > 1).then_some(*gap))
+            Some((*learning != GapHandling::Invents && newest.1 > 1).then_some(*gap))
         }
         _ => None,
     });
     latest.flatten().filter(|_| view.watch.is_heard())
 }
 
-fn by_timeout(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>) -> Conclusion {
+fn timeout_conclusion(fleet: &Fleet<'_>, view: &MonitorView<'_>, gap: Option<Span>) -> Conclusion {
     let limit = fleet.detector.crossing(&view.watch.gaps, 1.0);
     match (view.watch.level, gap) {
         (Level::Suspected, _) => (vec!["Timed out, declared dead".to_string()], Color::Bad),
@@ -153,12 +154,12 @@ pub(super) fn bar(key: &str, start: Point, width: f64, span: Span, color: Color)
 }
 
 /// Returns the last gap and the current silence as bars that grow toward the timeout.
-fn timeout_bars(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>, plot: Rect) -> Item {
+fn timeout_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, gap: Option<Span>, plot: Rect) -> Item {
     let limit = fleet.detector.crossing(&view.watch.gaps, 1.0);
     let (left, full) = (plot.x + 60.0, plot.width - 110.0);
     let width = |span: Span| (span.0 as f64 / limit.0.max(1) as f64).min(1.15) * full;
     let row = |index: f64| Point::new(left, plot.center().y - 24.0 + 27.0 * index);
-    let name = |index: f64, words: &str| caption(Point::new(plot.x, row(index).y), words);
+    let name = |index: f64, text: &str| caption(Point::new(plot.x, row(index).y), text);
     let color = view.alarm().unwrap_or(Color::Answer);
     let last = gap.map(|gap| {
         let color = if gap > limit { Color::Bad } else { Color::Request };
@@ -171,18 +172,18 @@ fn timeout_bars(fleet: &Fleet<'_>, view: &View<'_>, gap: Option<Span>, plot: Rec
     });
     let top = row(0.0).offset(full, -14.0);
     let line = Shape::path(top, "M0 0v56").stroke(Color::Bad, 2.2);
-    let words = label(top.offset(0.0, 66.0), format!("timeout {}", seconds(limit)), Color::Bad);
+    let text = label(top.offset(0.0, 66.0), format!("timeout {}", seconds(limit)), Color::Bad);
     Item::new("timeout", plot)
         .shapes([name(0.0, "last gap"), name(1.0, "silence")])
         .children(last)
         .child(bar("silence", row(1.0), width(view.silence), view.silence, color))
-        .child(Item::new("limit", plot).shapes([line, words]).backdrop())
+        .child(Item::new("limit", plot).shapes([line, text]).backdrop())
 }
 
 /// Predicts how long the silence of a paused and suspected service will be when its next heartbeat
 /// arrives. The prediction assumes that the service resumes and is not replaced. Returns `None`
 /// unless the chapter has the `THRESHOLDS` cue.
-fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option<Span> {
+fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) -> Option<Span> {
     let Fleet { shot, detector, .. } = fleet;
     if !shot.has_cue(cue::THRESHOLDS) || view.watch.level != Level::Suspected {
         return None;
@@ -200,7 +201,7 @@ fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &View<'_>) -> Option
 /// Returns three bars, each of which shows the silence that one threshold tolerates: a low
 /// threshold, the configured one and a high one. A line marks `back`, the silence after which the
 /// service's next heartbeat would arrive.
-fn thresholds(fleet: &Fleet<'_>, view: &View<'_>, back: Span, plot: Rect) -> Item {
+fn threshold_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, back: Span, plot: Rect) -> Item {
     let own = fleet.detector.threshold();
     let limit = |phi: f64| fleet.detector.crossing(&view.watch.gaps, phi);
     let longest = limit(OTHER_THRESHOLDS.1).max(back).0 as f64;

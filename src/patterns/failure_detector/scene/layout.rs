@@ -9,9 +9,9 @@ use crate::patterns::failure_detector::message::{FIRST, GATEWAY, MONITOR, ORCHES
 use crate::sim::NodeId;
 
 /// The height of a brief inset, which has only a title and a concluding sentence, but no plot.
-pub(super) const BRIEF: f64 = 56.0;
+pub(super) const BRIEF_HEIGHT: f64 = 56.0;
 /// The height that the explanation panel needs for its title and three lines of text.
-const REMARK_HEIGHT: f64 = 85.0;
+const EXPLANATION_HEIGHT: f64 = 85.0;
 /// The width of the orchestrator, which has room for its name and its state.
 const ORCHESTRATOR_WIDTH: f64 = 184.0;
 
@@ -37,7 +37,7 @@ struct Rows {
     /// The limits within which a full-height inset still fits: (maximum y of the lowest row,
     /// maximum number of rows).
     full: (f64, u16),
-    /// Like `full`, but for a brief inset, whose height is `BRIEF`.
+    /// Like `full`, but for a brief inset, whose height is `BRIEF_HEIGHT`.
     brief: (f64, u16),
     widest_pitch: f64,
     /// The gateway's (x of the left edge, width).
@@ -96,7 +96,8 @@ impl Layout {
         let standby = blade(service_x, service_width, last_y + below, height.max(22.0));
         let monitor_bottom = last_y + (pitch / 2.0 + 3.0).max(14.0);
         let monitor_width = right - rows.monitor_x;
-        let inset_y = if is_brief { bottom - BRIEF } else { monitor_bottom + rows.top + 3.0 };
+        let inset_y =
+            if is_brief { bottom - BRIEF_HEIGHT } else { monitor_bottom + rows.top + 3.0 };
         let inset = Rect::new(rows.inset_x, inset_y, right - 60.0 - rows.inset_x, bottom - inset_y);
         let orchestrator_x =
             if is_brief { service_x - 110.0 } else { rows.monitor_x - ORCHESTRATOR_WIDTH - 8.0 };
@@ -136,10 +137,10 @@ impl Layout {
 
     /// Returns the area for the explanation panel, in the free corner below the gateway. Returns
     /// `None` if that corner is too small or the layout is narrow.
-    pub(super) fn remark(&self) -> Option<Rect> {
+    pub(super) fn explanation(&self) -> Option<Rect> {
         let (x, y) = (self.monitor.y, self.gateway.bottom() + 6.0);
         let frame = Rect::new(x, y, self.orchestrator.x - 6.0 - x, self.inset.bottom() - y);
-        (!self.is_narrow() && frame.height >= REMARK_HEIGHT).then_some(frame)
+        (!self.is_narrow() && frame.height >= EXPLANATION_HEIGHT).then_some(frame)
     }
 
     pub(super) fn service(&self, id: NodeId) -> Rect {
@@ -159,7 +160,7 @@ impl Layout {
     fn row_track(&self, from: NodeId, to: NodeId) -> Track {
         let Layout { monitor, gateway, orchestrator, standby, .. } = *self;
         let (hub, at) = (gateway.center().x, Point::new);
-        let is_beside = self.inset.height <= BRIEF;
+        let is_beside = self.inset.height <= BRIEF_HEIGHT;
         let beside = at(orchestrator.right(), orchestrator.center().y);
         match (from, to) {
             (MONITOR, GATEWAY) => {

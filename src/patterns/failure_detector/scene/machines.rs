@@ -9,7 +9,7 @@ use crate::draw::things::{self, Mood};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Scene, Shape};
 use crate::patterns::failure_detector::Action;
 use crate::patterns::failure_detector::message::{
-    GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, Site, Weather, name,
+    GATEWAY, LinkQuality, MONITOR, ORCHESTRATOR, STANDBY, Site, name,
 };
 use crate::patterns::failure_detector::protocol::Node;
 use crate::patterns::failure_detector::text::card;
@@ -117,12 +117,12 @@ fn gateway(fleet: &Fleet<'_>) -> Item {
 
 /// Returns the wavy line and the label of a slow or jittery connection.
 fn connection_marks(fleet: &Fleet<'_>, row: &Row<'_>) -> Vec<Item> {
-    if row.weather == Weather::Calm {
+    if row.link_quality == LinkQuality::Calm {
         return Vec::new();
     }
     let Fleet { layout, shot, .. } = fleet;
     let track = layout.track(row.id, MONITOR);
-    let (start, word) = (track.at(0.0), card::connection(row.weather));
+    let (start, word) = (track.at(0.0), card::connection(row.link_quality));
     let wave = format!("M0 0q4-11 8 0{}", "t8 0".repeat((track.length() / 8.0) as usize - 1));
     let (degrees, text) = if layout.is_narrow() {
         (90.0, label(start.offset(8.0, 6.5), word, Color::Warn).anchor(Anchor::Start))

@@ -2,7 +2,7 @@
 //! the φ accrual detector with its clients, services and monitor. The `group` module shows the
 //! members of a SWIM group.
 
-mod cargo;
+mod messages;
 mod curve;
 mod fleet;
 mod group;
@@ -11,7 +11,7 @@ mod layout;
 mod machines;
 mod monitor;
 mod poster;
-mod remark;
+mod explanation;
 mod row;
 #[cfg(test)]
 mod tests;
@@ -76,13 +76,13 @@ pub(super) fn draw(
 }
 
 /// Returns small bold text that is centered on `center`.
-fn label(center: Point, words: impl Into<String>, color: Color) -> Shape {
-    Shape::label(center, words, MIN_SIZE).fill(color)
+fn label(center: Point, text: impl Into<String>, color: Color) -> Shape {
+    Shape::label(center, text, MIN_SIZE).fill(color)
 }
 
 /// Returns small, muted, left-aligned text that is vertically centered on `at`.
-fn caption(at: Point, words: impl Into<String>) -> Shape {
-    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), words, MIN_SIZE).fill(Color::Soft)
+fn caption(at: Point, text: impl Into<String>) -> Shape {
+    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), text, MIN_SIZE).fill(Color::Soft)
 }
 
 /// Formats a duration with at most three digits, so that the width of the text is bounded. Long

@@ -4,12 +4,12 @@
 //! The drawing uses only information that the monitor has.
 
 use super::fleet::Fleet;
-use super::row::{Row, View, monitor_status};
+use super::row::{MonitorView, Row, monitor_status};
 use super::{caption, cue, label, seconds};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
 use crate::patterns::failure_detector::message::{Level, MONITOR};
-use crate::patterns::failure_detector::text::digits;
+use crate::patterns::failure_detector::text::format_level;
 use crate::patterns::failure_detector::{FailureDetector, Model};
 use crate::sim::Span;
 
@@ -25,7 +25,7 @@ const PERIOD: (f64, f64) = (56.0, 34.0);
 const GAUGE: f64 = 12.0;
 
 /// A threshold on the gauges.
-struct Mark {
+struct ThresholdMark {
     name: &'static str,
     value: String,
     share: f64,
@@ -34,28 +34,28 @@ struct Mark {
 
 /// Formats a threshold without a trailing zero.
 pub(super) fn threshold(level: f64) -> String {
-    digits(level).trim_end_matches(".0").to_string()
+    format_level(level).trim_end_matches(".0").to_string()
 }
 
 /// Returns the text beside a gauge.
-pub(super) fn reading(detector: &FailureDetector, view: &View<'_>) -> String {
+pub(super) fn reading(detector: &FailureDetector, view: &MonitorView<'_>) -> String {
     match view.watch.level {
         _ if detector.model.is_graded() && view.suspicion >= 99.9 => "φ > 99".to_string(),
         // The absolute value turns a negative zero into zero.
-        _ if detector.model.is_graded() => format!("φ {}", digits(view.suspicion.abs())),
+        _ if detector.model.is_graded() => format!("φ {}", format_level(view.suspicion.abs())),
         Level::Suspected => "dead".to_string(),
         _ if view.was_late => "late".to_string(),
         Level::Trusted | Level::Alerted => "alive".to_string(),
     }
 }
 
-fn share(detector: &FailureDetector, suspicion: f64) -> f64 {
+fn gauge_fraction(detector: &FailureDetector, suspicion: f64) -> f64 {
     let scale = if detector.model.is_graded() { 1.0 / PHI_MAX } else { TIMEOUT_SHARE };
     (suspicion * scale).clamp(0.0, 1.0)
 }
 
 /// Returns the thresholds, highest first.
-fn marks(fleet: &Fleet<'_>) -> Vec<Mark> {
+fn marks(fleet: &Fleet<'_>) -> Vec<ThresholdMark> {
     if fleet.shot.has_cue(cue::LEARNING) {
         return Vec::new();
     }
@@ -65,12 +65,16 @@ fn marks(fleet: &Fleet<'_>) -> Vec<Mark> {
         Model::Adaptive => ("timeout", "(learned)".to_string()),
         _ => (fleet.action(), format!("φ = {}", threshold(detector.threshold()))),
     };
-    let upper =
-        Mark { name, value, share: share(detector, detector.threshold()), color: Color::Bad };
-    let alert = detector.alert_threshold().map(|level| Mark {
+    let upper = ThresholdMark {
+        name,
+        value,
+        share: gauge_fraction(detector, detector.threshold()),
+        color: Color::Bad,
+    };
+    let alert = detector.alert_threshold().map(|level| ThresholdMark {
         name: "alert",
         value: format!("φ = {}", threshold(level)),
-        share: share(detector, level),
+        share: gauge_fraction(detector, level),
         color: Color::Warn,
     });
     [upper].into_iter().chain(alert).collect()
@@ -78,7 +82,7 @@ fn marks(fleet: &Fleet<'_>) -> Vec<Mark> {
 
 /// Returns the highlighted band that connects a service to its row in the monitor, or `None` unless
 /// the service has reached the alert or failover threshold.
-pub(super) fn spot(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<Item> {
+pub(super) fn highlight(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<Item> {
     let (color, layout) = (row.alarm()?, &fleet.layout);
     let service = layout.service(row.id);
     let band = if layout.is_narrow() {
@@ -103,7 +107,13 @@ fn periods(fleet: &Fleet<'_>, age: Span) -> f64 {
 
 /// Returns a heart for each heartbeat whose age does not exceed `max_periods`. A heart starts at
 /// the point `now` and moves by `step` per period.
-fn hearts(fleet: &Fleet<'_>, view: &View<'_>, now: Point, step: Point, most: f64) -> Vec<Item> {
+fn hearts(
+    fleet: &Fleet<'_>,
+    view: &MonitorView<'_>,
+    now: Point,
+    step: Point,
+    max_periods: f64,
+) -> Vec<Item> {
     let scale = (fleet.layout.pitch / 24.0).min(1.0);
     let aged = view.hearts.iter().map(|(index, age)| (index, periods(fleet, *age)));
     let heart = |(index, age): (&usize, f64)| {
@@ -111,7 +121,7 @@ fn hearts(fleet: &Fleet<'_>, view: &View<'_>, now: Point, step: Point, most: f64
         let shape = Sign::Heart.shape(at, Color::Request, scale);
         Item::new(format!("heart-{index}"), Rect::around(at, 16.0, 16.0)).shape(shape).backdrop()
     };
-    aged.filter(|(_, age)| *age <= most).map(heart).collect()
+    aged.filter(|(_, age)| *age <= max_periods).map(heart).collect()
 }
 
 /// Returns the tinted background of a row or column with an alarm.
@@ -120,12 +130,12 @@ fn band(frame: Rect, color: Color) -> Item {
     Item { opacity: 0.15, ..band.backdrop() }
 }
 
-fn gauge(frame: Rect, filled: Rect, view: &View<'_>) -> Item {
+fn gauge(frame: Rect, filled: Rect, view: &MonitorView<'_>) -> Item {
     let bar = Shape::rect(filled, GAUGE / 2.0).solid(view.alarm().unwrap_or(Color::Answer));
     Item::new("gauge", frame).shapes([Shape::rect(frame, GAUGE / 2.0).solid(Color::WALL), bar])
 }
 
-fn reading_at(fleet: &Fleet<'_>, view: &View<'_>, at: Point, anchor: Anchor) -> Item {
+fn reading_at(fleet: &Fleet<'_>, view: &MonitorView<'_>, at: Point, anchor: Anchor) -> Item {
     let hides_phi = fleet.shot.has_cue(cue::LEARNING) && view.alarm().is_none();
     let words = if hides_phi { "alive".to_string() } else { reading(fleet.detector, view) };
     let text = match view.alarm() {
@@ -151,7 +161,7 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
         let bounds = Rect::around(Point::new(frame.center().x, now.y), frame.width, layout.pitch);
         let line = Shape::line(&[now.offset(-8.0, 0.0), now.offset(lane + 8.0, 0.0)]);
         let track = Rect::new(gauge_x, now.y - GAUGE / 2.0, gauge_width, GAUGE);
-        let filled = Rect { width: along(share(detector, view.suspicion)), ..track };
+        let filled = Rect { width: along(gauge_fraction(detector, view.suspicion)), ..track };
         let end = Point::new(frame.right() - 8.0, now.y);
         let row = Item::new(row.key("row"), bounds)
             .shape(line.stroke(Color::WALL, 2.0))
@@ -195,7 +205,7 @@ fn with_rows(fleet: &Fleet<'_>) -> Item {
 /// Returns the box that marks the current silence on the timeline, between `now` and the newest
 /// heart. Returns `None` until the silence has raised an alarm. `lane` is the length of the
 /// timeline.
-fn silence(fleet: &Fleet<'_>, view: &View<'_>, now: Point, lane: f64) -> Option<Item> {
+fn silence(fleet: &Fleet<'_>, view: &MonitorView<'_>, now: Point, lane: f64) -> Option<Item> {
     let color = view.alarm()?;
     let width = (periods(fleet, view.silence) * PERIOD.0 - 3.0).clamp(4.0, lane + 16.0);
     let height = (fleet.layout.pitch - 2.0).min(22.0);
@@ -226,8 +236,8 @@ fn with_columns(fleet: &Fleet<'_>) -> Item {
         let x = fleet.layout.service(row.id).center().x;
         let bounds = Rect::new(x - 33.0, frame.y, 66.0, frame.height);
         let (now, track) = (bounds.at(21.0, 14.0), bounds.part(39.0, 8.0, GAUGE, LENGTH));
-        let level = along(share(fleet.detector, view.suspicion));
-        let tick = |mark: &Mark| {
+        let level = along(gauge_fraction(fleet.detector, view.suspicion));
+        let tick = |mark: &ThresholdMark| {
             let at = track.at(-4.0, LENGTH - along(mark.share));
             Shape::path(at, "M0 0h20").stroke(mark.color, 2.0)
         };

@@ -4,7 +4,7 @@ use super::{DetectorShot, Outage};
 use crate::draw::{Color, Sign, things};
 use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::message::{
-    FIRST, Learning, Level, MONITOR, Note, Site, Weather,
+    FIRST, GapHandling, Level, LinkQuality, MONITOR, Note, Site,
 };
 use crate::patterns::failure_detector::service::Process;
 use crate::patterns::failure_detector::watch::Watch;
@@ -16,19 +16,19 @@ const HEARTS: usize = 5;
 pub(super) struct Row<'s> {
     pub(super) id: NodeId,
     pub(super) outage: Option<Outage>,
-    pub(super) weather: Weather,
+    pub(super) link_quality: LinkQuality,
     /// The destination of its clients' requests.
     pub(super) site: Site,
     /// The current downtime, if its clients are getting no answers.
-    pub(super) waiting: Option<Span>,
+    pub(super) current_downtime: Option<Span>,
     /// Total duration of past downtimes. A downtime that is still going on is not included.
-    pub(super) waited: Span,
+    pub(super) past_downtime: Span,
     /// The monitor's view, unless the monitor is down.
-    pub(super) view: Option<View<'s>>,
+    pub(super) view: Option<MonitorView<'s>>,
 }
 
 /// The monitor's view of one service.
-pub(super) struct View<'s> {
+pub(super) struct MonitorView<'s> {
     pub(super) watch: &'s Watch,
     pub(super) silence: Span,
     /// φ, or the share of the timeout that has passed.
@@ -44,9 +44,9 @@ pub(super) struct View<'s> {
 
 /// Returns the monitor's status, in which a garbage collection counts as a pause.
 pub(super) fn monitor_status(shot: &DetectorShot<'_>) -> Status {
-    let collects = shot.world.node(MONITOR).monitor().is_some_and(|it| it.inbox.is_some());
+    let is_collecting = shot.world.node(MONITOR).monitor().is_some_and(|it| it.inbox.is_some());
     match shot.status(MONITOR) {
-        Status::Up if collects => Status::Paused,
+        Status::Up if is_collecting => Status::Paused,
         status => status,
     }
 }
@@ -58,7 +58,7 @@ impl<'s> Row<'s> {
         id: NodeId,
     ) -> Option<Row<'s>> {
         let service = shot.world.node(id).service()?;
-        let account = shot.world.history().accounts.get(&id);
+        let service_history = shot.world.history().accounts.get(&id);
         let of_process = match service.process {
             Process::Running => None,
             Process::Starting => Some(("starting", Color::Warn, Sign::Wait)),
@@ -68,11 +68,13 @@ impl<'s> Row<'s> {
         Some(Row {
             id,
             outage: things::outage(shot.status(id)).or(of_process),
-            weather: service.weather,
-            site: account.map_or(Site::Own, |it| it.site),
-            waiting: account.and_then(|it| it.down).map(|since| shot.now().since(since)),
-            waited: account.map_or(Span(0), |it| it.downtime),
-            view: View::new(detector, shot, id),
+            link_quality: service.weather,
+            site: service_history.map_or(Site::Own, |it| it.site),
+            current_downtime: service_history
+                .and_then(|it| it.down)
+                .map(|since| shot.now().since(since)),
+            past_downtime: service_history.map_or(Span(0), |it| it.downtime),
+            view: MonitorView::new(detector, shot, id),
         })
     }
 
@@ -91,8 +93,12 @@ impl<'s> Row<'s> {
     }
 }
 
-impl<'s> View<'s> {
-    fn new(detector: &FailureDetector, shot: &DetectorShot<'s>, id: NodeId) -> Option<View<'s>> {
+impl<'s> MonitorView<'s> {
+    fn new(
+        detector: &FailureDetector,
+        shot: &DetectorShot<'s>,
+        id: NodeId,
+    ) -> Option<MonitorView<'s>> {
         let slot = shot.world.slot(MONITOR);
         let monitor = slot.node.monitor()?;
         let now = match monitor_status(shot) {
@@ -111,19 +117,19 @@ impl<'s> View<'s> {
                 && *service == id
                 && watch.is_heard()
             {
-                if hearts.is_empty() && *learning != Learning::Invents {
+                if hearts.is_empty() && *learning != GapHandling::Invents {
                     newest_gap = Some(*gap);
                     was_late = *was == Level::Suspected && newest.1 > 1;
                 }
                 hearts.push((index, age));
                 age = Span(age.0.saturating_add(gap.0));
-                if *learning == Learning::Invents || hearts.len() == HEARTS {
+                if *learning == GapHandling::Invents || hearts.len() == HEARTS {
                     break;
                 }
             }
         }
         let suspicion = detector.suspicion(watch, now);
-        Some(View { watch, silence, suspicion, hearts, gap: newest_gap, was_late })
+        Some(MonitorView { watch, silence, suspicion, hearts, gap: newest_gap, was_late })
     }
 
     pub(super) fn alarm(&self) -> Option<Color> {

@@ -18,7 +18,7 @@ fn run(query: &str) -> Trace {
     trace
 }
 
-fn part(id: &str, room: Room) -> Scene {
+fn scene_of_part(id: &str, room: Room) -> Scene {
     let mut parts =
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
@@ -26,7 +26,7 @@ fn part(id: &str, room: Room) -> Scene {
     stage::scene(&run(chapter.query), part.event, room, &direction).expect("a scene")
 }
 
-fn at(trace: &Trace, event: u32) -> Scene {
+fn scene_at(trace: &Trace, event: u32) -> Scene {
     stage::scene(trace, event, Room::Wide, &Direction::default()).expect("a scene")
 }
 
@@ -36,14 +36,14 @@ fn events(trace: &Trace, fact: &str) -> Vec<u32> {
     (0..=trace.last()).filter(announces).collect()
 }
 
-fn joined(items: &[Item]) -> String {
+fn all_text(items: &[Item]) -> String {
     let texts: Vec<&str> = items.iter().flat_map(Item::texts).map(|it| &*it.content).collect();
     texts.join(" ").replace('\u{a0}', " ")
 }
 
 #[track_caller]
 fn assert_shows(scene: &Scene, expected: &[&str]) {
-    let shown = joined(&scene.layers());
+    let shown = all_text(&scene.layers());
     for words in expected {
         assert!(shown.contains(words), "“{words}” is not in: {shown}");
     }
@@ -77,11 +77,11 @@ fn every_part_shows_the_words_and_figures_of_its_text() {
     assert_eq!(parts.len(), count);
     for (id, expected) in parts {
         for room in [Room::Wide, Room::Presenting] {
-            assert_shows(&part(id, room), expected);
+            assert_shows(&scene_of_part(id, room), expected);
         }
     }
-    assert_shows(&part("adapts", Room::Narrow), &["Service 2: failover after 2.59 s"]);
-    assert_shows(&part("suspicious", Room::Narrow), &["1 gap in 1,000", "Alerted"]);
+    assert_shows(&scene_of_part("adapts", Room::Narrow), &["Service 2: failover after 2.59 s"]);
+    assert_shows(&scene_of_part("suspicious", Room::Narrow), &["1 gap in 1,000", "Alerted"]);
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn the_inset_stays_on_service_2_until_service_3_crashes() {
         let direction = STORYBOARD.direction(chapter, event, "");
         let scene = stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
         assert_shows(&scene, &["gaps of Service 2"]);
-        assert_eq!(joined(&scene.layers()).contains('φ'), event >= 32, "at {event}");
+        assert_eq!(all_text(&scene.layers()).contains('φ'), event >= 32, "at {event}");
     }
 }
 
@@ -100,11 +100,11 @@ fn the_inset_stays_on_service_2_until_service_3_crashes() {
 fn the_runs_give_the_answers_to_the_questions() {
     let [problem, pattern, limit] = [0, 1, 2].map(|index| run(STORYBOARD.chapters[index].query));
     assert_eq!(events(&problem, "suspects")[0], 24);
-    assert!(at(&problem, 24).item("pipe-2-served").is_some());
+    assert!(scene_at(&problem, 24).item("pipe-2-served").is_some());
     assert_eq!((events(&pattern, "alerts")[0], events(&pattern, "suspects")), (41, vec![86]));
     assert_eq!(events(&limit, "orders-failover"), [43, 50]);
     for event in [43, 50] {
-        assert_shows(&at(&limit, event), &["silent 1.89 s"]);
+        assert_shows(&scene_at(&limit, event), &["silent 1.89 s"]);
     }
 }
 
@@ -113,7 +113,7 @@ fn a_threshold_of_16_spares_the_paused_service_and_delays_the_failover() {
     let trace = run(STORYBOARD.chapters[2].parts[3].runs[0].1);
     let failovers = events(&trace, "failover");
     assert_eq!(failovers.len(), 1);
-    assert_shows(&at(&trace, failovers[0]), &["waited 2.06 s"]);
+    assert_shows(&scene_at(&trace, failovers[0]), &["waited 2.06 s"]);
 }
 
 #[test]
@@ -125,11 +125,11 @@ fn the_requests_follow_the_route_and_the_state_of_their_destination() {
         (91, "detour-3-served"),
         (104, "pipe-3-served"),
     ] {
-        assert!(at(&trace, event).item(key).is_some(), "{key} at {event}");
+        assert!(scene_at(&trace, event).item(key).is_some(), "{key} at {event}");
     }
     let trace = run("do=11s.crash.B");
     let crash = trace.stretches[0].from;
-    assert!(at(&trace, crash).item("detour-3-failing").is_some());
+    assert!(scene_at(&trace, crash).item("detour-3-failing").is_some());
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn the_verdict_names_the_silence_at_which_the_engine_suspects() {
             .expect("a heartbeat");
         let suspected = events(&trace, "suspects")[0];
         let silence = trace.record(suspected).time.since(trace.record(heard).time);
-        let (verdict, _) = at(&trace, heard).verdict.expect("a verdict");
+        let (verdict, _) = scene_at(&trace, heard).verdict.expect("a verdict");
         assert_eq!(verdict, format!("Service 1: failover after {}", seconds(silence)));
         assert!(!verdicts.contains(&verdict), "{settings}");
         verdicts.push(verdict);
@@ -160,7 +160,7 @@ fn the_verdict_names_the_silence_at_which_the_engine_suspects() {
 #[test]
 fn the_marks_move_with_the_thresholds() {
     let mark = |query: &str, key: &str| {
-        let scene = at(&run(query), 0);
+        let scene = scene_at(&run(query), 0);
         let mut marks = scene.item("monitor").expect("the monitor").children.iter();
         marks.find(|it| it.key == key).expect("a mark").shapes[0].clone()
     };
@@ -173,35 +173,36 @@ fn the_marks_move_with_the_thresholds() {
 fn a_monitor_that_is_not_running_measures_nothing() {
     let trace = run("workload=empty&do=5200ms.freeze.M.5000");
     let (paused, resumed) = (events(&trace, "pauses")[0], events(&trace, "resumes")[0]);
-    let monitor = |event| at(&trace, event).item("monitor").cloned().map(|it| joined(&[it]));
+    let monitor =
+        |event| scene_at(&trace, event).item("monitor").cloned().map(|it| all_text(&[it]));
     assert_eq!(monitor(paused), monitor(resumed - 1));
-    assert_shows(&at(&trace, paused), &["paused"]);
+    assert_shows(&scene_at(&trace, paused), &["paused"]);
     let trace = run("workload=empty&do=2s.crash.M");
-    assert_shows(&at(&trace, trace.last()), &["crashed", "Not being watched"]);
+    assert_shows(&scene_at(&trace, trace.last()), &["crashed", "Not being watched"]);
 }
 
 #[test]
 fn swim_shows_the_probe_and_the_spreading_news() {
     let trace = run("detector=swim");
     let suspicion = ["Ping: no ack", "Ping-req", "Suspects Member 8", "Ping + “8 is suspect”"];
-    assert_shows(&at(&trace, 90), &suspicion);
+    assert_shows(&scene_at(&trace, 90), &suspicion);
     for (event, beliefs) in [(49, (7, 0, 0)), (90, (6, 1, 0)), (203, (0, 6, 1)), (244, (0, 0, 7))] {
         let (alive, suspect, dead) = beliefs;
         let words =
             format!("alive by {alive}, as a suspect by {suspect}, and as dead or gone by {dead}");
-        let summary = at(&trace, event).summary;
+        let summary = scene_at(&trace, event).summary;
         assert!(summary.contains(&words), "{event}: {summary}");
     }
     let trace = run("detector=swim&skip=all&do=0.cut.M1-M2");
-    assert!(at(&trace, 85).item("cut-0-1").is_some());
-    assert_shows(&at(&trace, 85), &["Ack"]);
+    assert!(scene_at(&trace, 85).item("cut-0-1").is_some());
+    assert_shows(&scene_at(&trace, 85), &["Ack"]);
 }
 
 #[test]
 fn the_verdict_counts_the_messages_of_a_quiet_period() {
     for probe in ["round-robin", "everybody"] {
         let trace = run(&format!("detector=swim&probe={probe}&members=6&periods=1&skip=all"));
-        let (verdict, _) = at(&trace, 0).verdict.expect("a verdict");
+        let (verdict, _) = scene_at(&trace, 0).verdict.expect("a verdict");
         assert!(verdict.starts_with(&format!("{} ", trace.letters.len())), "{verdict}");
     }
 }

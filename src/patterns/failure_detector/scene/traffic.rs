@@ -30,7 +30,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
     }
     for row in &fleet.rows {
         scene.add(client(&fleet.layout, row));
-        scene.items.extend(wait(&fleet.layout, row));
+        scene.items.extend(downtime_label(&fleet.layout, row));
     }
 }
 
@@ -41,7 +41,7 @@ fn client(layout: &Layout, row: &Row<'_>) -> Item {
     } else {
         (Point::new(CLIENT_X, service.y), (layout.pitch / 60.0).min(0.72))
     };
-    let mood = if row.waiting.is_some() { Mood::Sad } else { Mood::Glad };
+    let mood = if row.current_downtime.is_some() { Mood::Sad } else { Mood::Glad };
     let feet = center.offset(0.0, 28.0 * scale);
     Item::new(row.key("client"), Rect::around(center, 44.0 * scale, 56.0 * scale)).shapes(figure(
         feet,
@@ -105,12 +105,12 @@ fn route(fleet: &Fleet<'_>, row: &Row<'_>) -> (Track, Option<Point>) {
 
 fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
     let (track, switch) = route(fleet, row);
-    let (color, state) = match row.waiting {
+    let (color, state) = match row.current_downtime {
         Some(_) => (Color::Bad, "failing"),
         None => (Color::Answer, "served"),
     };
     // If requests go unanswered, stop them short of their destination.
-    let reach = track.length() - if row.waiting.is_some() { 16.0 } else { 0.0 };
+    let reach = track.length() - if row.current_downtime.is_some() { 16.0 } else { 0.0 };
     let share = reach.max(0.0) / track.length();
     let mut dots = String::new();
     for step in 0..=(reach / SPACING) as u32 {
@@ -123,23 +123,23 @@ fn pipe(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         .shapes(switch.map(|_| tube(color, 15.0)))
         .shape(tube(color.tint(), 12.0))
         .shape(Shape::path(Point::default(), dots).stroke(color, 5.0))
-        .shapes(row.waiting.map(|_| Sign::Cross.shape(track.at(1.0), color, 1.0)))
+        .shapes(row.current_downtime.map(|_| Sign::Cross.shape(track.at(1.0), color, 1.0)))
         .shapes(switch.map(|at| Shape::circle(at, 7.0).fill(Color::GOLD)))
         .backdrop()
 }
 
 /// A wait that ended with a failover is shown only if it lasted at least this long. Clients would
 /// not notice a shorter one.
-const NOTICEABLE: Span = Span(100_000);
+const MIN_SHOWN_DOWNTIME: Span = Span(100_000);
 
 /// Returns the label that says how long a service's clients have been waiting for answers, or how
 /// long they waited before the standby took over.
-fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
-    let (words, span, color) = match row.waiting {
+fn downtime_label(layout: &Layout, row: &Row<'_>) -> Option<Item> {
+    let (words, span, color) = match row.current_downtime {
         Some(span) if layout.is_narrow() => ("waits", span, Color::Bad),
         Some(span) => ("no answer", span, Color::Bad),
-        None if row.site == Site::Standby && row.waited >= NOTICEABLE => {
-            ("waited", row.waited, Color::Soft)
+        None if row.site == Site::Standby && row.past_downtime >= MIN_SHOWN_DOWNTIME => {
+            ("waited", row.past_downtime, Color::Soft)
         }
         None => return None,
     };
@@ -149,7 +149,7 @@ fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
         let (upper, lower) = (center.offset(0.0, -apart), center.offset(0.0, apart));
         [label(upper, words, color), label(lower, time, color)]
     };
-    let has_just_begun = row.waiting == Some(Span(0));
+    let has_just_begun = row.current_downtime == Some(Span(0));
     if layout.is_narrow() {
         let center = Point::new(service.x + 34.0, 17.0);
         let time = if has_just_begun { "now".to_string() } else { time };
@@ -157,7 +157,7 @@ fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     }
     let center = Point::new((CLIENT_X + 17.0 + layout.gateway.x) / 2.0, service.y);
     let plate = |bounds: Rect| Shape::rect(bounds, 6.0).tinted(color).stroke(color, 1.0);
-    let time = match row.waiting {
+    let time = match row.current_downtime {
         Some(_) if has_just_begun => "any more".to_string(),
         Some(_) => format!("for {time}"),
         None => time,
@@ -166,7 +166,7 @@ fn wait(layout: &Layout, row: &Row<'_>) -> Option<Item> {
     Some(match layout.pitch {
         46.0.. => item(bounds(46.0)).shapes(lines(center, 15.0, time)),
         32.0.. => item(bounds(31.0)).shape(plate(bounds(31.0))).shapes(lines(center, 7.0, time)),
-        _ if row.waiting.is_none() => return None,
+        _ if row.current_downtime.is_none() => return None,
         _ => item(bounds(16.0)).shapes([plate(bounds(16.0)), label(center, words, color)]),
     })
 }

@@ -5,24 +5,24 @@
 //! refutation. Each member declares a peer dead after more than three periods of silence, and alive
 //! again at its next heartbeat.
 
+use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note};
 use super::probe::Handler;
-use super::standing::{Incarnation, Standing, State};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use std::rc::Rc;
 
 /// Number of silent periods that are tolerated.
-pub const MISSES: u32 = 3;
+pub const MAX_SILENT_PERIODS: u32 = 3;
 
 impl Handler<'_, '_> {
     pub(super) fn send_heartbeats(&mut self, was_paused: bool) {
         self.line(Line::HeartbeatAll);
         let others: Vec<NodeId> = self.member.roster.keys().copied().collect();
         self.note(Note::Beats { to: others.len() as u32 });
-        let of = self.member.incarnation;
+        let incarnation = self.member.incarnation;
         for other in &others {
-            self.send(*other, Message::Heartbeat { of });
+            self.send(*other, Message::Heartbeat { of: incarnation });
         }
         let now = self.member.periods;
         if was_paused {
@@ -35,9 +35,9 @@ impl Handler<'_, '_> {
         for about in others {
             let periods = now - self.member.attended.get(&about).copied().unwrap_or(now);
             let known = self.member.roster[&about];
-            if periods > MISSES && known.is_living() {
+            if periods > MAX_SILENT_PERIODS && known.is_living() {
                 self.line(Line::DeclareMissing);
-                let dead = Standing::dead(known.incarnation);
+                let dead = MemberStatus::dead(known.incarnation);
                 Rc::make_mut(&mut self.member.roster).insert(about, dead);
                 // The last heartbeat arrived partway through a period, so count only whole periods.
                 self.note(Note::Misses { about, periods: periods - 1 });
@@ -45,11 +45,11 @@ impl Handler<'_, '_> {
         }
     }
 
-    pub(super) fn on_heartbeat(&mut self, from: NodeId, of: Incarnation) {
+    pub(super) fn on_heartbeat(&mut self, from: NodeId, incarnation: Incarnation) {
         let now = self.member.periods;
         Rc::make_mut(&mut self.member.attended).insert(from, now);
         if self.member.roster.get(&from).is_none_or(|known| known.state == State::Dead) {
-            Rc::make_mut(&mut self.member.roster).insert(from, Standing::alive(of));
+            Rc::make_mut(&mut self.member.roster).insert(from, MemberStatus::alive(incarnation));
             self.note(Note::HearsAgain { about: from });
         }
     }

@@ -2,9 +2,9 @@
 //! the membership list, the updates that are waiting to be gossiped, and the outstanding probe.
 
 use super::Order;
-use super::gossip::tellings;
+use super::gossip::retransmit_limit;
 use super::member::{Member, Phase, Route};
-use super::standing::{Standing, State};
+use super::member_status::{MemberStatus, State};
 use super::text::{card as words, code};
 use crate::lesson::{Card, Cell, Lasting, Row, Tone};
 use crate::patterns::failure_detector::FailureDetector;
@@ -15,9 +15,9 @@ type Cluster = World<FailureDetector>;
 
 /// If a membership list has at most this many entries, the card shows a cell for each. For a longer
 /// list, it shows only the members that are not alive.
-const CELLS: usize = 16;
+const MAX_CELLS: usize = 16;
 /// Maximum number of cells on a compact card (see `glance`).
-const ON_STAGE: usize = 8;
+const MAX_COMPACT_CELLS: usize = 8;
 
 fn member_at(world: &Cluster, id: NodeId) -> Option<&Member> {
     match world.node(id) {
@@ -66,32 +66,32 @@ fn tone(state: State) -> Tone {
     }
 }
 
-fn cell(id: NodeId, is: Standing) -> Cell {
-    let value = match is.state {
-        State::Alive => is.incarnation.number.to_string(),
-        State::Suspect => format!("{}?", is.incarnation.number),
-        State::Dead | State::Left => is.state.to_string(),
+fn cell(id: NodeId, entry: MemberStatus) -> Cell {
+    let value = match entry.state {
+        State::Alive => entry.incarnation.number.to_string(),
+        State::Suspect => format!("{}?", entry.incarnation.number),
+        State::Dead | State::Left => entry.state.to_string(),
     };
-    let about = words::is(id, is);
-    Cell { about, tone: tone(is.state), ..Cell::new(code(id), value) }
+    let about = words::is(id, entry);
+    Cell { about, tone: tone(entry.state), ..Cell::new(code(id), value) }
 }
 
 /// Like `cell`, but abbreviates every state other than alive to one character, for the compact
 /// card.
-fn mark(id: NodeId, is: Standing) -> Cell {
-    let value = match is.state {
-        State::Alive => return cell(id, is),
+fn compact_cell(id: NodeId, entry: MemberStatus) -> Cell {
+    let value = match entry.state {
+        State::Alive => return cell(id, entry),
         State::Suspect => "?",
         State::Dead => "×",
         State::Left => "–",
     };
-    Cell { value: value.to_string(), ..cell(id, is) }
+    Cell { value: value.to_string(), ..cell(id, entry) }
 }
 
-fn list(member: &Member) -> Vec<Cell> {
-    let all = member.roster.len() <= CELLS;
-    let shown = member.roster.iter().filter(|(_, is)| all || is.state != State::Alive);
-    shown.map(|(id, is)| cell(*id, *is)).collect()
+fn membership_cells(member: &Member) -> Vec<Cell> {
+    let all = member.roster.len() <= MAX_CELLS;
+    let shown = member.roster.iter().filter(|(_, entry)| all || entry.state != State::Alive);
+    shown.map(|(id, entry)| cell(*id, *entry)).collect()
 }
 
 /// Returns a member's compact card, which is shown in the view of the whole cluster. A group can
@@ -109,9 +109,10 @@ pub fn glance(world: &Cluster, id: NodeId) -> Card {
         (Phase::In, 0) => (words::incarnation(member.incarnation), Tone::Plain),
         (Phase::In, suspects) => (words::suspicions(suspects), Tone::Warn),
     };
-    let all = member.roster.len() <= ON_STAGE;
-    let shown = member.roster.iter().filter(|(_, is)| all || is.state != State::Alive);
-    let cells = shown.take(ON_STAGE).map(|(id, is)| mark(*id, *is)).collect();
+    let all = member.roster.len() <= MAX_COMPACT_CELLS;
+    let shown = member.roster.iter().filter(|(_, entry)| all || entry.state != State::Alive);
+    let cells =
+        shown.take(MAX_COMPACT_CELLS).map(|(id, entry)| compact_cell(*id, *entry)).collect();
     Card { line, tone, cells, ..Card::default() }
 }
 
@@ -128,7 +129,7 @@ pub fn card(protocol: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
         Row::volatile(words::PERIODS, member.periods),
     ];
     let counts = words::counts(|state| count(member, state));
-    rows.push(Row::volatile(words::OTHERS, counts).cells(list(member)));
+    rows.push(Row::volatile(words::OTHERS, counts).cells(membership_cells(member)));
     if protocol.swim.probe != Order::Everybody {
         rows.extend(pending_rows(member));
         rows.push(gossip_row(protocol, member));
@@ -143,38 +144,39 @@ pub fn card(protocol: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
 fn pending_rows(member: &Member) -> Vec<Row> {
     let mut rows = Vec::new();
     if let Some(probe) = member.probe {
-        let others_try = matches!(probe.route, Route::Around);
-        let row = Row::volatile(words::PROBE, words::waits(probe.target, others_try));
+        let is_indirect = matches!(probe.route, Route::Around);
+        let row = Row::volatile(words::PROBE, words::waits(probe.target, is_indirect));
         rows.push(row.tone(Tone::Active));
     }
     for (who, suspicion) in &member.suspicions {
-        let has = suspicion.confirmations();
-        let time = words::to_refute(suspicion.timeout(), has, suspicion.wanted);
+        let confirmations = suspicion.confirmations();
+        let time = words::to_refute(suspicion.timeout(), confirmations, suspicion.wanted);
         rows.push(Row::volatile(&words::suspects(*who), time).tone(Tone::Warn));
     }
     rows
 }
 
 fn gossip_row(protocol: &FailureDetector, member: &Member) -> Row {
-    let retransmit_limit = tellings(protocol.swim.gossip, member.group());
+    let retransmit_limit = retransmit_limit(protocol.swim.gossip, member.group());
     let cells: Vec<Cell> = member
         .gossip
         .waiting()
         .filter(|(sent, _)| *sent < retransmit_limit)
         .map(|(sent, news)| Cell {
-            about: words::told(news, sent, retransmit_limit),
+            about: words::transmit_count(news, sent, retransmit_limit),
             tone: tone(news.standing.state),
             ..Cell::new(code(news.about), format!("{sent}/{retransmit_limit}"))
         })
         .collect();
-    Row::volatile(words::NEWS, words::pieces(cells.len())).cells(cells)
+    Row::volatile(words::NEWS, words::update_count(cells.len())).cells(cells)
 }
 
 fn next_targets_row(member: &Member) -> Row {
-    let ahead: Vec<String> = member.round.ahead().iter().take(CELLS).map(|id| code(*id)).collect();
-    let says = match ahead.len() {
+    let ahead: Vec<String> =
+        member.round.ahead().iter().take(MAX_CELLS).map(|id| code(*id)).collect();
+    let text = match ahead.len() {
         0 => words::NEW_ROUND.to_string(),
         _ => ahead.join(", "),
     };
-    Row::volatile(words::NEXT, says)
+    Row::volatile(words::NEXT, text)
 }

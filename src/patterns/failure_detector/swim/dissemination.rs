@@ -8,12 +8,12 @@
 //! suspicion. Death cannot be refuted. A member that hears that it was declared dead starts over as
 //! a new *instance*, as it would after a restart.
 
-use super::gossip::News;
+use super::gossip::Update;
 use super::member::{Phase, Suspicion};
+use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Note, Source, Timer};
 use super::probe::Handler;
-use super::standing::{Incarnation, Standing, State};
-use super::suspicion::{confirmations, least, most};
+use super::suspicion::{confirmations, max_timeout, min_timeout};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::sorted::SortedSet;
 use crate::sim::{NodeId, Span};
@@ -21,9 +21,9 @@ use std::rc::Rc;
 
 impl Handler<'_, '_> {
     /// Applies first-hand evidence that `who` is alive in the given incarnation.
-    pub(super) fn mark_alive(&mut self, who: NodeId, of: Incarnation) {
-        let standing = Standing::alive(of);
-        self.apply_update(News { about: who, standing, by: who }, Source::Itself);
+    pub(super) fn mark_alive(&mut self, who: NodeId, incarnation: Incarnation) {
+        let standing = MemberStatus::alive(incarnation);
+        self.apply_update(Update { about: who, standing, by: who }, Source::Itself);
         self.bump_foreign_incarnation(who);
     }
 
@@ -35,71 +35,76 @@ impl Handler<'_, '_> {
         let Some(known) = self.member.roster.get(&who).copied() else { return };
         if known.state == State::Suspect && !self.line(Line::OwnIncarnation) {
             let number = known.incarnation.number + 1;
-            let standing = Standing::alive(Incarnation { number, ..known.incarnation });
-            self.accept_update(News { about: who, standing, by: self.io.me() }, Source::Raised);
+            let standing = MemberStatus::alive(Incarnation { number, ..known.incarnation });
+            self.accept_update(Update { about: who, standing, by: self.io.me() }, Source::Raised);
         }
     }
 
     /// Applies the updates that were piggybacked on a message.
-    pub(super) fn apply_piggybacked(&mut self, from: NodeId, news: &[News]) {
-        for one in news {
+    pub(super) fn apply_piggybacked(&mut self, from: NodeId, update: &[Update]) {
+        for one in update {
             self.apply_update(*one, Source::Told(from));
         }
     }
 
-    pub(super) fn apply_update(&mut self, news: News, source: Source) {
+    pub(super) fn apply_update(&mut self, update: Update, source: Source) {
         if self.member.phase != Phase::In {
             return;
         }
-        if news.about == self.io.me() {
+        if update.about == self.io.me() {
             if let Source::Told(by) = source {
-                self.on_update_about_self(news.standing, by);
+                self.on_update_about_self(update.standing, by);
             }
             return;
         }
-        let known = self.member.roster.get(&news.about).copied();
-        if news.standing.overrides(known) {
+        let known = self.member.roster.get(&update.about).copied();
+        if update.standing.overrides(known) {
             if matches!(source, Source::Told(_) | Source::Itself) {
                 self.line(Line::LaterWins);
             }
-            self.accept_update(news, source);
-        } else if self.clears_suspicion(news.standing, known) {
-            self.accept_update(news, source);
-        } else if known == Some(news.standing) && news.standing.state == State::Suspect {
-            self.confirm_suspicion(news);
+            self.accept_update(update, source);
+        } else if self.clears_suspicion(update.standing, known) {
+            self.accept_update(update, source);
+        } else if known == Some(update.standing) && update.standing.state == State::Suspect {
+            self.confirm_suspicion(update);
         }
     }
 
     /// Returns whether `update` clears the suspicion `known`, although both have the same
     /// incarnation. An alive update does so only if the `later-wins` rule is switched off.
-    fn clears_suspicion(&mut self, is: Standing, known: Option<Standing>) -> bool {
-        let same =
-            |known: Standing| known.state == State::Suspect && known.incarnation == is.incarnation;
-        is.state == State::Alive && known.is_some_and(same) && !self.line(Line::LaterWins)
+    fn clears_suspicion(&mut self, update: MemberStatus, known: Option<MemberStatus>) -> bool {
+        let same = |known: MemberStatus| {
+            known.state == State::Suspect && known.incarnation == update.incarnation
+        };
+        update.state == State::Alive && known.is_some_and(same) && !self.line(Line::LaterWins)
     }
 
     /// Handles a failed probe of instance `life` of `target`.
     pub(super) fn on_probe_failed(&mut self, target: NodeId, life: u32) {
         let Some(known) = self.member.roster.get(&target).copied() else { return };
-        let (of, by) = (known.incarnation, self.io.me());
-        if !known.is_living() || of.life != life {
+        let (incarnation, by) = (known.incarnation, self.io.me());
+        if !known.is_living() || incarnation.life != life {
             return;
         }
         let has_time = self.detector.is_enabled(Line::TimeToRefute);
-        let standing = if has_time { Standing::suspect(of) } else { Standing::dead(of) };
-        let news = News { about: target, standing, by };
+        let standing = if has_time {
+            MemberStatus::suspect(incarnation)
+        } else {
+            MemberStatus::dead(incarnation)
+        };
+        let update = Update { about: target, standing, by };
         match known.state {
-            State::Suspect if has_time => self.confirm_suspicion(news),
-            _ => self.accept_update(news, Source::Silence),
+            State::Suspect if has_time => self.confirm_suspicion(update),
+            _ => self.accept_update(update, Source::Silence),
         }
     }
 
     /// Writes `update` to the membership list and queues it for gossip.
-    pub(super) fn accept_update(&mut self, news: News, source: Source) {
-        let News { about, standing, by } = news;
+    pub(super) fn accept_update(&mut self, update: Update, source: Source) {
+        let Update { about, standing, by } = update;
         let was = Rc::make_mut(&mut self.member.roster).insert(about, standing);
         self.note(Note::Learns { about, was, is: standing, from: source });
-        self.member.gossip.hear(news);
+        self.member.gossip.hear(update);
         if self.member.suspicions.remove(&about).is_some() {
             self.disarm(Timer::Suspicion(about));
         }
@@ -108,7 +113,7 @@ impl Handler<'_, '_> {
             State::Suspect => self.start_suspicion(about, by),
             State::Dead | State::Left => self.stop_probing(about),
         }
-        if standing.is_living() && !was.is_some_and(Standing::is_living) {
+        if standing.is_living() && !was.is_some_and(MemberStatus::is_living) {
             let now = self.member.periods;
             Rc::make_mut(&mut self.member.attended).insert(about, now);
             let io = &mut *self.io;
@@ -125,8 +130,8 @@ impl Handler<'_, '_> {
             began: self.io.stopwatch(),
             accusers: SortedSet::from([by]),
             wanted: confirmations(multiplier, group),
-            least: least(multiplier, group, period),
-            most: most(multiplier, group, period),
+            least: min_timeout(multiplier, group, period),
+            most: max_timeout(multiplier, group, period),
             forgiven: Span(0),
         };
         self.arm(Timer::Suspicion(about), suspicion.timeout());
@@ -143,8 +148,8 @@ impl Handler<'_, '_> {
 
     /// Records an independent confirmation of a suspicion, which shortens the timeout and is
     /// gossiped.
-    fn confirm_suspicion(&mut self, news: News) {
-        let News { about, by, .. } = news;
+    fn confirm_suspicion(&mut self, update: Update) {
+        let Update { about, by, .. } = update;
         let (now, tolerance) = (self.io.stopwatch(), self.config().asleep());
         let Some(suspicion) = self.member.suspicions.get_mut(&about) else { return };
         let due = suspicion.timeout().min(now.since(suspicion.began));
@@ -160,7 +165,7 @@ impl Handler<'_, '_> {
         }
         let (confirmations, left) = (suspicion.confirmations(), suspicion.left(now));
         self.line(Line::TimeToRefute);
-        self.member.gossip.hear(news);
+        self.member.gossip.hear(update);
         self.arm(Timer::Suspicion(about), left);
         self.note(Note::Confirmed { about, by, confirmations, left });
     }
@@ -181,26 +186,27 @@ impl Handler<'_, '_> {
             return;
         }
         self.line(Line::DeclareDead);
-        let of = self.member.roster[&about].incarnation;
-        let news = News { about, standing: Standing::dead(of), by: self.io.me() };
-        self.accept_update(news, Source::Unrefuted(after));
+        let incarnation = self.member.roster[&about].incarnation;
+        let update = Update { about, standing: MemberStatus::dead(incarnation), by: self.io.me() };
+        self.accept_update(update, Source::Unrefuted(after));
     }
 
     /// Handles an update about this member itself.
-    fn on_update_about_self(&mut self, is: Standing, by: NodeId) {
-        let mine = self.member.incarnation;
-        if is.incarnation.life != mine.life || matches!(is.state, State::Alive | State::Left) {
+    fn on_update_about_self(&mut self, update: MemberStatus, by: NodeId) {
+        let own = self.member.incarnation;
+        if update.incarnation.life != own.life || matches!(update.state, State::Alive | State::Left)
+        {
             return;
         }
-        if is.state == State::Suspect && is.incarnation.number < mine.number {
+        if update.state == State::Suspect && update.incarnation.number < own.number {
             return;
         }
         // The member has already learned of its death and is persisting a new instance number.
-        if is.state == State::Dead && self.member.life_in_writing.is_some() {
+        if update.state == State::Dead && self.member.life_in_writing.is_some() {
             return;
         }
-        self.note(Note::Accused { is, by });
-        let is_dead = is.state == State::Dead;
+        self.note(Note::Accused { is: update, by });
+        let is_dead = update.state == State::Dead;
         self.line(if is_dead { Line::WasDown } else { Line::Refute });
         if !self.detector.is_enabled(Line::Refute) {
             if is_dead {
@@ -209,24 +215,24 @@ impl Handler<'_, '_> {
             }
             return;
         }
-        match is.state {
+        match update.state {
             State::Dead if self.line(Line::NewInstance) => self.persist_new_instance(),
-            _ => self.refute(is.incarnation.number),
+            _ => self.refute(update.incarnation.number),
         }
     }
 
     fn refute(&mut self, number: u32) {
         let number = number.max(self.member.incarnation.number) + 1;
         self.member.incarnation.number = number;
-        let of = self.member.incarnation;
-        self.note(Note::Refutes { of });
+        let incarnation = self.member.incarnation;
+        self.note(Note::Refutes { of: incarnation });
         self.gossip_alive();
     }
 
     /// Queues an alive update with this member's current incarnation for gossip.
     pub(super) fn gossip_alive(&mut self) {
         let me = self.io.me();
-        let standing = Standing::alive(self.member.incarnation);
-        self.member.gossip.hear(News { about: me, standing, by: me });
+        let standing = MemberStatus::alive(self.member.incarnation);
+        self.member.gossip.hear(Update { about: me, standing, by: me });
     }
 }

@@ -4,11 +4,11 @@
 //! Stored links depend on these lists. Do not add a new field to them, and add a new enum variant
 //! only at the end.
 
-use super::gossip::{Gossip, News};
-use super::member::{Errand, Member, Phase, Probe, Route, Suspicion};
+use super::gossip::{Gossip, Update};
+use super::member::{IndirectProbe, Member, Phase, Probe, Route, Suspicion};
+use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::Message;
 use super::round::Round;
-use super::standing::{Incarnation, Standing, State};
 use crate::sim::fingerprint::fingerprints;
 
 fingerprints! {
@@ -27,13 +27,13 @@ fingerprints! {
     }
     struct Incarnation { life, number }
     enum Phase { Starting, Joining(requests), In, Out }
-    struct Standing { state, incarnation }
+    struct MemberStatus { state, incarnation }
     struct Round { order, next }
     struct Probe { target, life, number, route }
-    struct Errand { asker, number, period }
+    struct IndirectProbe { asker, number, period }
     struct Gossip { queue }
     struct Suspicion { began, accusers, wanted, least, most, forgiven }
-    struct News { about, standing, by }
+    struct Update { about, standing, by }
     enum State { Alive, Suspect, Dead, Left }
     enum Route { Straight, Around }
 }

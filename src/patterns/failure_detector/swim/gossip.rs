@@ -5,27 +5,30 @@
 //! multiplier and n is the group size. Updates that have been sent least often go first. The
 //! logarithm's base and rounding follow HashiCorp's memberlist library: λ·⌈log10(n + 1)⌉.
 
-use super::standing::Standing;
+use super::member_status::MemberStatus;
 use crate::sim::NodeId;
 use crate::sim::sorted::{SortedMap, sort_by_key};
 
+#[doc(hidden)]
+pub use crate::patterns::failure_detector::compat::renamed::swim_gossip::*;
+
 /// Maximum number of updates piggybacked on one message.
-pub const NEWS_MOST: usize = 6;
+pub const MAX_PIGGYBACKED: usize = 6;
 
 /// A membership update.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct News {
+pub struct Update {
     /// The member that the update describes.
     pub about: NodeId,
     /// That member's state and incarnation.
-    pub standing: Standing,
+    pub standing: MemberStatus,
     /// The member that originated the update. Suspicions with different originators count as
     /// independent confirmations.
     pub by: NodeId,
 }
 
 /// Returns how many times an update is transmitted: `lambda` · ⌈log10(`members` + 1)⌉.
-pub fn tellings(lambda: u32, members: u32) -> u32 {
+pub fn retransmit_limit(lambda: u32, members: u32) -> u32 {
     let digits = (1..10).find(|digits| 10_u64.pow(*digits) > u64::from(members));
     lambda * if members == 0 { 0 } else { digits.unwrap_or(10) }
 }
@@ -33,12 +36,12 @@ pub fn tellings(lambda: u32, members: u32) -> u32 {
 /// The broadcast queue: the latest update about each member, with its transmit count.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Gossip {
-    pub(super) queue: SortedMap<NodeId, (u32, News)>,
+    pub(super) queue: SortedMap<NodeId, (u32, Update)>,
 }
 
 impl Gossip {
     /// Queues `news`, replacing any queued update about the same member.
-    pub fn hear(&mut self, news: News) {
+    pub fn hear(&mut self, news: Update) {
         self.queue.insert(news.about, (0, news));
     }
 
@@ -46,27 +49,27 @@ impl Gossip {
     /// list starts with the argument `first`, if it is given. The queued updates follow, ordered by
     /// ascending transmit count and then by member id. An update leaves the queue after `limit`
     /// transmissions.
-    pub fn ride(&mut self, first: Option<News>, most: u32) -> Vec<News> {
-        self.queue.retain(|_, (transmits, _)| *transmits < most);
+    pub fn ride(&mut self, first: Option<Update>, limit: u32) -> Vec<Update> {
+        self.queue.retain(|_, (transmits, _)| *transmits < limit);
         let mut order: Vec<(u32, NodeId)> =
             self.queue.iter().map(|(about, (transmits, _))| (*transmits, *about)).collect();
         sort_by_key(&mut order, |key| *key);
-        let mut piggybacked: Vec<News> = first.into_iter().collect();
+        let mut piggybacked: Vec<Update> = first.into_iter().collect();
         for (_, about) in order {
             let (transmits, news) = self.queue.get_mut(&about).expect("listed just above");
             if first.is_some_and(|first| first.about == about) {
                 *transmits += 1;
-            } else if piggybacked.len() < NEWS_MOST {
+            } else if piggybacked.len() < MAX_PIGGYBACKED {
                 *transmits += 1;
                 piggybacked.push(*news);
             }
         }
-        self.queue.retain(|_, (transmits, _)| *transmits < most);
+        self.queue.retain(|_, (transmits, _)| *transmits < limit);
         piggybacked
     }
 
     /// Returns the queued updates with their transmit counts.
-    pub fn waiting(&self) -> impl Iterator<Item = (u32, &News)> {
+    pub fn waiting(&self) -> impl Iterator<Item = (u32, &Update)> {
         self.queue.values().map(|(transmits, news)| (*transmits, news))
     }
 }
@@ -74,15 +77,15 @@ impl Gossip {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::patterns::failure_detector::swim::standing::Incarnation;
+    use crate::patterns::failure_detector::swim::member_status::Incarnation;
 
-    fn news(about: u16) -> News {
-        let standing = Standing::alive(Incarnation::FIRST);
-        News { about: NodeId(about), standing, by: NodeId(about) }
+    fn news(about: u16) -> Update {
+        let standing = MemberStatus::alive(Incarnation::FIRST);
+        Update { about: NodeId(about), standing, by: NodeId(about) }
     }
 
-    fn ride(gossip: &mut Gossip, most: u32) -> Vec<u16> {
-        gossip.ride(None, most).iter().map(|news| news.about.0).collect()
+    fn ride(gossip: &mut Gossip, limit: u32) -> Vec<u16> {
+        gossip.ride(None, limit).iter().map(|news| news.about.0).collect()
     }
 
     /// The first three cases come from memberlist's tests.
@@ -91,7 +94,7 @@ mod tests {
         for (lambda, members, expected) in
             [(3, 0, 0), (3, 1, 3), (3, 99, 6), (3, 9, 3), (3, 10, 6), (4, 8, 4), (4, 200, 12)]
         {
-            assert_eq!(tellings(lambda, members), expected, "{lambda} {members}");
+            assert_eq!(retransmit_limit(lambda, members), expected, "{lambda} {members}");
             let log = f64::from(lambda) * libm::ceil(libm::log10(f64::from(members) + 1.0));
             assert_eq!(f64::from(expected), log, "{lambda} {members}");
         }

@@ -2,10 +2,10 @@
 //!
 //! `tests/runs/checker` runs larger checks, which would be too slow in the browser.
 
-use super::all_to_all::MISSES;
-use super::history::Offences;
+use super::all_to_all::MAX_SILENT_PERIODS;
+use super::history::Violations;
 use super::member::{Member, Phase};
-use super::standing::Standing;
+use super::member_status::MemberStatus;
 use super::text::{broken, check, unless};
 use super::{Config, Order, suspicion};
 use crate::lesson::{Bounds, Check};
@@ -49,40 +49,43 @@ type Cluster = World<FailureDetector>;
 pub(in crate::patterns::failure_detector) fn all() -> Vec<Property<FailureDetector>> {
     vec![
         guarantee(OWNER, Always, |_, world| {
-            no_violation(offences(world).raised.as_ref().map(broken::owner))
+            no_violation(violations(world).raised.as_ref().map(broken::owner))
         })
         .of_history(),
         guarantee(SUICIDE, Always, |_, world| {
-            no_violation(offences(world).suicide.map(broken::suicide))
+            no_violation(violations(world).suicide.map(broken::suicide))
         })
         .of_history(),
         guarantee(FORWARD, Always, |_, world| {
-            no_violation(offences(world).backwards.as_ref().map(broken::forward))
+            no_violation(violations(world).backwards.as_ref().map(broken::forward))
         })
         .of_history(),
         guarantee(REFUTES, Always, refutes).of_history(),
         guarantee(LIVES, Always, |_, world| {
-            no_violation(offences(world).relived.map(|(who, life)| broken::lives(who, life)))
+            no_violation(violations(world).relived.map(|(who, life)| broken::lives(who, life)))
         })
         .of_history(),
-        guarantee(TIME, Always, time_to_refute).of_history().given(suspected_first),
-        guarantee(WAIT, Always, probe_wait_is_bounded).of_history().given(in_rounds),
+        guarantee(TIME, Always, time_to_refute).of_history().given(requires_suspicion),
+        guarantee(WAIT, Always, probe_wait_is_bounded).of_history().given(requires_round_robin),
         guarantee(HASTY, Always, |_, world| {
-            no_violation(offences(world).hasty.map(|(who, about)| broken::hasty(who, about)))
+            no_violation(violations(world).hasty.map(|(who, about)| broken::hasty(who, about)))
         })
         .of_history(),
-        guarantee(LEARN, Finally, all_know_of_crashes).given(complete).within(long_enough),
-        guarantee(SOON, Finally, known_soon).given(|_| Err(unless::BY_CHANCE.to_string())),
+        guarantee(LEARN, Finally, all_know_of_crashes)
+            .given(requires_endless_probing)
+            .within(had_time_to_detect),
+        guarantee(SOON, Finally, death_spreads_in_time)
+            .given(|_| Err(unless::BY_CHANCE.to_string())),
         guarantee(REUNITED, Finally, reunited).given(|_| Err(unless::BY_CHANCE.to_string())),
         guarantee(LIVE, Always, |_, world| {
-            no_violation(offences(world).mistaken.map(|(who, about)| broken::live(who, about)))
+            no_violation(violations(world).mistaken.map(|(who, about)| broken::live(who, about)))
         })
         .of_history()
         .given(|_| Err(unless::IMPOSSIBLE.to_string())),
     ]
 }
 
-fn offences(world: &Cluster) -> &Offences {
+fn violations(world: &Cluster) -> &Violations {
     &world.history().swim.offences
 }
 
@@ -94,15 +97,15 @@ fn refutes(_: &FailureDetector, world: &Cluster) -> CheckResult {
     no_violation(world.history().swim.accused.first().copied().map(broken::refutes))
 }
 
-fn probes(protocol: &FailureDetector) -> CheckResult {
+fn requires_probes(protocol: &FailureDetector) -> CheckResult {
     match protocol.swim.probe {
         Order::Everybody => Err(unless::NO_PROBES.to_string()),
         Order::RoundRobin | Order::Random => Ok(()),
     }
 }
 
-fn suspected_first(protocol: &FailureDetector) -> CheckResult {
-    probes(protocol)?;
+fn requires_suspicion(protocol: &FailureDetector) -> CheckResult {
+    requires_probes(protocol)?;
     match protocol.swim.suspicion {
         0 => Err(unless::NO_TIME.to_string()),
         _ => Ok(()),
@@ -111,15 +114,15 @@ fn suspected_first(protocol: &FailureDetector) -> CheckResult {
 
 fn time_to_refute(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((after, who, about)) = world.history().swim.shortest else { return Ok(()) };
-    let least = suspicion::least(protocol.swim.suspicion, 1, protocol.swim.period);
-    match after >= least {
+    let min_timeout = suspicion::min_timeout(protocol.swim.suspicion, 1, protocol.swim.period);
+    match after >= min_timeout {
         true => Ok(()),
-        false => Err(broken::time(who, about, after, least)),
+        false => Err(broken::time(who, about, after, min_timeout)),
     }
 }
 
-fn in_rounds(protocol: &FailureDetector) -> CheckResult {
-    probes(protocol)?;
+fn requires_round_robin(protocol: &FailureDetector) -> CheckResult {
+    requires_probes(protocol)?;
     match protocol.swim.probe {
         Order::Random => Err(unless::AT_RANDOM.to_string()),
         Order::RoundRobin | Order::Everybody => Ok(()),
@@ -128,14 +131,14 @@ fn in_rounds(protocol: &FailureDetector) -> CheckResult {
 
 fn probe_wait_is_bounded(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let Some((by, who, waited)) = world.history().swim.longest else { return Ok(()) };
-    let most = 2 * u32::from(protocol.swim.members) - 1;
-    match waited <= most {
+    let limit = 2 * u32::from(protocol.swim.members) - 1;
+    match waited <= limit {
         true => Ok(()),
-        false => Err(broken::wait(by, who, waited, most)),
+        false => Err(broken::wait(by, who, waited, limit)),
     }
 }
 
-fn complete(protocol: &FailureDetector) -> CheckResult {
+fn requires_endless_probing(protocol: &FailureDetector) -> CheckResult {
     let config = &protocol.swim;
     match (config.probe, config.periods) {
         (Order::Random, _) => Err(unless::UNPROBED.to_string()),
@@ -155,10 +158,11 @@ fn complete(protocol: &FailureDetector) -> CheckResult {
 pub fn bound(config: &Config) -> Span {
     let n = u64::from(config.members);
     match config.probe {
-        Order::Everybody => config.period.times(u64::from(MISSES) + 3),
+        Order::Everybody => config.period.times(u64::from(MAX_SILENT_PERIODS) + 3),
         Order::RoundRobin | Order::Random => {
             let rounds = config.period.times(2 * (n - 1) + 1);
-            let refute = suspicion::most(config.suspicion, config.members.into(), config.period);
+            let refute =
+                suspicion::max_timeout(config.suspicion, config.members.into(), config.period);
             Span(rounds.0 + refute.0)
         }
     }
@@ -188,25 +192,25 @@ fn had_time(protocol: &FailureDetector, world: &Cluster, watcher: NodeId, who: N
     since.is_some_and(|since| history.now.since(since) > bound(&protocol.swim))
 }
 
-fn lists_as_living(list: &Member, who: NodeId) -> bool {
-    list.roster.get(&who).copied().is_some_and(Standing::is_living)
+fn lists_as_living(member: &Member, who: NodeId) -> bool {
+    member.roster.get(&who).copied().is_some_and(MemberStatus::is_living)
 }
 
 fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     for who in crashed(world) {
-        for (watcher, list) in watchers(world) {
-            if lists_as_living(list, who) && had_time(protocol, world, watcher, who) {
-                return Err(broken::learn(watcher, who, list.roster[&who]));
+        for (watcher, member) in watchers(world) {
+            if lists_as_living(member, who) && had_time(protocol, world, watcher, who) {
+                return Err(broken::learn(watcher, who, member.roster[&who]));
             }
         }
     }
     Ok(())
 }
 
-fn long_enough(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
+fn had_time_to_detect(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     for who in crashed(world) {
-        for (watcher, list) in watchers(world) {
-            if lists_as_living(list, who) && !had_time(protocol, world, watcher, who) {
+        for (watcher, member) in watchers(world) {
+            if lists_as_living(member, who) && !had_time(protocol, world, watcher, who) {
                 return Err(unless::too_early(watcher, who, bound(&protocol.swim)));
             }
         }
@@ -216,7 +220,7 @@ fn long_enough(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
 
 /// Checks that news of a death spreads in time. If each member passes an update to one other member
 /// per period, the update reaches n members in about log₂ n periods.
-fn known_soon(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
+fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
     let (history, config) = (&world.history().swim, &protocol.swim);
     let Some(crash) = &history.crash else { return Ok(()) };
     let Some(declared) = crash.declared else { return Ok(()) };
@@ -229,10 +233,10 @@ fn known_soon(protocol: &FailureDetector, world: &Cluster) -> CheckResult {
 }
 
 fn reunited(_: &FailureDetector, world: &Cluster) -> CheckResult {
-    for (one, list) in members(world) {
+    for (one, member) in members(world) {
         for (other, _) in members(world).filter(|(other, _)| *other != one) {
             let connected = world.reaches(one, other) && world.reaches(other, one);
-            if connected && !lists_as_living(list, other) {
+            if connected && !lists_as_living(member, other) {
                 return Err(broken::reunited(one, other));
             }
         }

@@ -1,23 +1,23 @@
 //! The ground truth of a SWIM run: what really happened, across all members. The guarantees and
 //! metrics are evaluated from it.
 
-use super::message::{Last, Note, Source};
-use super::standing::{Incarnation, Standing, State};
+use super::member_status::{Incarnation, MemberStatus, State};
+use super::message::{Note, ProbeOutcome, Source};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Fault, NodeId, Span, Time};
 
 /// The first violation of each guarantee. Some tuples start with two node ids. The first is the
 /// member that violated the guarantee, and the second is the member that it was wrong about.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Offences {
+pub struct Violations {
     /// One member listed a peer with an incarnation that the peer had not reached. The last two
     /// elements are the membership list entry and the peer's real incarnation.
-    pub raised: Option<(NodeId, NodeId, Standing, Incarnation)>,
+    pub raised: Option<(NodeId, NodeId, MemberStatus, Incarnation)>,
     /// A member declared itself dead.
     pub suicide: Option<NodeId>,
     /// A member replaced an entry of its membership list with an older update. The last two
     /// elements are the entry before and after.
-    pub backwards: Option<(NodeId, NodeId, Standing, Standing)>,
+    pub backwards: Option<(NodeId, NodeId, MemberStatus, MemberStatus)>,
     /// A member used an instance number twice: (the member, the instance number).
     pub relived: Option<(NodeId, u32)>,
     /// A live member was declared dead.
@@ -44,7 +44,7 @@ pub struct Crash {
     /// The time at which each member marked the crashed member as dead.
     pub heard: SortedMap<NodeId, Time>,
     /// The members that crashed later and may never learn of this crash.
-    pub gone: SortedSet<NodeId>,
+    pub crashed_later: SortedSet<NodeId>,
 }
 
 /// The ground truth of a SWIM run.
@@ -53,7 +53,7 @@ pub struct History {
     /// Time of the latest note or fault.
     pub now: Time,
     /// The first violation of each guarantee.
-    pub offences: Offences,
+    pub offences: Violations,
     /// The members that know that they are suspected and have not refuted yet.
     pub accused: SortedSet<NodeId>,
     /// The longest interval between two probes of one member by another: (the prober, the target,
@@ -77,7 +77,7 @@ pub struct History {
     pub refutations: u32,
     /// Number of live members that were declared dead, counting each instance once.
     pub false_deaths: u32,
-    own: SortedMap<NodeId, Incarnation>,
+    own_incarnations: SortedMap<NodeId, Incarnation>,
     dead: SortedSet<(NodeId, u32)>,
     left: SortedSet<NodeId>,
     down: SortedMap<NodeId, Time>,
@@ -100,9 +100,9 @@ impl History {
         match note {
             Note::Probes { target, longest, waited, last } => {
                 self.periods += 1;
-                self.judged += u64::from(*last != Last::Unknown);
+                self.judged += u64::from(*last != ProbeOutcome::Unknown);
                 self.unanswered += u64::from(
-                    matches!(last, Last::Silent(who) if !self.disturbed_at.contains_key(who)),
+                    matches!(last, ProbeOutcome::Silent(who) if !self.disturbed_at.contains_key(who)),
                 );
                 if self.longest.is_none_or(|(.., most)| *waited > most) {
                     self.longest = Some((who, *longest, *waited));
@@ -112,21 +112,21 @@ impl History {
                 }
             }
             Note::Beats { .. } => self.periods += 1,
-            Note::Learns { about, was, is, from } => {
-                self.check_update(who, *about, *was, *is);
-                self.record_update(now, who, *about, *was, *is, *from);
+            Note::Learns { about, was: previous, is: entry, from } => {
+                self.check_update(who, *about, *previous, *entry);
+                self.record_update(now, who, *about, *previous, *entry, *from);
             }
             Note::Misses { about, .. } => {
                 let of = self.own(*about);
                 self.record_death(now, who, *about, of);
             }
-            Note::Accused { is, .. } if is.state == State::Suspect => {
+            Note::Accused { is: entry, .. } if entry.state == State::Suspect => {
                 self.accused.insert(who);
             }
             Note::Refutes { of } => {
                 self.refutations += 1;
                 self.accused.remove(&who);
-                self.own.insert(who, *of);
+                self.own_incarnations.insert(who, *of);
             }
             Note::Believes => {
                 self.offences.suicide.get_or_insert(who);
@@ -140,7 +140,7 @@ impl History {
                     self.offences.relived.get_or_insert((who, of.life));
                 }
                 let own = self.own(who).max(*of);
-                self.own.insert(who, own);
+                self.own_incarnations.insert(who, own);
             }
             Note::Overlooks { .. } => self.ignored_pause = Some((who, now)),
             Note::Joined { .. } | Note::Founds | Note::Asleep { .. } => {
@@ -162,7 +162,7 @@ impl History {
                 self.accused.remove(&who);
                 match &mut self.crash {
                     Some(crash) => {
-                        crash.gone.insert(who);
+                        crash.crashed_later.insert(who);
                     }
                     None => self.crash = Some(Crash::new(who, self.own(who).life, now)),
                 }
@@ -176,7 +176,7 @@ impl History {
 
     /// Returns the highest incarnation that `who` has announced for itself.
     pub fn own(&self, who: NodeId) -> Incarnation {
-        self.own.get(&who).copied().unwrap_or(Incarnation::FIRST)
+        self.own_incarnations.get(&who).copied().unwrap_or(Incarnation::FIRST)
     }
 
     /// Returns the time at which `who` crashed, if it is still down.
@@ -205,15 +205,21 @@ impl History {
         self.crash.as_mut().filter(|crash| crash.who == who && down)
     }
 
-    fn check_update(&mut self, who: NodeId, about: NodeId, was: Option<Standing>, is: Standing) {
+    fn check_update(
+        &mut self,
+        who: NodeId,
+        about: NodeId,
+        previous: Option<MemberStatus>,
+        entry: MemberStatus,
+    ) {
         let own = self.own(about);
-        if is.incarnation > own {
-            self.offences.raised.get_or_insert((who, about, is, own));
+        if entry.incarnation > own {
+            self.offences.raised.get_or_insert((who, about, entry, own));
         }
-        if let Some(was) = was.filter(|was| !is.overrides(Some(*was))) {
-            self.offences.backwards.get_or_insert((who, about, was, is));
+        if let Some(previous) = previous.filter(|previous| !entry.overrides(Some(*previous))) {
+            self.offences.backwards.get_or_insert((who, about, previous, entry));
         }
-        if who == about && is.state == State::Dead {
+        if who == about && entry.state == State::Dead {
             self.offences.suicide.get_or_insert(who);
         }
     }
@@ -223,18 +229,18 @@ impl History {
         now: Time,
         who: NodeId,
         about: NodeId,
-        was: Option<Standing>,
-        is: Standing,
+        previous: Option<MemberStatus>,
+        entry: MemberStatus,
         from: Source,
     ) {
-        if was.is_none_or(|was| was.incarnation < is.incarnation) {
+        if previous.is_none_or(|previous| previous.incarnation < entry.incarnation) {
             self.incarnation_raised_at.insert(about, now);
         }
-        let on_its_own = matches!(from, Source::Silence | Source::Unrefuted(_));
-        if on_its_own && self.ignored_pause == Some((who, now)) {
+        let is_own_decision = matches!(from, Source::Silence | Source::Unrefuted(_));
+        if is_own_decision && self.ignored_pause == Some((who, now)) {
             self.offences.hasty.get_or_insert((who, about));
         }
-        match (is.state, from) {
+        match (entry.state, from) {
             (State::Suspect, Source::Silence) => {
                 self.suspicions += 1;
                 if let Some(crash) = self.ongoing_crash(about) {
@@ -252,7 +258,7 @@ impl History {
                 {
                     self.shortest = Some((after, who, about));
                 }
-                self.record_death(now, who, about, is.incarnation);
+                self.record_death(now, who, about, entry.incarnation);
             }
             _ => {}
         }
@@ -261,15 +267,15 @@ impl History {
     /// Records that `who` marked incarnation `of` of `about` as dead.
     fn record_death(&mut self, now: Time, who: NodeId, about: NodeId, of: Incarnation) {
         let gone = self.down.contains_key(&about) || self.left.contains(&about);
-        let lives = !gone && self.own(about).life == of.life;
-        if self.dead.insert((about, of.life)) && lives {
+        let is_alive = !gone && self.own(about).life == of.life;
+        if self.dead.insert((about, of.life)) && is_alive {
             self.false_deaths += 1;
             self.offences.mistaken.get_or_insert((who, about));
         }
         if let Some(crash) = &mut self.crash
             && (crash.who, crash.life) == (about, of.life)
         {
-            if lives {
+            if is_alive {
                 return;
             }
             crash.declared.get_or_insert(now);
@@ -281,7 +287,16 @@ impl History {
 impl Crash {
     fn new(who: NodeId, life: u32, at: Time) -> Crash {
         let (heard, gone) = (SortedMap::new(), SortedSet::new());
-        Crash { who, life, at, probed: None, suspected: None, declared: None, heard, gone }
+        Crash {
+            who,
+            life,
+            at,
+            probed: None,
+            suspected: None,
+            declared: None,
+            heard,
+            crashed_later: gone,
+        }
     }
 
     /// Returns the time by which all other members of a group of size `members` had learned of the
@@ -291,7 +306,7 @@ impl Crash {
         for id in (0..members).map(NodeId).filter(|id| *id != self.who) {
             match self.heard.get(&id) {
                 Some(time) => last = last.max(*time),
-                None if self.gone.contains(&id) => {}
+                None if self.crashed_later.contains(&id) => {}
                 None => return None,
             }
         }

@@ -20,12 +20,12 @@
 //! addresses do survive, as part of the configuration.
 
 use super::Order;
-use super::gossip::News;
+use super::gossip::Update;
 use super::member::{Member, Phase};
+use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note, Source, Timer};
 use super::probe::Handler;
 use super::round::pick;
-use super::standing::{Incarnation, Standing, State};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::sim::NodeId;
 use std::rc::Rc;
@@ -95,7 +95,7 @@ impl Handler<'_, '_> {
 
     pub(super) fn on_leave(&mut self, who: NodeId, of: Incarnation) {
         self.apply_update(
-            News { about: who, standing: Standing::left(of), by: who },
+            Update { about: who, standing: MemberStatus::left(of), by: who },
             Source::Itself,
         );
     }
@@ -150,17 +150,17 @@ impl Handler<'_, '_> {
     pub(super) fn on_join(&mut self, who: NodeId, of: Incarnation) {
         self.line(Line::JoinAgain);
         self.apply_update(
-            News { about: who, standing: Standing::alive(of), by: who },
+            Update { about: who, standing: MemberStatus::alive(of), by: who },
             Source::Joins,
         );
-        let me = (self.io.me(), Standing::alive(self.member.incarnation));
+        let me = (self.io.me(), MemberStatus::alive(self.member.incarnation));
         let others = self.member.roster.iter().map(|(id, standing)| (*id, *standing));
         let others = others.filter(|(id, _)| *id != who);
         let roster = std::iter::once(me).chain(others).collect();
         self.send(who, Message::Welcome { roster });
     }
 
-    pub(super) fn on_welcome(&mut self, by: NodeId, all: &[(NodeId, Standing)]) {
+    pub(super) fn on_welcome(&mut self, by: NodeId, all: &[(NodeId, MemberStatus)]) {
         self.line(Line::JoinAgain);
         self.disarm(Timer::Join);
         let now = self.member.periods;

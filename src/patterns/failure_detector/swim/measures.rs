@@ -34,7 +34,7 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
         number(history.refutations),
         history.longest.map(|(.., waited)| f64::from(waited)),
     ];
-    let figures = text::FIGURES.iter().zip(values);
+    let figures = text::METRICS.iter().zip(values);
     figures.map(|((name, label), value)| Metric::new(name, label, value)).collect()
 }
 
@@ -44,9 +44,9 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
 pub fn expected(protocol: &FailureDetector) -> Vec<Theory> {
     let members = u32::from(protocol.swim.members);
     let (mean, source) = match protocol.swim.probe {
-        Order::Random => (first_probe_random(members), text::AT_RANDOM),
+        Order::Random => (first_probe_random(members), text::RANDOM_FORMULA),
         Order::RoundRobin => {
-            (first_probe_round_robin(members, CRASH_AFTER as u32), text::IN_ROUNDS)
+            (first_probe_round_robin(members, CRASH_AFTER as u32), text::ROUND_ROBIN_FORMULA)
         }
         Order::Everybody => return Vec::new(),
     };
@@ -76,5 +76,5 @@ fn expected_probe_failures(protocol: &FailureDetector) -> Option<Theory> {
     let delivered = 1.0 - f64::from(config.loss) / 1_000.0;
     let others = config.k.min(u32::from(config.members) - 2);
     let mean = 100.0 * unanswered(delivered, 1.0, others);
-    Some(Theory { metric: "unanswered", mean, source: text::BY_LOSS })
+    Some(Theory { metric: "unanswered", mean, source: text::LOSS_FORMULA })
 }

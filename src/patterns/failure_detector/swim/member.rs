@@ -2,12 +2,15 @@
 //! membership list, its outstanding probe and the updates that it has yet to gossip.
 
 use super::gossip::Gossip;
+use super::member_status::{Incarnation, MemberStatus};
 use super::round::Round;
-use super::standing::{Incarnation, Standing};
 use super::suspicion;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{LocalTime, NodeId, Span};
 use std::rc::Rc;
+
+#[doc(hidden)]
+pub use crate::patterns::failure_detector::compat::renamed::swim_member::*;
 
 /// A member's progress in joining the group.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
@@ -46,7 +49,7 @@ pub enum Route {
 
 /// An indirect probe that this member performs in response to a ping-req.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Errand {
+pub struct IndirectProbe {
     /// The sender of the ping-req.
     pub asker: NodeId,
     /// The sequence number that `asker` expects in the relayed ack.
@@ -112,7 +115,7 @@ pub struct Member {
     /// Its progress in joining the group.
     pub phase: Phase,
     /// The membership list: the state and incarnation of every other known member.
-    pub roster: Rc<SortedMap<NodeId, Standing>>,
+    pub roster: Rc<SortedMap<NodeId, MemberStatus>>,
     /// The protocol period in which each peer was last probed or heard from, as counted by
     /// `periods`.
     ///
@@ -132,7 +135,7 @@ pub struct Member {
     pub probe: Option<Probe>,
     /// The indirect probes that this member performs for others, keyed by the sequence number of
     /// its own ping.
-    pub errands: SortedMap<u32, Errand>,
+    pub errands: SortedMap<u32, IndirectProbe>,
     /// Number of pings sent.
     pub pings: u32,
     /// The updates that are waiting to be piggybacked.
@@ -145,7 +148,7 @@ impl Member {
     /// Creates a member of the initial group, which lists all other members as alive.
     pub fn founder(me: NodeId, members: u16) -> Member {
         let others = || (0..members).map(NodeId).filter(|id| *id != me);
-        let alive = Standing::alive(Incarnation::FIRST);
+        let alive = MemberStatus::alive(Incarnation::FIRST);
         Member {
             incarnation: Incarnation::FIRST,
             life_on_disk: Incarnation::FIRST.life,

@@ -1,23 +1,23 @@
 //! Defines the messages, timers and notes of SWIM members. A note is something that a member
 //! reports during a step. The text that learners see for these types is in `text.rs`.
 
-use super::gossip::News;
-use super::standing::{Incarnation, Standing};
+use super::gossip::Update;
+use super::member_status::{Incarnation, MemberStatus};
 use crate::sim::{NodeId, Span};
 
 /// A message between members.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// A probe. `of` is the sender's incarnation.
-    Ping { number: u32, of: Incarnation, news: Vec<News> },
+    Ping { number: u32, of: Incarnation, news: Vec<Update> },
     /// The reply to a ping: `by` is alive in incarnation `of`. Another member may relay it.
-    Ack { number: u32, by: NodeId, of: Incarnation, news: Vec<News> },
+    Ack { number: u32, by: NodeId, of: Incarnation, news: Vec<Update> },
     /// A request to probe `target` on the sender's behalf.
-    PingReq { number: u32, target: NodeId, news: Vec<News> },
+    PingReq { number: u32, target: NodeId, news: Vec<Update> },
     /// A request to join the group.
     Join { of: Incarnation },
     /// The reply to a join request, with the sender's membership list.
-    Welcome { roster: Vec<(NodeId, Standing)> },
+    Welcome { roster: Vec<(NodeId, MemberStatus)> },
     /// A notice that the sender is leaving.
     Leave { of: Incarnation },
     /// An all-to-all heartbeat.
@@ -26,7 +26,7 @@ pub enum Message {
 
 impl Message {
     /// Returns the piggybacked updates.
-    pub fn news(&self) -> &[News] {
+    pub fn news(&self) -> &[Update] {
         match self {
             Message::Ping { news, .. }
             | Message::Ack { news, .. }
@@ -71,7 +71,7 @@ pub enum Source {
 
 /// The outcome of a probe at the end of its period.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Last {
+pub enum ProbeOutcome {
     /// There was no probe, or the prober was paused and cannot know the outcome.
     Unknown,
     /// A direct or indirect ack arrived.
@@ -86,18 +86,18 @@ pub enum Note {
     /// The member probes `target`. `longest` is the peer that has waited longest for a probe from
     /// this member, and `waited` is the length of that wait in periods. `last` is the outcome of
     /// the previous probe.
-    Probes { target: NodeId, longest: NodeId, waited: u32, last: Last },
+    Probes { target: NodeId, longest: NodeId, waited: u32, last: ProbeOutcome },
     /// The member got no ack and sends ping-reqs to `relays`.
     AsksOthers { target: NodeId, relays: Vec<NodeId> },
     /// The member checks whether `target` is reachable again by pinging it. The target is either
     /// listed as dead, or is a seed node that is missing from the membership list.
     LooksAgain { target: NodeId },
     /// The membership list entry for `about` changes from `was` to `is`.
-    Learns { about: NodeId, was: Option<Standing>, is: Standing, from: Source },
+    Learns { about: NodeId, was: Option<MemberStatus>, is: MemberStatus, from: Source },
     /// `by` confirms that `about` is suspect. `left` is the time remaining until the timeout.
     Confirmed { about: NodeId, by: NodeId, confirmations: u32, left: Span },
     /// The member learns from `by` that it is suspected or was declared dead.
-    Accused { is: Standing, by: NodeId },
+    Accused { is: MemberStatus, by: NodeId },
     /// The member increments its own incarnation number.
     Refutes { of: Incarnation },
     /// The member leaves and notifies the members in `told`.

@@ -25,6 +25,7 @@
 
 mod all_to_all;
 mod cards;
+mod compat;
 mod dissemination;
 mod fingerprint;
 pub mod gossip;
@@ -36,7 +37,7 @@ pub mod member;
 mod message;
 mod probe;
 pub mod round;
-pub mod standing;
+pub mod member_status;
 mod story;
 pub mod suspicion;
 #[cfg(test)]
@@ -46,18 +47,21 @@ pub mod theory;
 
 pub use history::History;
 pub use member::Member;
-pub use message::{Last, Message, Note, Source, Timer};
+pub use message::{Message, Note, ProbeOutcome, Source, Timer};
 
 pub(super) use cards::{badge, card, glance, lasting};
 pub(super) use measures::{expected, metrics};
 pub(super) use story::{ELSEWHERE, parts, script, tell};
+
+#[doc(hidden)]
+pub use compat::*;
 
 use super::algorithm::{Line, RULES};
 use super::message::Command;
 use super::{Detector, FailureDetector};
 use crate::lesson::algorithm::off;
 use crate::lesson::choice;
-use crate::lesson::{CommandSpec, Group, Look, Moment, Params, Value, Values};
+use crate::lesson::{CommandSpec, Group, MessageRole, Moment, Params, Value, Values};
 use crate::patterns::kit::faults::fault;
 use crate::patterns::kit::settings::settings;
 use crate::sim::{Context, Fault, NodeId, Role, Span};
@@ -255,11 +259,13 @@ pub(super) fn commands() -> Vec<CommandSpec> {
 }
 
 /// Returns the display style of a message.
-pub(super) fn look(message: &Message) -> Look {
+pub(super) fn look(message: &Message) -> MessageRole {
     match message {
-        Message::Ping { .. } | Message::Heartbeat { .. } => Look::Question,
-        Message::Ack { .. } | Message::Welcome { .. } => Look::Answer,
-        Message::PingReq { .. } | Message::Join { .. } | Message::Leave { .. } => Look::Request,
+        Message::Ping { .. } | Message::Heartbeat { .. } => MessageRole::Question,
+        Message::Ack { .. } | Message::Welcome { .. } => MessageRole::Answer,
+        Message::PingReq { .. } | Message::Join { .. } | Message::Leave { .. } => {
+            MessageRole::Request
+        }
     }
 }
 
@@ -281,7 +287,7 @@ pub(super) fn bytes(message: &Message) -> u64 {
 
 /// Returns the stable id of a note.
 pub(super) fn fact(note: &Note) -> &'static str {
-    use standing::State::{Dead, Suspect};
+    use member_status::State::{Dead, Suspect};
     match note {
         Note::Probes { .. } => "pings",
         Note::AsksOthers { .. } => "asks-others",
@@ -312,12 +318,4 @@ pub(super) fn fact(note: &Note) -> &'static str {
         Note::Misses { .. } => "declares-dead",
         Note::HearsAgain { .. } => "heard-again",
     }
-}
-
-/// The former name of `guarantees`.
-#[deprecated(note = "now called `guarantees`")]
-pub mod properties {
-    pub use super::guarantees::{
-        FORWARD, LEARN, LIVE, LIVES, OWNER, REFUTES, SUICIDE, TIME, WAIT, bound,
-    };
 }

@@ -8,11 +8,11 @@
 //! starts one probe per period, and its load does not depend on the group size (Das, Gupta and
 //! Motivala 2002, section 3.1).
 
-use super::gossip::{News, tellings};
-use super::member::{Errand, Member, Phase, Probe, Route};
-use super::message::{Last, Message, Note, Timer};
+use super::gossip::{Update, retransmit_limit};
+use super::member::{IndirectProbe, Member, Phase, Probe, Route};
+use super::member_status::{Incarnation, State};
+use super::message::{Message, Note, ProbeOutcome, Timer};
 use super::round::pick;
-use super::standing::{Incarnation, State};
 use super::{Config, Order};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::patterns::failure_detector::{FailureDetector, message};
@@ -62,7 +62,7 @@ impl Handler<'_, '_> {
     }
 
     pub(super) fn on_period(&mut self) {
-        let (period, most) = (self.config().period, self.config().periods);
+        let (period, max_periods) = (self.config().period, self.config().periods);
         if self.member.phase != Phase::In {
             return;
         }
@@ -71,7 +71,7 @@ impl Handler<'_, '_> {
         let unanswered = self.member.probe.take();
         // If the member was paused when the ack was due, it does not know whether the target
         // answered.
-        let last = if was_paused { Last::Unknown } else { self.probe_outcome(unanswered) };
+        let last = if was_paused { ProbeOutcome::Unknown } else { self.probe_outcome(unanswered) };
         if let Some(probe) = unanswered {
             self.disarm(Timer::Answer);
             if !was_paused {
@@ -79,7 +79,7 @@ impl Handler<'_, '_> {
                 self.on_probe_failed(probe.target, probe.life);
             }
         }
-        if most > 0 && self.member.periods >= most {
+        if max_periods > 0 && self.member.periods >= max_periods {
             return;
         }
         self.member.periods += 1;
@@ -90,7 +90,7 @@ impl Handler<'_, '_> {
             return self.send_heartbeats(was_paused);
         }
         let now = self.member.periods;
-        self.member.errands.retain(|_, errand| errand.period + 1 >= now);
+        self.member.errands.retain(|_, request| request.period + 1 >= now);
         self.ping_next(last);
         self.ping_dead_member();
     }
@@ -111,19 +111,19 @@ impl Handler<'_, '_> {
 
     /// Returns the outcome of the last probe. `unanswered` is that probe if it is still
     /// outstanding.
-    fn probe_outcome(&self, unanswered: Option<Probe>) -> Last {
+    fn probe_outcome(&self, unanswered: Option<Probe>) -> ProbeOutcome {
         let now = self.member.periods;
         match unanswered {
-            _ if now == 0 => Last::Unknown,
-            Some(probe) => Last::Silent(probe.target),
-            None if self.member.attended.values().any(|at| *at == now) => Last::Answered,
+            _ if now == 0 => ProbeOutcome::Unknown,
+            Some(probe) => ProbeOutcome::Silent(probe.target),
+            None if self.member.attended.values().any(|at| *at == now) => ProbeOutcome::Answered,
             // The target was marked as dead or as having left in the meantime, which canceled the
             // probe.
-            None => Last::Unknown,
+            None => ProbeOutcome::Unknown,
         }
     }
 
-    fn ping_next(&mut self, last: Last) {
+    fn ping_next(&mut self, last: ProbeOutcome) {
         let living = self.member.living();
         let io = &mut *self.io;
         let target = match io.line(Line::ShuffledRound) {
@@ -155,7 +155,7 @@ impl Handler<'_, '_> {
         if !self.member.periods.is_multiple_of(others) {
             return;
         }
-        let gone = self.member.roster.iter().filter(|(_, is)| is.state == State::Dead);
+        let gone = self.member.roster.iter().filter(|(_, entry)| entry.state == State::Dead);
         let mut gone: Vec<NodeId> = gone.map(|(id, _)| *id).collect();
         let unknown = self.seeds().into_iter().filter(|id| !self.member.roster.contains_key(id));
         gone.extend(unknown);
@@ -179,18 +179,18 @@ impl Handler<'_, '_> {
     /// Returns the updates to piggyback on a message to `to`. If this member lists `to` as anything
     /// other than alive, that entry is the first update. This lets `to` refute the entry
     /// (Lifeguard's buddy system).
-    pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<News> {
+    pub(super) fn piggyback_for(&mut self, to: NodeId) -> Vec<Update> {
         let by = self.io.me();
         let standing = self.member.roster.get(&to).copied();
         let first = standing.filter(|standing| standing.state != State::Alive);
         let first = first.filter(|_| self.line(Line::TellSuspect));
-        let first = first.map(|standing| News { about: to, standing, by });
+        let first = first.map(|standing| Update { about: to, standing, by });
         let has_news = self.member.gossip.waiting().next().is_some();
-        let most = match has_news && self.line(Line::SpreadNews) {
-            true => tellings(self.config().gossip, self.member.group()),
+        let limit = match has_news && self.line(Line::SpreadNews) {
+            true => retransmit_limit(self.config().gossip, self.member.group()),
             false => 0,
         };
-        self.member.gossip.ride(first, most)
+        self.member.gossip.ride(first, limit)
     }
 
     /// Sends ping-reqs to `k` other members after the direct ping has timed out.
@@ -198,7 +198,8 @@ impl Handler<'_, '_> {
         let Some(probe) = self.member.probe else { return };
         self.line(Line::NoAck);
         let others = self.member.roster.iter();
-        let others = others.filter(|(id, is)| **id != probe.target && is.state == State::Alive);
+        let others =
+            others.filter(|(id, entry)| **id != probe.target && entry.state == State::Alive);
         let others: Vec<NodeId> = others.map(|(id, _)| *id).collect();
         let k = self.config().k as usize;
         let io = &mut *self.io;
@@ -216,7 +217,7 @@ impl Handler<'_, '_> {
         }
     }
 
-    pub(super) fn on_ping(&mut self, from: NodeId, number: u32, of: Incarnation, news: &[News]) {
+    pub(super) fn on_ping(&mut self, from: NodeId, number: u32, of: Incarnation, news: &[Update]) {
         self.mark_alive(from, of);
         self.apply_piggybacked(from, news);
         if self.member.phase != Phase::In {
@@ -233,13 +234,13 @@ impl Handler<'_, '_> {
         asker: NodeId,
         number: u32,
         target: NodeId,
-        news: &[News],
+        news: &[Update],
     ) {
         self.line(Line::OnPingReq);
         self.apply_piggybacked(asker, news);
         let period = self.member.periods;
         let own = self.ping(target);
-        self.member.errands.insert(own, Errand { asker, number, period });
+        self.member.errands.insert(own, IndirectProbe { asker, number, period });
     }
 
     pub(super) fn on_ack(
@@ -247,7 +248,7 @@ impl Handler<'_, '_> {
         (from, by): (NodeId, NodeId),
         number: u32,
         of: Incarnation,
-        news: &[News],
+        news: &[Update],
     ) {
         self.mark_alive(by, of);
         self.apply_piggybacked(from, news);
@@ -260,12 +261,12 @@ impl Handler<'_, '_> {
             _ => {}
         }
         if by == from
-            && let Some(errand) = self.member.errands.remove(&number)
+            && let Some(request) = self.member.errands.remove(&number)
         {
             self.line(Line::OnPingReq);
-            let news = self.piggyback_for(errand.asker);
-            let number = errand.number;
-            self.send(errand.asker, Message::Ack { number, by, of, news });
+            let news = self.piggyback_for(request.asker);
+            let number = request.number;
+            self.send(request.asker, Message::Ack { number, by, of, news });
         }
     }
 }

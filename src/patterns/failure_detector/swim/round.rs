@@ -62,9 +62,9 @@ impl Round {
         if self.order.contains(&who) {
             return;
         }
-        let place = roll(self.order.len() as u32 + 1) as usize;
-        Rc::make_mut(&mut self.order).insert(place, who);
-        if place < usize::from(self.next) {
+        let index = roll(self.order.len() as u32 + 1) as usize;
+        Rc::make_mut(&mut self.order).insert(index, who);
+        if index < usize::from(self.next) {
             self.next += 1;
         }
     }

@@ -6,11 +6,11 @@
 //! in `text.rs`.
 
 use super::member::Phase;
+use super::member_status::{MemberStatus, State};
 use super::message::{Message, Note, Source};
-use super::standing::{Standing, State};
-use super::text::{self, Told};
+use super::text::{self, Audience};
 use super::{Member, Order};
-use crate::lesson::{Beat, Cue, Elsewhere, Moment};
+use crate::lesson::{AlternateAnswer, Beat, Cue, Moment};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::patterns::failure_detector::protocol::Node;
 use crate::patterns::failure_detector::{FailureDetector, Workload, message};
@@ -38,7 +38,7 @@ pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     let (period, victim) = (protocol.swim.period, victim(protocol));
     let fault = |fault| Intervention::Fault(fault);
     let known = move |now: &Now| {
-        notes(now).any(|(_, note)| dead(note) == Some(victim)) && is_dead_to_all(now, victim)
+        notes(now).any(|(_, note)| marked_dead(note) == Some(victim)) && is_dead_to_all(now, victim)
     };
     let back = move |now: &Now| {
         notes(now).any(|(who, note)| {
@@ -58,7 +58,7 @@ pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
         Cue::once(known, period, fault(Fault::Restart(victim))),
         Cue::once(back, period.times(3), fault(Fault::Pause(SLOW))),
         Cue::once(
-            |now| !now.world.is_up(SLOW) && is_newly_doubted(now, SLOW),
+            |now| !now.world.is_up(SLOW) && is_newly_suspected(now, SLOW),
             Span(period.0 / 2),
             fault(Fault::Resume(SLOW)),
         ),
@@ -70,15 +70,31 @@ pub fn parts() -> Vec<Beat<FailureDetector>> {
     vec![
         part("group", group),
         part("probe", probe),
-        part("member-crash", crash).asking(text::WHEN_PINGED, will_be_pinged, when_pinged),
-        part("ask-others", ask_others).asking(text::WILL_IT_ANSWER, always, did_it_answer),
-        part("suspect", suspect).asking(text::WHAT_BECOMES_OF_IT, always, what_became_of_it),
-        part("second", second),
+        part("member-crash", crash).asking(
+            text::FIRST_PROBE_QUESTION,
+            will_be_pinged,
+            first_probe_answer,
+        ),
+        part("ask-others", ask_others).asking(
+            text::INDIRECT_PROBE_QUESTION,
+            always,
+            indirect_probe_answer,
+        ),
+        part("suspect", suspect).asking(
+            text::SUSPECT_OUTCOME_QUESTION,
+            always,
+            suspect_outcome_answer,
+        ),
+        part("second", second_suspicion),
         part("dead", declared_dead),
         part("all-know", all_know),
         part("new-instance", new_instance),
         part("joins", joins),
-        part("pause", pause).asking(text::WHAT_WILL_OTHERS_DO, seems_alive, what_others_did),
+        part("pause", pause).asking(
+            text::PAUSE_REACTION_QUESTION,
+            seems_alive,
+            pause_reaction_answer,
+        ),
         part("refutes", refutes),
         part("false-death", false_death),
         part("was-paused", was_paused),
@@ -88,7 +104,7 @@ pub fn parts() -> Vec<Beat<FailureDetector>> {
 /// Alternative runs in which a question has a different answer than in the default story. Each
 /// entry gives the story part that asks the question, the index of the correct answer, and a link
 /// that opens the run at the question.
-pub const ELSEWHERE: &[Elsewhere] = &[
+pub const ELSEWHERE: &[AlternateAnswer] = &[
     when("member-crash", 1, "detector=swim&seed=2&at=49"),
     when("member-crash", 2, "detector=swim&seed=3&at=48"),
     when(
@@ -116,7 +132,7 @@ fn find<T>(now: &Now, pick: fn(NodeId, &Note) -> Option<T>) -> Option<T> {
 }
 
 /// Returns the member that `note` marks as dead, if any.
-fn dead(note: &Note) -> Option<NodeId> {
+fn marked_dead(note: &Note) -> Option<NodeId> {
     match note {
         Note::Learns { about, is, .. } if is.state == State::Dead => Some(*about),
         Note::Misses { about, .. } => Some(*about),
@@ -135,13 +151,13 @@ fn members<'m>(now: &Now<'m>) -> impl Iterator<Item = (NodeId, &'m Member)> + us
 
 /// Returns whether all other members consider `who` dead.
 fn is_dead_to_all(now: &Now, who: NodeId) -> bool {
-    members(now)
-        .filter(|(id, _)| *id != who)
-        .all(|(_, list)| list.roster.get(&who).is_none_or(|is: &Standing| is.state == State::Dead))
+    members(now).filter(|(id, _)| *id != who).all(|(_, member)| {
+        member.roster.get(&who).is_none_or(|entry: &MemberStatus| entry.state == State::Dead)
+    })
 }
 
 /// Returns whether a member stopped listing `who` as alive in this step.
-fn is_newly_doubted(now: &Now, who: NodeId) -> bool {
+fn is_newly_suspected(now: &Now, who: NodeId) -> bool {
     notes(now).any(|(_, note)| match note {
         Note::Learns { about, is, .. } => *about == who && is.state != State::Alive,
         Note::Misses { about, .. } => *about == who,
@@ -183,19 +199,21 @@ fn suspect(now: &Now) -> Option<String> {
         }
         _ => None,
     })?;
-    let Node::Member(list) = now.world.node(who) else { return None };
+    let Node::Member(member) = now.world.node(who) else { return None };
     let audience =
         match [Line::SpreadNews, Line::TellSuspect].map(|line| now.protocol.is_enabled(line)) {
-            [true, _] => Told::Everybody,
-            [_, true] => Told::Suspect,
-            _ => Told::Nobody,
+            [true, _] => Audience::Everybody,
+            [_, true] => Audience::Suspect,
+            _ => Audience::Nobody,
         };
-    Some(text::suspect(who, about, list.suspicions.get(&about)?.timeout(), audience))
+    Some(text::suspect(who, about, member.suspicions.get(&about)?.timeout(), audience))
 }
 
-fn second(now: &Now) -> Option<String> {
+fn second_suspicion(now: &Now) -> Option<String> {
     find(now, |who, note| match note {
-        Note::Confirmed { about, by, left, .. } => Some(text::second(who, *by, *about, *left)),
+        Note::Confirmed { about, by, left, .. } => {
+            Some(text::second_suspicion(who, *by, *about, *left))
+        }
         _ => None,
     })
 }
@@ -215,12 +233,12 @@ fn declared_dead(now: &Now) -> Option<String> {
 /// Narrates the step after which all running members know of a death. In that step, the last member
 /// that did not know either learns of the death, or itself crashes, pauses or leaves.
 fn all_know(now: &Now) -> Option<String> {
-    let mut dead: Vec<NodeId> = notes(now).filter_map(|(_, note)| dead(note)).collect();
+    let mut dead: Vec<NodeId> = notes(now).filter_map(|(_, note)| marked_dead(note)).collect();
     let leaves =
         |_, note: &Note| matches!(note, Note::Leaves { .. } | Note::Believes).then_some(());
     let pauses = matches!(fault(now), Some(Fault::Pause(_)));
     if pauses || crashed(now).is_some() || find(now, leaves).is_some() {
-        let lists = members(now).take(2).flat_map(|(_, list)| list.roster.iter());
+        let lists = members(now).take(2).flat_map(|(_, member)| member.roster.iter());
         dead.extend(lists.filter(|(_, is)| is.state == State::Dead).map(|(id, _)| *id));
     }
     let about = dead.into_iter().find(|about| is_dead_to_all(now, *about))?;
@@ -293,7 +311,7 @@ fn will_be_pinged(now: &Now) -> bool {
     now.protocol.swim.probe != Order::Everybody && first == crashed(now)
 }
 
-fn when_pinged(now: &Now) -> Option<usize> {
+fn first_probe_answer(now: &Now) -> Option<usize> {
     let crash = now.world.history().swim.crash.as_ref()?;
     match crash.periods_until(crash.probed?, now.protocol.swim.period) {
         0 | 1 => Some(0),
@@ -302,7 +320,7 @@ fn when_pinged(now: &Now) -> Option<usize> {
     }
 }
 
-fn did_it_answer(now: &Now) -> Option<usize> {
+fn indirect_probe_answer(now: &Now) -> Option<usize> {
     const YES: usize = 0;
     const NO: usize = 1;
     if let Some((from, _, message::Message::Swim(Message::Ack { by, .. }))) = now.arrived()
@@ -316,7 +334,7 @@ fn did_it_answer(now: &Now) -> Option<usize> {
     })
 }
 
-fn what_became_of_it(now: &Now) -> Option<usize> {
+fn suspect_outcome_answer(now: &Now) -> Option<usize> {
     const DECLARED_DEAD: usize = 0;
     const PROVED_TO_BE_ALIVE: usize = 1;
     find(now, |_, note| match note {
@@ -330,14 +348,14 @@ fn what_became_of_it(now: &Now) -> Option<usize> {
 fn seems_alive(now: &Now) -> bool {
     let Some(Fault::Pause(who)) = fault(now) else { return false };
     now.world.nodes().all(|(id, node)| match node {
-        Node::Member(list) if id != *who && now.world.is_up(id) => {
-            list.roster.get(who).is_none_or(|is: &Standing| is.state == State::Alive)
+        Node::Member(member) if id != *who && now.world.is_up(id) => {
+            member.roster.get(who).is_none_or(|entry: &MemberStatus| entry.state == State::Alive)
         }
         _ => true,
     })
 }
 
-fn what_others_did(now: &Now) -> Option<usize> {
+fn pause_reaction_answer(now: &Now) -> Option<usize> {
     const SUSPECTED_IT: usize = 0;
     const DECLARED_IT_DEAD: usize = 1;
     const NOTHING: usize = 2;
@@ -370,5 +388,5 @@ pub fn tell(now: &Now) -> Option<String> {
     }
     let (who, command) = now.command()?;
     let is_idle = notes(now).any(|(_, note)| matches!(note, Note::Idle));
-    (!is_idle).then(|| text::asked(who, command))
+    (!is_idle).then(|| text::describe_command(who, command))
 }

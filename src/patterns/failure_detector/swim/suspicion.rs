@@ -24,22 +24,25 @@
 
 use crate::sim::Span;
 
+#[doc(hidden)]
+pub use crate::patterns::failure_detector::compat::renamed::swim_suspicion::*;
+
 /// Ratio of the maximum timeout to the minimum timeout.
-pub const MOST_TIMES: u64 = 6;
+pub const MAX_TIMEOUT_MULTIPLIER: u64 = 6;
 
 /// Returns the minimum suspicion timeout: m · max(1, log10 n) periods (memberlist's
 /// `suspicionTimeout`).
-pub fn least(multiplier: u32, members: u32, period: Span) -> Span {
+pub fn min_timeout(multiplier: u32, members: u32, period: Span) -> Span {
     let scale = libm::log10(f64::from(members.max(1))).max(1.0);
     let thousandths = (scale * 1_000.0) as u64;
     Span(u64::from(multiplier) * thousandths * period.0 / 1_000)
 }
 
 /// Returns the maximum suspicion timeout.
-pub fn most(multiplier: u32, members: u32, period: Span) -> Span {
+pub fn max_timeout(multiplier: u32, members: u32, period: Span) -> Span {
     match confirmations(multiplier, members) {
-        0 => least(multiplier, members, period),
-        _ => least(multiplier, members, period).times(MOST_TIMES),
+        0 => min_timeout(multiplier, members, period),
+        _ => min_timeout(multiplier, members, period).times(MAX_TIMEOUT_MULTIPLIER),
     }
 }
 
@@ -53,13 +56,13 @@ pub fn confirmations(multiplier: u32, members: u32) -> u32 {
 
 /// Returns the timeout, measured from the first suspicion, after `confirmed` of `wanted`
 /// confirmations. Subtracting the elapsed time gives memberlist's `remainingSuspicionTime`.
-pub fn timeout(confirmed: u32, wanted: u32, least: Span, most: Span) -> Span {
+pub fn timeout(confirmed: u32, wanted: u32, min: Span, max: Span) -> Span {
     if confirmed >= wanted {
-        return least;
+        return min;
     }
     let share = libm::log(f64::from(confirmed) + 1.0) / libm::log(f64::from(wanted) + 1.0);
-    let us = most.0 as f64 - share * most.0.saturating_sub(least.0) as f64;
-    Span::ms((us / 1_000.0) as u64).max(least)
+    let us = max.0 as f64 - share * max.0.saturating_sub(min.0) as f64;
+    Span::ms((us / 1_000.0) as u64).max(min)
 }
 
 #[cfg(test)]
@@ -72,9 +75,9 @@ mod tests {
         for (members, ms) in
             [(5, 1_000), (10, 1_000), (50, 1_698), (100, 2_000), (500, 2_698), (1_000, 3_000)]
         {
-            assert_eq!(least(3, members, Span::seconds(1)), Span::ms(ms * 3), "{members}");
+            assert_eq!(min_timeout(3, members, Span::seconds(1)), Span::ms(ms * 3), "{members}");
         }
-        assert_eq!(least(0, 8, Span::seconds(1)), Span(0));
+        assert_eq!(min_timeout(0, 8, Span::seconds(1)), Span(0));
     }
 
     /// memberlist's `TestSuspicion_remainingSuspicionTime`. Elapsed and remaining times are in ms.
@@ -110,7 +113,7 @@ mod tests {
             assert_eq!(confirmations(multiplier, members), wanted, "{multiplier} {members}");
         }
         let second = Span::seconds(1);
-        assert_eq!(most(4, 3, second), least(4, 3, second));
-        assert_eq!(most(4, 8, second), Span::seconds(24));
+        assert_eq!(max_timeout(4, 3, second), min_timeout(4, 3, second));
+        assert_eq!(max_timeout(4, 8, second), Span::seconds(24));
     }
 }

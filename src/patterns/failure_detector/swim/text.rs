@@ -1,14 +1,14 @@
 //! All learner-facing text about SWIM.
 
-use super::gossip::News;
+use super::gossip::Update;
+use super::member_status::{Incarnation, MemberStatus, State};
 use super::message::{Message, Note, Source, Timer};
-use super::standing::{Incarnation, Standing, State};
 use super::{Config, Order};
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::failure_detector::message::Command;
-use crate::patterns::kit::story::Asked;
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::story::Question;
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::sim::{NodeId, Span};
 use std::fmt;
 
@@ -234,7 +234,7 @@ pub fn asks_others(who: NodeId, target: NodeId, relays: &[NodeId]) -> String {
 
 /// The members that will learn of a suspicion.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Told {
+pub enum Audience {
     /// All members, through updates piggybacked on pings and acks.
     Everybody,
     /// Only the suspect.
@@ -243,12 +243,12 @@ pub enum Told {
     Nobody,
 }
 
-pub fn suspect(who: NodeId, about: NodeId, time: Span, told: Told) -> String {
+pub fn suspect(who: NodeId, about: NodeId, time: Span, audience: Audience) -> String {
     let (who, about) = (member(who), member(about));
-    let news = match told {
-        Told::Everybody => "The news rides on pings and acks.",
-        Told::Suspect => "The news rides only on messages to the suspect itself.",
-        Told::Nobody => "No other member is told.",
+    let news = match audience {
+        Audience::Everybody => "The news rides on pings and acks.",
+        Audience::Suspect => "The news rides only on messages to the suspect itself.",
+        Audience::Nobody => "No other member is told.",
     };
     format!(
         "{who} got no answer from {about}, so it suspects a crash. But {about} may only be slow: \
@@ -257,7 +257,7 @@ pub fn suspect(who: NodeId, about: NodeId, time: Span, told: Told) -> String {
 }
 
 /// Describes how `who` learns that `by` also suspects `about`. `by` may be `who` itself.
-pub fn second(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
+pub fn second_suspicion(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
     let about = member(about);
     let found = match who == by {
         true => format!(
@@ -305,7 +305,8 @@ pub fn missed(who: NodeId, about: NodeId, periods: u32) -> String {
 /// Describes the moment at which all members know of a death. `periods` is the number of periods
 /// since `about` crashed, or `None` if it is not down.
 pub fn all_know(about: NodeId, periods: Option<u64>) -> String {
-    let since = periods.map(|periods| format!(", {} after the crash", many(periods, "period")));
+    let since =
+        periods.map(|periods| format!(", {} after the crash", pluralize(periods, "period")));
     format!(
         "No other running member of the group lists {} as alive any more{}.",
         member(about),
@@ -372,20 +373,20 @@ pub fn was_paused(who: NodeId, late: Span) -> String {
 
 // Questions. The order of the options matters, because `story.rs` refers to them by index.
 
-pub const WHEN_PINGED: Asked = (
+pub const FIRST_PROBE_QUESTION: Question = (
     "A member has crashed. When will another one first ping it?",
     &["Within one period", "In the second period", "Later"],
 );
 
-pub const WILL_IT_ANSWER: Asked =
+pub const INDIRECT_PROBE_QUESTION: Question =
     ("Others ping the silent member, too. Will it answer them?", &["Yes", "No"]);
 
-pub const WHAT_BECOMES_OF_IT: Asked = (
+pub const SUSPECT_OUTCOME_QUESTION: Question = (
     "A member is suspected. What will become of it?",
     &["It is declared dead", "It proves that it is alive"],
 );
 
-pub const WHAT_WILL_OTHERS_DO: Asked = (
+pub const PAUSE_REACTION_QUESTION: Question = (
     "A member is paused. What will the others do?",
     &["Suspect it first", "Declare it dead at once", "Nothing, until it resumes"],
 );
@@ -395,7 +396,7 @@ pub const WHAT_WILL_OTHERS_DO: Asked = (
 pub const LEAVE: &str = "Leave the group";
 pub const JOIN: &str = "Join it again";
 
-pub fn asked(who: NodeId, command: &Command) -> String {
+pub fn describe_command(who: NodeId, command: &Command) -> String {
     match command {
         Command::Join => format!("{} asks to join the group again.", member(who)),
         _ => format!("{} leaves the group.", member(who)),
@@ -454,13 +455,13 @@ impl fmt::Display for State {
 }
 
 /// Formats as `suspect(2)`.
-impl fmt::Display for Standing {
+impl fmt::Display for MemberStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}({})", self.state, self.incarnation)
     }
 }
 
-impl fmt::Display for News {
+impl fmt::Display for Update {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", code(self.about), self.standing)
     }
@@ -490,7 +491,7 @@ pub fn message_title(message: &Message) -> String {
 
 /// Returns a member's state in words, followed by its instance or incarnation number. The number is
 /// omitted for the first incarnation of the first instance.
-fn standing(is: Standing) -> String {
+fn standing(is: MemberStatus) -> String {
     let state = match is.state {
         State::Alive => "alive",
         State::Suspect => "a suspect",
@@ -548,7 +549,7 @@ impl fmt::Display for Note {
             Note::LooksAgain { target } => {
                 write!(f, "It also pings {}, which may be back.", member(*target))
             }
-            Note::Learns { about, is, from, .. } => learns(f, &member(*about), *is, *from),
+            Note::Learns { about, is, from, .. } => describe_update(f, &member(*about), *is, *from),
             Note::Confirmed { about, by, left, .. } => {
                 write!(f, "{} suspects {}, too, so ", member(*by), member(*about))?;
                 match left {
@@ -573,7 +574,7 @@ impl fmt::Display for Note {
             Note::Begins { of } => write!(f, "It starts as instance {}.", of.life),
             Note::Seeks { seed } => write!(f, "It asks {} to let it in.", member(*seed)),
             Note::Joined { known } => {
-                write!(f, "It is in, and it knows {}.", many(*known, "other member"))
+                write!(f, "It is in, and it knows {}.", pluralize(*known, "other member"))
             }
             Note::Founds => f.write_str("No member lets it in, so it starts a group of its own."),
             Note::Asleep { late } => write!(
@@ -584,7 +585,7 @@ impl fmt::Display for Note {
             Note::Overlooks { late } => {
                 write!(f, "Its own timer is {late} late, but it blames the others.")
             }
-            Note::Beats { to } => write!(f, "It sends {}.", many(*to, "heartbeat")),
+            Note::Beats { to } => write!(f, "It sends {}.", pluralize(*to, "heartbeat")),
             Note::Misses { about, periods } => write!(
                 f,
                 "No heartbeat from {} for more than {periods} periods, so it declares that member \
@@ -596,7 +597,12 @@ impl fmt::Display for Note {
     }
 }
 
-fn learns(f: &mut fmt::Formatter<'_>, about: &str, is: Standing, from: Source) -> fmt::Result {
+fn describe_update(
+    f: &mut fmt::Formatter<'_>,
+    about: &str,
+    is: MemberStatus,
+    from: Source,
+) -> fmt::Result {
     match (is.state, from) {
         (State::Suspect, Source::Silence) => {
             write!(f, "No answer from {about}, so it suspects a crash.")
@@ -707,7 +713,7 @@ pub const EXPORTED: &[(&str, &str)] = &[
 
 /// Reasons why a guarantee does not apply to these settings or cannot be evaluated in this run.
 pub mod unless {
-    use super::{NodeId, Span, many, member};
+    use super::{NodeId, Span, member, pluralize};
 
     pub const NO_PROBES: &str = "no member is pinged: heartbeats go to all";
     pub const NO_TIME: &str = "there is no time to refute: a member that does not answer is dead";
@@ -717,7 +723,7 @@ pub mod unless {
     pub const IMPOSSIBLE: &str = "a slow member cannot be told from a crashed one";
 
     pub fn stops(periods: u32) -> String {
-        format!("members stop after {}", many(periods, "period"))
+        format!("members stop after {}", pluralize(periods, "period"))
     }
 
     pub fn too_early(watcher: NodeId, who: NodeId, bound: Span) -> String {
@@ -728,9 +734,9 @@ pub mod unless {
 
 /// Descriptions of violated guarantees.
 pub mod broken {
-    use super::{Incarnation, NodeId, Span, Standing, many, member};
+    use super::{Incarnation, MemberStatus, NodeId, Span, member, pluralize};
 
-    pub fn owner((who, about, is, own): &(NodeId, NodeId, Standing, Incarnation)) -> String {
+    pub fn owner((who, about, is, own): &(NodeId, NodeId, MemberStatus, Incarnation)) -> String {
         let (who, about) = (member(*who), member(*about));
         format!("{who} takes {about} for {is}, but {about} itself is only at {own}")
     }
@@ -739,7 +745,7 @@ pub mod broken {
         format!("{} takes itself for dead", member(who))
     }
 
-    pub fn forward((who, about, was, is): &(NodeId, NodeId, Standing, Standing)) -> String {
+    pub fn forward((who, about, was, is): &(NodeId, NodeId, MemberStatus, MemberStatus)) -> String {
         format!("{} takes {} for {was}, and later for {is}", member(*who), member(*about))
     }
 
@@ -765,14 +771,14 @@ pub mod broken {
         format!("{} was paused itself, and blames {} for it", member(who), member(about))
     }
 
-    pub fn learn(who: NodeId, about: NodeId, is: Standing) -> String {
+    pub fn learn(who: NodeId, about: NodeId, is: MemberStatus) -> String {
         format!("{} still takes {} for {is}", member(who), member(about))
     }
 
     pub fn soon(who: NodeId, periods: u64) -> String {
         format!(
             "{} after {} was declared dead, some members do not know it yet",
-            many(periods, "period"),
+            pluralize(periods, "period"),
             member(who)
         )
     }
@@ -855,14 +861,14 @@ pub const CHECKS: &[Phrase] = &[
 
 /// Returns the title of the model check `id`.
 pub const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }
 
 // Cards.
 
 /// Row labels and values of a member's card.
 pub mod card {
-    use super::{NodeId, Span, Standing, State, many, member};
+    use super::{MemberStatus, NodeId, Span, State, member, pluralize};
 
     pub const JOINS: &str = "joins";
     pub const OUT: &str = "out";
@@ -892,10 +898,10 @@ pub mod card {
     }
 
     pub fn suspicions(count: usize) -> String {
-        format!("Suspects {}", many(count as u64, "member"))
+        format!("Suspects {}", pluralize(count as u64, "member"))
     }
 
-    pub fn is(id: NodeId, is: Standing) -> String {
+    pub fn is(id: NodeId, is: MemberStatus) -> String {
         format!("{} is {is}.", member(id))
     }
 
@@ -925,14 +931,14 @@ pub mod card {
         }
     }
 
-    pub fn told(news: impl std::fmt::Display, told: u32, most: u32) -> String {
+    pub fn transmit_count(news: impl std::fmt::Display, told: u32, most: u32) -> String {
         format!("{news}: told {told} of {most} times.")
     }
 
-    pub fn pieces(count: usize) -> String {
+    pub fn update_count(count: usize) -> String {
         match count {
             0 => "none".to_string(),
-            _ => many(count as u64, "piece"),
+            _ => pluralize(count as u64, "piece"),
         }
     }
 }
@@ -940,7 +946,7 @@ pub mod card {
 // Metrics.
 
 /// The metrics of a run: the name of each in exports, and its label.
-pub const FIGURES: &[(&str, &str)] = &[
+pub const METRICS: &[(&str, &str)] = &[
     ("first_probe", "From crash to first ping, periods"),
     ("suspected", "From crash to first suspicion, periods"),
     ("declared", "From crash to first declared dead, periods"),
@@ -953,6 +959,6 @@ pub const FIGURES: &[(&str, &str)] = &[
     ("longest_wait", "Longest wait for a ping, periods"),
 ];
 
-pub const AT_RANDOM: &str = "1 / (1 − (1 − 1/(n − 1))^(n − 1)), about e/(e − 1)";
-pub const IN_ROUNDS: &str = "random orders, drawn independently; about e/(e − 1)";
-pub const BY_LOSS: &str = "(1 − d²)(1 − d⁴)^k, d = 1 − loss";
+pub const RANDOM_FORMULA: &str = "1 / (1 − (1 − 1/(n − 1))^(n − 1)), about e/(e − 1)";
+pub const ROUND_ROBIN_FORMULA: &str = "random orders, drawn independently; about e/(e − 1)";
+pub const LOSS_FORMULA: &str = "(1 − d²)(1 − d⁴)^k, d = 1 − loss";

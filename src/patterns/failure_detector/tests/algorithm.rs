@@ -48,7 +48,7 @@ fn a_mistake_is_a_line_that_is_off() {
 #[test]
 fn monitor_events_run_several_lines_and_highlight_one() {
     let trace = run("");
-    let at = |fact: &str| rules::lit(&trace, events(&trace, fact)[0]);
+    let at = |fact: &str| rules::highlighted_lines(&trace, events(&trace, fact)[0]);
     assert_eq!(at("heard"), (vec!["on-heartbeat", "learn-gap", "trust-again"], "trust-again"));
     let alerts = ["while-silent", "sigma-floor", "true-tail", "alert"];
     assert_eq!(at("alerts"), (alerts.to_vec(), "alert"));
@@ -62,13 +62,13 @@ fn monitor_events_run_several_lines_and_highlight_one() {
     assert_eq!(at("failover").1, "ready-first");
     assert_eq!(at("failback").1, "move-back");
     assert_eq!(at("starts").1, "start-instance");
-    assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
+    assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
 #[test]
 fn swim_events_run_several_lines_and_highlight_one() {
     let trace = run("detector=swim");
-    let at = |fact: &str| rules::lit(&trace, events(&trace, fact)[0]);
+    let at = |fact: &str| rules::highlighted_lines(&trace, events(&trace, fact)[0]);
     assert_eq!(at("pings"), (vec!["probe-period", "shuffled-round"], "probe-period"));
     assert_eq!(at("asks-others"), (vec!["no-ack", "ask-others"], "ask-others"));
     let (lines, present) = at("suspects");
@@ -151,16 +151,16 @@ fn every_variant_lists_its_own_lines_within_the_column() {
             ("alert", ""),
         ] {
             let ids = format!("{hear} {judge} suspect own-pause {act}");
-            rules::lists::<FailureDetector>(&format!("model={model}&action={action}"), &ids);
+            rules::assert_lines::<FailureDetector>(&format!("model={model}&action={action}"), &ids);
         }
     }
-    rules::lists::<FailureDetector>(
+    rules::assert_lines::<FailureDetector>(
         "detector=swim",
         "probe-period suspect-silent shuffled-round look-again no-ack ask-others send-ack \
          on-ping-req spread-news tell-the-suspect later-wins time-to-refute declare-dead \
          blame-no-other own-incarnation refute was-down new-instance join-again",
     );
-    rules::lists::<FailureDetector>(
+    rules::assert_lines::<FailureDetector>(
         "detector=swim&probe=everybody",
         "probe-period heartbeat-all declare-missing blame-no-other",
     );

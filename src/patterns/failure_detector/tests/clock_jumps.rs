@@ -2,7 +2,7 @@
 
 use super::{count, run};
 use crate::patterns::testing::assert_no_violations;
-use crate::run::digest::{Reproduced, compare};
+use crate::run::digest::{DigestMatch, compare};
 
 #[test]
 fn a_small_jump_forward_is_not_taken_for_a_pause_later() {
@@ -22,5 +22,5 @@ fn a_small_jump_forward_is_not_taken_for_a_pause_later() {
 fn the_digest_of_such_a_run_is_from_an_earlier_version() {
     let trace = run("workload=empty&do=5200ms.clock.M.200ms,100%~5200ms.crash.S1");
     let released = "f98-ug2FrmU_bEawygSqZkJE6XomG76Rus2hf0dorttHoAH9mmkA0idB0dB2mgSQB-bZoY2s";
-    assert_eq!(compare(released, &trace), Reproduced::Earlier(98));
+    assert_eq!(compare(released, &trace), DigestMatch::Earlier(98));
 }

@@ -5,11 +5,11 @@
 
 mod algorithm;
 mod clock_jumps;
-mod expected;
+mod first_heartbeat;
 mod quality;
 mod story;
 mod vectors;
-mod year;
+mod availability;
 
 use super::gaps::Gaps;
 use super::guarantees::{
@@ -19,7 +19,8 @@ use super::message::Note;
 use super::{FailureDetector, phi};
 use crate::lesson::Lesson;
 use crate::patterns::testing::{
-    assert_no_violations, badges, breaks, experiment, holds, metric, notes, promised,
+    assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
+    promised,
 };
 use crate::run::Trace;
 use crate::sim::random::{Random, Tag, unit};
@@ -46,7 +47,7 @@ pub(super) fn events(trace: &Trace, fact: &str) -> Vec<u32> {
 
 /// Returns the time at which `fact` is first reported.
 #[track_caller]
-fn when(trace: &Trace, fact: &str) -> Time {
+fn first_time_of(trace: &Trace, fact: &str) -> Time {
     let first = events(trace, fact).first().copied();
     trace.record(first.unwrap_or_else(|| panic!("nothing {fact}"))).time
 }
@@ -73,13 +74,13 @@ fn claim_1_a_crash_is_found_at_the_closed_form_time() {
     // The last heartbeat before the crash at 20 s leaves at 19.5 s and arrives at 19.52 s. The mean
     // gap is 1 s and σ is at its floor of 0.1 s. φ reaches 8 at 5.612001244 σ above the mean, which
     // is a silence of 1.561201 s.
-    assert_eq!(when(&trace, "suspects"), Time(19_520_000 + 1_561_201));
+    assert_eq!(first_time_of(&trace, "suspects"), Time(19_520_000 + 1_561_201));
     assert_eq!(silences(experiment::<FailureDetector>("crash-found")), [Span(1_561_201)]);
     assert_eq!(metric(&trace, "detection_ms"), Some(1_081.201));
-    holds(&trace, EXACTLY);
-    holds(&trace, COMPLETE);
+    assert_holds(&trace, EXACTLY);
+    assert_holds(&trace, COMPLETE);
     let trace = run_experiment("crash-exponential");
-    assert_eq!(when(&trace, "suspects"), Time(19_520_000 + 18_420_681));
+    assert_eq!(first_time_of(&trace, "suspects"), Time(19_520_000 + 18_420_681));
 }
 
 /// Covers several heartbeat intervals and models, including runs in which σ is far above its floor.
@@ -109,7 +110,7 @@ fn every_model_suspects_at_its_closed_form_time() {
                 }
                 let trace = run(&format!("{base}&model={model}&do={stop}us.stop.S1"));
                 let last = heartbeat * beats + heartbeat / 2 + 20_000;
-                let found = when(&trace, "suspects").0 - last;
+                let found = first_time_of(&trace, "suspects").0 - last;
                 assert_eq!(found, us.ceil() as u64, "{model} {heartbeat} {phi}");
             }
         }
@@ -121,7 +122,7 @@ fn claim_2_a_timeout_is_wrong_where_phi_adapts() {
     let (fixed, adapts) = (run_experiment("jitter-timeout"), run_experiment("jitter-phi"));
     assert!(metric(&fixed, "false_alarms") >= Some(5.0));
     assert_eq!(metric(&adapts, "false_alarms"), Some(0.0));
-    breaks(&fixed, ACCURATE);
+    assert_violated(&fixed, ACCURATE);
     let jitter = "services=2&workload=empty&action=alert&jitter=350ms&do=15s.jitter.S1~75s.calm.S1";
     let fixed = mean(&format!("{jitter}&model=timeout&timeout=1.6s"), "false_alarms", 60);
     let adapts = mean(jitter, "false_alarms", 60);
@@ -145,7 +146,7 @@ fn heartbeats_are_the_same_until_the_first_false_alarm() {
     for (id, other, tenths) in
         [("jitter-phi", "jitter-timeout", 220), ("high-threshold", "low-threshold", 78)]
     {
-        let alarm = when(&run_experiment(other), "suspects");
+        let alarm = first_time_of(&run_experiment(other), "suspects");
         assert_eq!((alarm.0 + 50_000) / 100_000, tenths, "{id} says when");
         assert_eq!(heard(id, alarm), heard(other, alarm), "{id}");
     }
@@ -158,7 +159,7 @@ fn claim_3_between_the_thresholds_there_is_an_alert_but_no_failover() {
     assert_eq!(count(&trace, "suspects"), 0);
     assert_eq!(count(&trace, "failover"), 0);
     assert_eq!(metric(&trace, "downtime_ms"), Some(0.0));
-    holds(&trace, FOUNDED);
+    assert_holds(&trace, FOUNDED);
 }
 
 #[test]
@@ -177,7 +178,7 @@ fn claim_6_lost_heartbeats_slow_down_detection() {
 fn claim_7_an_outage_is_not_sampled() {
     let silences = silences(experiment::<FailureDetector>("outage"));
     assert_eq!(silences, [Span(1_561_201); 2], "as fast as before");
-    holds(&run_experiment("outage"), LEARNT);
+    assert_holds(&run_experiment("outage"), LEARNT);
     let polluted = run_experiment("skip-outage");
     assert!(metric(&polluted, "detection_ms") > Some(5_000.0), "the mean of 1 s and many");
 }
@@ -187,7 +188,7 @@ fn claim_8_a_paused_monitor_suspects_no_service() {
     let trace = run_experiment("monitor-paused");
     assert_eq!(count(&trace, "was-paused"), 1);
     assert_eq!(metric(&trace, "false_alarms"), Some(0.0));
-    holds(&trace, AWAKE);
+    assert_holds(&trace, AWAKE);
     let blames = run_experiment("own-pause");
     assert_eq!(metric(&blames, "false_alarms"), Some(4.0), "everybody");
     // An external pause or a forward clock jump causes no false alarm either.
@@ -217,7 +218,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         ("two-thresholds", FOUNDED),
     ] {
         let trace = run_experiment(id);
-        breaks(&trace, property);
+        assert_violated(&trace, property);
         assert_eq!(promised(&trace, property), Ok(()), "{id}");
         let link = experiment::<FailureDetector>(id);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
@@ -249,8 +250,8 @@ fn a_machine_that_crashes_comes_back() {
     assert_eq!(metric(&trace, "needless"), Some(0.0));
     assert_eq!(count(&trace, "failback"), 1);
     let progress = crate::patterns::testing::standing(&trace, PROGRESS);
-    assert!(matches!(progress, crate::run::trace::Standing::Reached(_)), "{progress:?}");
-    holds(&trace, SERVED);
+    assert!(matches!(progress, crate::run::trace::PropertyStatus::Reached(_)), "{progress:?}");
+    assert_holds(&trace, SERVED);
 }
 
 /// φ is calibrated: with independent, normally distributed gaps of known mean and σ, one gap in

@@ -1,12 +1,14 @@
 //! Tests the default story: its parts, its questions and the length of its text.
 
-use super::{assert_no_violations, count, events, holds, metric, run, run_experiment, when};
+use super::{
+    assert_holds, assert_no_violations, count, events, first_time_of, metric, run, run_experiment,
+};
 use crate::lesson::{AnyLesson, Entry, Lesson, Picture};
 use crate::patterns::failure_detector::guarantees::SERVED;
 use crate::patterns::failure_detector::message::FIRST;
 use crate::patterns::failure_detector::{FailureDetector, swim, text};
 use crate::patterns::testing::support::{
-    Rules, broken_promise, chance, disturbed, drawn, link, pick, stories,
+    Rules, link, pick, random_link, seeded_rng, stories, violated_guarantee, with_random_acts,
 };
 use crate::run::trace::Trace;
 use crate::sim::{End, NodeId, Time};
@@ -25,8 +27,8 @@ fn part_text(trace: &Trace, id: &str) -> Option<String> {
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let ids: Vec<&str> = came.map(|part| part.name).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
         [
@@ -47,16 +49,16 @@ fn the_default_story_is_the_scenario() {
         .beats
         .iter()
         .filter_map(|beat| beat.predict.as_ref())
-        .map(|puzzle| puzzle.answer.map(|(option, _)| option))
+        .map(|question| question.answer.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(1), Some(1), Some(0)]);
     assert_eq!(trace.end, End::Settled);
     assert!(trace.records.len() <= 150, "{} events", trace.records.len());
     assert_no_violations(&trace);
-    holds(&trace, SERVED);
+    assert_holds(&trace, SERVED);
     assert_eq!(metric(&trace, "false_alarms"), Some(0.0));
-    let (slow, died) = (when(&trace, "connection-slow"), when(&trace, "crashes"));
-    let alert = when(&trace, "alerts");
+    let (slow, died) = (first_time_of(&trace, "connection-slow"), first_time_of(&trace, "crashes"));
+    let alert = first_time_of(&trace, "alerts");
     assert!(slow < alert && alert < died, "alerted while it is slow, and again after the crash");
     assert_eq!(count(&trace, "alerts"), 2);
 }
@@ -64,8 +66,8 @@ fn the_default_story_is_the_scenario() {
 #[test]
 fn members_have_a_story_of_their_own() {
     let trace = run("detector=swim");
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let ids: Vec<&str> = came.map(|part| part.name).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
         [
@@ -146,11 +148,11 @@ fn heartbeats_wait_while_the_monitor_collects_garbage() {
     let says = |trace: &Trace, text: &str| trace.records.iter().any(|record| record.text == text);
     let (first, third) = (NodeId(FIRST), NodeId(FIRST + 2));
     let paused = run_experiment("monitor-paused");
-    assert!(says(&paused, &text::has_to_wait(third, 7)));
-    assert!(!says(&paused, &text::not_counted(third, 7)));
+    assert!(says(&paused, &text::heartbeat_queued(third, 7)));
+    assert!(!says(&paused, &text::heartbeat_ignored(third, 7)));
     assert!(says(&paused, text::TIMER_UNNOTICED));
     let twice = run("workload=empty&do=0.dup.S1-M.1");
-    assert!(says(&twice, &text::not_counted(first, 1)));
+    assert!(says(&twice, &text::heartbeat_ignored(first, 1)));
 }
 
 /// The most surprising case: a service that was merely slow is trusted again, but its traffic stays
@@ -199,18 +201,18 @@ fn guarantees_hold_under_random_interventions() {
     let late = late.iter().filter(|part| part.at.is_some()).map(|part| part.name);
     let mut seen: BTreeSet<&str> = late.collect();
     for number in 0..400 {
-        let mut rng = chance(0xfa11, number);
+        let mut rng = seeded_rng(0xfa11, number);
         let base = match number % 2 {
             0 => pick(&mut rng, &known).clone().with_param("seed", Some(&number.to_string())),
-            _ => drawn(&detector, Rules::Kept, &mut rng),
+            _ => random_link(&detector, Rules::AllOn, &mut rng),
         };
         let base = base.with_param("mistake", None).with_param("detector", None);
         let calm = detector.run_within(&base, 600);
-        let link = disturbed(&detector, &base, &calm, 10, &mut rng);
+        let link = with_random_acts(&detector, &base, &calm, 10, &mut rng);
         let trace = detector.run_within(&link, 2_000);
-        assert_eq!(broken_promise(&trace), None, "{link}");
-        let came = calm.beats.iter().chain(&trace.beats).filter(|part| part.at.is_some());
-        seen.extend(came.map(|part| part.name));
+        assert_eq!(violated_guarantee(&trace), None, "{link}");
+        let occurred = calm.beats.iter().chain(&trace.beats).filter(|part| part.at.is_some());
+        seen.extend(occurred.map(|part| part.name));
     }
     let parts = FailureDetector::default().beats();
     let idle: Vec<&str> =
@@ -221,11 +223,11 @@ fn guarantees_hold_under_random_interventions() {
 /// All text stays within the lengths that fit the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut wrong = Vec::new();
-    let mut check = |what: &str, text: &str, most: usize| {
+    let mut problems = Vec::new();
+    let mut check = |what: &str, text: &str, max_len: usize| {
         let length = text.chars().count();
-        if length > most {
-            wrong.push(format!("{what} has {length} of {most}: {text}"));
+        if length > max_len {
+            problems.push(format!("{what} has {length} of {max_len}: {text}"));
         }
     };
     let phrases = FailureDetector::phrases();
@@ -261,7 +263,7 @@ fn no_text_is_too_long() {
             check("event", &all.join(" "), 240);
         }
     }
-    wrong.sort();
-    wrong.dedup();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    problems.sort();
+    problems.dedup();
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

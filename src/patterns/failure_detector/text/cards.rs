@@ -4,7 +4,7 @@
 
 pub mod chart {
     use crate::patterns::failure_detector::message::name;
-    use crate::patterns::failure_detector::text::digits;
+    use crate::patterns::failure_detector::text::format_level;
     use crate::sim::{NodeId, Span};
 
     /// The chart's title, which also explains φ.
@@ -22,7 +22,7 @@ pub mod chart {
 
     /// Describes the tail probability. `silence` is in seconds and is shown to the millisecond.
     pub fn tail(silence: f64, level: f64) -> String {
-        format!("P(gap > {silence:.3} s) = {}, so φ = {}", chance(level), digits(level))
+        format!("P(gap > {silence:.3} s) = {}, so φ = {}", probability(level), format_level(level))
     }
 
     pub fn of_timeout(silence: Span, limit: Span) -> String {
@@ -31,7 +31,7 @@ pub mod chart {
 
     /// Formats the probability 10^−φ: as a percentage if it is above 1%, otherwise in scientific
     /// notation.
-    pub fn chance(phi: f64) -> String {
+    pub fn probability(phi: f64) -> String {
         if !phi.is_finite() {
             return "0".to_string();
         }
@@ -64,11 +64,13 @@ pub mod chart {
 /// Row labels and values of the cards.
 pub mod card {
     use crate::patterns::failure_detector::FailureDetector;
-    use crate::patterns::failure_detector::message::{Level, Since, Site, Weather, name};
-    use crate::patterns::failure_detector::monitor::{Back, Case, Confirmed};
+    use crate::patterns::failure_detector::message::{
+        Level, LinkQuality, SilenceStart, Site, name,
+    };
+    use crate::patterns::failure_detector::monitor::{Confirmed, Incident, Recovered};
     use crate::patterns::failure_detector::service::Process;
-    use crate::patterns::failure_detector::text::digits;
-    use crate::patterns::kit::words::many;
+    use crate::patterns::failure_detector::text::format_level;
+    use crate::patterns::kit::words::pluralize;
     use crate::sim::{NodeId, Span};
 
     pub const THREAD: &str = "garbage collection";
@@ -116,15 +118,15 @@ pub mod card {
     /// Formats φ, or the elapsed percentage of a timeout.
     pub fn reading(detector: &FailureDetector, level: f64) -> String {
         match detector.model.is_graded() {
-            true => format!("φ {}", digits(level)),
+            true => format!("φ {}", format_level(level)),
             false => format!("{}%", (level * 100.0) as u64),
         }
     }
 
     /// Like `reading`, but for a badge. While the level is low, it shows only "φ < 1" or "< 50%",
     /// because the exact digits are noise and change at every heartbeat.
-    pub fn roughly(detector: &FailureDetector, level: f64, is: Level) -> String {
-        match (is, detector.model.is_graded()) {
+    pub fn coarse_reading(detector: &FailureDetector, level: f64, classification: Level) -> String {
+        match (classification, detector.model.is_graded()) {
             (Level::Trusted, true) if level < 1.0 => "φ < 1".to_string(),
             (Level::Trusted, false) if level < 0.5 => "< 50%".to_string(),
             _ => reading(detector, level),
@@ -147,7 +149,7 @@ pub mod card {
         format!("{count} silent too long")
     }
 
-    pub fn all_moved(count: usize) -> String {
+    pub fn standby_badge(count: usize) -> String {
         format!("{count} on standby")
     }
 
@@ -160,7 +162,7 @@ pub mod card {
     }
 
     pub fn answers_for(count: usize) -> String {
-        format!("Answers for {}", many(count as u64, "service"))
+        format!("Answers for {}", pluralize(count as u64, "service"))
     }
 
     pub fn process(process: Process) -> &'static str {
@@ -172,11 +174,11 @@ pub mod card {
         }
     }
 
-    pub fn connection(weather: Weather) -> &'static str {
+    pub fn connection(weather: LinkQuality) -> &'static str {
         match weather {
-            Weather::Calm => "normal",
-            Weather::Slow => "slow",
-            Weather::Jittery => "jittery",
+            LinkQuality::Calm => "normal",
+            LinkQuality::Slow => "slow",
+            LinkQuality::Jittery => "jittery",
         }
     }
 
@@ -185,14 +187,14 @@ pub mod card {
     }
 
     pub fn inbox(waiting: usize) -> String {
-        format!("{} waiting", many(waiting as u64, "message"))
+        format!("{} waiting", pluralize(waiting as u64, "message"))
     }
 
-    pub fn silence(reading: &str, silence: Span, since: Since) -> String {
+    pub fn silence(reading: &str, silence: Span, since: SilenceStart) -> String {
         match since {
-            Since::Heard => format!("{reading}, silent for {silence}"),
-            Since::Due if silence == Span(0) => format!("{reading}, not heard yet"),
-            Since::Due => format!("{reading}, first heartbeat {silence} late"),
+            SilenceStart::Heard => format!("{reading}, silent for {silence}"),
+            SilenceStart::Due if silence == Span(0) => format!("{reading}, not heard yet"),
+            SilenceStart::Due => format!("{reading}, first heartbeat {silence} late"),
         }
     }
 
@@ -202,7 +204,7 @@ pub mod card {
 
     /// Describes the progress of a suspected service's recovery, such as "failover done; waits for
     /// instance 2".
-    pub fn case(case: &Case) -> String {
+    pub fn incident(case: &Incident) -> String {
         let gateway = case.order.as_ref().map(|order| {
             let to = match order.to {
                 Site::Standby => "failover",
@@ -215,8 +217,8 @@ pub mod card {
             format!("{to} {done}")
         });
         let back = match case.back {
-            Back::No => format!("waits for instance {}", case.life + 1),
-            Back::Yes => "a new instance is running".to_string(),
+            Recovered::No => format!("waits for instance {}", case.life + 1),
+            Recovered::Yes => "a new instance is running".to_string(),
         };
         gateway.into_iter().chain([back]).collect::<Vec<String>>().join("; ")
     }

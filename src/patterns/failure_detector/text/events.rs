@@ -4,10 +4,11 @@
 use super::card;
 use super::story::silent;
 use crate::patterns::failure_detector::message::{
-    Command, Learning, Level, MONITOR, Message, Note, Since, Site, Timer, Weather, code, name,
+    Command, GapHandling, Level, LinkQuality, MONITOR, Message, Note, SilenceStart, Site, Timer,
+    code, name,
 };
 use crate::patterns::failure_detector::swim::text as swim;
-use crate::patterns::kit::words::many;
+use crate::patterns::kit::words::pluralize;
 use crate::sim::{NodeId, Span};
 use std::fmt;
 
@@ -26,7 +27,7 @@ pub fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-pub fn asked(who: NodeId, command: &Command) -> String {
+pub fn describe_command(who: NodeId, command: &Command) -> String {
     let who = match who {
         MONITOR => "The monitor".to_string(),
         who => name(who),
@@ -34,9 +35,9 @@ pub fn asked(who: NodeId, command: &Command) -> String {
     match command {
         Command::Stop => format!("{who} crashes."),
         Command::Restore => format!("{who} is started again."),
-        Command::Link(Weather::Slow) => format!("The connection of {who} slows down."),
-        Command::Link(Weather::Jittery) => format!("The connection of {who} gets jittery."),
-        Command::Link(Weather::Calm) => format!("The connection of {who} is back to normal."),
+        Command::Link(LinkQuality::Slow) => format!("The connection of {who} slows down."),
+        Command::Link(LinkQuality::Jittery) => format!("The connection of {who} gets jittery."),
+        Command::Link(LinkQuality::Calm) => format!("The connection of {who} is back to normal."),
         Command::Collect(span) => format!("{who} pauses for {span} to collect garbage."),
         Command::Leave => format!("{who} leaves."),
         Command::Join => format!("{who} joins again."),
@@ -59,7 +60,7 @@ pub fn flag(note: &Note) -> Option<String> {
 // Events.
 
 /// Describes a heartbeat that arrives while the monitor collects garbage.
-pub fn has_to_wait(service: NodeId, number: u32) -> String {
+pub fn heartbeat_queued(service: NodeId, number: u32) -> String {
     format!(
         "Heartbeat {number} of {} has to wait, because the monitor is collecting garbage.",
         name(service)
@@ -71,7 +72,7 @@ pub const TIMER_UNNOTICED: &str = "\
 A timer of the monitor expires, but the monitor is collecting garbage and does not notice it.";
 
 /// Describes a heartbeat that the monitor ignores.
-pub fn not_counted(service: NodeId, number: u32) -> String {
+pub fn heartbeat_ignored(service: NodeId, number: u32) -> String {
     format!(
         "Heartbeat {number} of {} is a repeat or out of date, so it does not count.",
         name(service)
@@ -148,9 +149,9 @@ impl fmt::Display for Command {
         match self {
             Command::Stop => f.write_str("crash the process"),
             Command::Restore => f.write_str("start the process again"),
-            Command::Link(Weather::Calm) => f.write_str("send at normal speed again"),
-            Command::Link(Weather::Slow) => f.write_str("send over a slow connection"),
-            Command::Link(Weather::Jittery) => f.write_str("send over a jittery connection"),
+            Command::Link(LinkQuality::Calm) => f.write_str("send at normal speed again"),
+            Command::Link(LinkQuality::Slow) => f.write_str("send over a slow connection"),
+            Command::Link(LinkQuality::Jittery) => f.write_str("send over a jittery connection"),
             Command::Collect(span) => write!(f, "collect garbage for {span}"),
             Command::Leave => f.write_str("leave the group"),
             Command::Join => f.write_str("join the group again"),
@@ -162,18 +163,20 @@ impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Note::Wanted { services } => {
-                write!(f, "The orchestrator keeps {} running.", many(*services, "service"))
+                write!(f, "The orchestrator keeps {} running.", pluralize(*services, "service"))
             }
             Note::Started { life } => write!(f, "Instance {life} is running."),
             Note::Starting { life } => write!(f, "Instance {life} is starting."),
             Note::Stopped => f.write_str("It sends no heartbeats and answers no requests."),
             Note::Collecting { span } => write!(f, "It does nothing else for {span}."),
             Note::Awake => f.write_str("It resumes."),
-            Note::Link { weather: Weather::Calm } => {
+            Note::Link { weather: LinkQuality::Calm } => {
                 f.write_str("Its messages take as long as usual.")
             }
-            Note::Link { weather: Weather::Slow } => f.write_str("Its messages take longer now."),
-            Note::Link { weather: Weather::Jittery } => {
+            Note::Link { weather: LinkQuality::Slow } => {
+                f.write_str("Its messages take longer now.")
+            }
+            Note::Link { weather: LinkQuality::Jittery } => {
                 f.write_str("Some of its messages take much longer now.")
             }
             Note::Idle => f.write_str("That changes nothing."),
@@ -232,10 +235,10 @@ impl fmt::Display for Note {
 }
 
 /// Formats a phrase such as "No heartbeat from Service 2 for 1.49 s".
-fn no_heartbeat(service: NodeId, silence: Span, since: Since) -> String {
+fn no_heartbeat(service: NodeId, silence: Span, since: SilenceStart) -> String {
     match since {
-        Since::Heard => format!("No heartbeat from {} for {silence}", name(service)),
-        Since::Due => silent(service, silence, since),
+        SilenceStart::Heard => format!("No heartbeat from {} for {silence}", name(service)),
+        SilenceStart::Due => silent(service, silence, since),
     }
 }
 
@@ -243,7 +246,7 @@ fn heard(
     f: &mut fmt::Formatter<'_>,
     service: &str,
     gap: Span,
-    learning: Learning,
+    learning: GapHandling,
     was: Level,
 ) -> fmt::Result {
     let ends = match was {
@@ -252,20 +255,22 @@ fn heard(
         Level::Suspected => ", so the monitor trusts the service again",
     };
     match (learning, was) {
-        (Learning::Invents, Level::Trusted) => write!(
+        (GapHandling::Invents, Level::Trusted) => write!(
             f,
             "The monitor knows no gaps of {service} yet, so it assumes two to start with."
         ),
-        (Learning::Invents, _) => {
+        (GapHandling::Invents, _) => {
             write!(f, "This heartbeat of {service} is the first since the monitor started{ends}.")
         }
-        (Learning::Learns, _) => write!(f, "Heartbeat of {service}, {gap} after the last{ends}."),
-        (Learning::Outage, _) => write!(
+        (GapHandling::Learns, _) => {
+            write!(f, "Heartbeat of {service}, {gap} after the last{ends}.")
+        }
+        (GapHandling::Outage, _) => write!(
             f,
             "Heartbeat of {service}, {gap} after the last. The gap counts as an outage and is not \
              recorded."
         ),
-        (Learning::Asleep, _) => write!(
+        (GapHandling::Asleep, _) => write!(
             f,
             "{service} is heard from{ends}. The whole gap was not measured, so it stays out of the \
              statistics."

@@ -112,22 +112,22 @@ pub mod unless {
 
 /// Descriptions of violated guarantees.
 pub mod broken {
-    use crate::patterns::failure_detector::history::Breach;
+    use crate::patterns::failure_detector::history::Violation;
     use crate::patterns::failure_detector::message::{Site, name};
-    use crate::patterns::failure_detector::text::digits;
+    use crate::patterns::failure_detector::text::format_level;
     use crate::sim::{NodeId, Span};
 
     pub fn rises(service: NodeId, silence: Span, level: f64, before: f64) -> String {
         format!(
             "after {silence} of silence φ of {} would be {}, and shortly before it was {}",
             name(service),
-            digits(level),
-            digits(before)
+            format_level(level),
+            format_level(before)
         )
     }
 
     pub fn reset(service: NodeId, level: f64) -> String {
-        format!("{} has just been heard from, and its φ is {}", name(service), digits(level))
+        format!("{} has just been heard from, and its φ is {}", name(service), format_level(level))
     }
 
     pub fn exactly(service: NodeId, silence: Span, needed: Span) -> String {
@@ -150,15 +150,15 @@ pub mod broken {
         )
     }
 
-    pub fn breach(breach: &Breach) -> String {
+    pub fn breach(breach: &Violation) -> String {
         match breach {
-            Breach::Learnt { service, gap } => {
+            Violation::Learnt { service, gap } => {
                 format!("the gap of {gap} was an outage of {}, and it is learnt", name(*service))
             }
-            Breach::Stale { service, number } => {
+            Violation::Stale { service, number } => {
                 format!("heartbeat {number} of {} counts again", name(*service))
             }
-            Breach::Unfounded { service } => {
+            Violation::Unfounded { service } => {
                 format!("traffic moves away from {}, which is not suspected", name(*service))
             }
         }

@@ -10,7 +10,7 @@ mod events;
 mod guarantees;
 mod story;
 
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::failure_detector::swim::text as swim;
 use crate::patterns::kit::tables::{bad, good};
@@ -336,13 +336,13 @@ pub const CHECKS: &[Phrase] = &[
 
 /// Returns the title of the model check `id`.
 pub const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }
 
 // Metrics.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
-pub const FIGURES: &[(&str, &str)] = &[
+pub const METRICS: &[(&str, &str)] = &[
     ("failures", "Services that crashed"),
     ("detected", "Crashes that were found"),
     ("detection_ms", "From crash to suspicion, ms"),
@@ -358,7 +358,7 @@ pub const FIGURES: &[(&str, &str)] = &[
     ("messages", "Heartbeats per service and period"),
 ];
 
-pub const EXPECTED: &str = "delay + longest accepted silence − half a period";
+pub const DETECTION_FORMULA: &str = "delay + longest accepted silence − half a period";
 
 /// Parameter sweeps: the title of each, and a hint on what to watch.
 pub const SWEEPS: &[Phrase] = &[

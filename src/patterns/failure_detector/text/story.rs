@@ -3,9 +3,9 @@
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::failure_detector::algorithm::Line;
 use crate::patterns::failure_detector::gaps::Gaps;
-use crate::patterns::failure_detector::message::{Learning, Level, Since, name};
+use crate::patterns::failure_detector::message::{GapHandling, Level, SilenceStart, name};
 use crate::patterns::failure_detector::{Action, FailureDetector, Model};
-use crate::patterns::kit::story::Asked;
+use crate::patterns::kit::story::Question;
 use crate::patterns::kit::words::dollars;
 use crate::sim::{NodeId, Span, Time};
 
@@ -56,7 +56,7 @@ pub const PARTS: &[Phrase] = &[
 ];
 
 /// Formats a suspicion level with one decimal place.
-pub fn digits(level: f64) -> String {
+pub fn format_level(level: f64) -> String {
     match level.is_finite() {
         true => format!("{level:.1}"),
         false => "∞".to_string(),
@@ -73,7 +73,11 @@ pub fn odds(phi: f64) -> String {
 
 /// Formats a phrase such as "φ reaches 3.0: only about 1 gap in 1,000 should last this long".
 fn reaches(phi: f64) -> String {
-    format!("φ reaches {}: only about 1 gap in {} should last this long", digits(phi), odds(phi))
+    format!(
+        "φ reaches {}: only about 1 gap in {} should last this long",
+        format_level(phi),
+        odds(phi)
+    )
 }
 
 fn span(us: f64) -> Span {
@@ -81,10 +85,10 @@ fn span(us: f64) -> Span {
 }
 
 /// Formats a phrase such as "Service 1 has been silent for 1.56 s".
-pub fn silent(service: NodeId, silence: Span, since: Since) -> String {
+pub fn silent(service: NodeId, silence: Span, since: SilenceStart) -> String {
     match since {
-        Since::Heard => format!("{} has been silent for {silence}", name(service)),
-        Since::Due => format!("The first heartbeat of {} is {silence} late", name(service)),
+        SilenceStart::Heard => format!("{} has been silent for {silence}", name(service)),
+        SilenceStart::Due => format!("The first heartbeat of {} is {silence} late", name(service)),
     }
 }
 
@@ -122,9 +126,9 @@ pub fn first_heartbeat(detector: &FailureDetector, service: NodeId, gaps: &Gaps)
     )
 }
 
-pub fn slows(service: NodeId, slow: Span, beats_on: bool) -> String {
+pub fn slows(service: NodeId, slow: Span, is_sending: bool) -> String {
     let service = name(service);
-    let late = match beats_on {
+    let late = match is_sending {
         true => format!(" {service} is still running, but its heartbeats are delayed, too."),
         false => String::new(),
     };
@@ -149,13 +153,18 @@ fn failover_clause(detector: &FailureDetector) -> String {
     };
     let (alert, phi) = (detector.alert_threshold().unwrap_or_default(), detector.threshold());
     match detector.is_enabled(Line::TwoThresholds) || detector.action == Action::Alert {
-        false => format!(", and {act} at once. It should wait for φ = {}.", digits(phi)),
+        false => format!(", and {act} at once. It should wait for φ = {}.", format_level(phi)),
         true if alert >= phi => format!(", and {act} at the same level."),
-        true => format!(", but {act} only at φ = {}.", digits(phi)),
+        true => format!(", but {act} only at φ = {}.", format_level(phi)),
     }
 }
 
-pub fn alert(detector: &FailureDetector, service: NodeId, silence: Span, since: Since) -> String {
+pub fn alert(
+    detector: &FailureDetector,
+    service: NodeId,
+    silence: Span,
+    since: SilenceStart,
+) -> String {
     format!(
         "{}, and {}. The monitor alerts the on-call team{}",
         silent(service, silence, since),
@@ -200,18 +209,18 @@ pub fn crash(service: NodeId, clients_wait: bool, is_watched: bool) -> String {
 
 /// The length of a silence, the point from which it is measured, and the recent gaps that it is
 /// compared with.
-pub type Judged<'g> = (Span, Since, &'g Gaps);
+pub type SuspicionEvidence<'g> = (Span, SilenceStart, &'g Gaps);
 
 pub fn suspected(
     detector: &FailureDetector,
     service: NodeId,
-    (silence, since, gaps): Judged<'_>,
+    (silence, since, gaps): SuspicionEvidence<'_>,
     is_wrong: bool,
 ) -> String {
     let limit = detector.crossing(gaps, detector.threshold());
     let of = match since {
-        Since::Heard => "learned from its gaps",
-        Since::Due => "for the assumed gaps",
+        SilenceStart::Heard => "learned from its gaps",
+        SilenceStart::Due => "for the assumed gaps",
     };
     let why = match detector.model {
         Model::Timeout => format!(". The timeout is {limit}, so the"),
@@ -262,29 +271,29 @@ pub fn start(service: NodeId, takes: Span, was_heard: bool) -> String {
 }
 
 /// Describes a heartbeat from a restarted service.
-pub fn instance(service: NodeId, gap: Span, learning: Learning) -> String {
+pub fn instance(service: NodeId, gap: Span, learning: GapHandling) -> String {
     let heard = format!("The monitor hears from {}", name(service));
     match learning {
-        Learning::Invents => format!(
+        GapHandling::Invents => format!(
             "{heard} for the first time since its own start, so there is no gap to learn from."
         ),
-        Learning::Learns => format!(
+        GapHandling::Learns => format!(
             "{heard} again, {gap} after the last heartbeat. The gap joins the statistics, although \
              it was an outage."
         ),
-        Learning::Outage => format!(
+        GapHandling::Outage => format!(
             "{heard} again, {gap} after the last heartbeat. This gap was an outage. It says \
              nothing about how regular heartbeats are, so the monitor leaves it out of its \
              statistics."
         ),
-        Learning::Asleep => format!(
+        GapHandling::Asleep => format!(
             "{heard} again. The monitor has not measured the whole gap, so it leaves it out of its \
              statistics."
         ),
     }
 }
 
-pub fn stays(service: NodeId) -> String {
+pub fn suspect_was_alive(service: NodeId) -> String {
     format!(
         "The monitor hears from {} and trusts it again. But it has already ordered a failover and \
          a new instance, so it waits for that instance before it sends the traffic back.",
@@ -313,17 +322,17 @@ pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
 // Questions. The order of the options matters, because `failure_detector/story.rs` refers to them
 // by index.
 
-pub const WHAT_COMES_FIRST: Asked = (
+pub const FIRST_EVENT_QUESTION: Question = (
     "Heartbeats are delayed now. What will happen first?",
     &["The heartbeat arrives", "The on-call team is alerted", "The monitor suspects a crash"],
 );
 
-pub const HOW_LONG: Asked = (
+pub const DETECTION_TIME_QUESTION: Question = (
     "How long after the last heartbeat will the monitor suspect a crash?",
     &["Within one heartbeat period", "Within two periods", "Later"],
 );
 
-pub const WHAT_WILL_HELP: Asked = (
+pub const RECOVERY_QUESTION: Question = (
     "The clients of this service get no answers. What will help them first?",
     &["The standby takes over", "The service is restarted", "The service recovers by itself"],
 );

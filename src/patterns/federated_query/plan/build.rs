@@ -3,7 +3,7 @@
 
 use super::logical::{Join, JoinKind, Plan, Scan, SortKey, Window};
 use crate::patterns::federated_query::relation::{
-    Aggregate, Error, Expr, Named, Schema, Schemas, bare, col,
+    Aggregate, Error, Expr, Named, Schema, Schemas, col, unqualified,
 };
 use std::rc::Rc;
 
@@ -61,7 +61,7 @@ impl Query {
     /// other unnamed expression is named after its position: `column_1` and so on.
     pub fn select<T: Into<Named>>(self, columns: impl IntoIterator<Item = T>) -> Query {
         let columns: Vec<Named> = columns.into_iter().map(Into::into).collect();
-        self.step(|input, schema| Ok(Plan::Project(input, keys(columns, schema)?)))
+        self.step(|input, schema| Ok(Plan::Project(input, resolve_columns(columns, schema)?)))
     }
 
     /// `JOIN other ON on`: the pairs of rows for which `on` is TRUE.
@@ -87,7 +87,7 @@ impl Query {
         })
     }
 
-    /// `GROUP BY keys`, with these aggregates after the keys. An unnamed aggregate gets a default
+    /// `GROUP BY resolve_columns`, with these aggregates after the keys. An unnamed aggregate gets a default
     /// name: `sum_sal` for `SUM(sal)`, `count` for `COUNT(*)`.
     pub fn group_by<K: Into<Named>>(
         self,
@@ -95,11 +95,11 @@ impl Query {
         aggregates: impl IntoIterator<Item = Aggregate>,
     ) -> Query {
         let by: Vec<Named> = by.into_iter().map(Into::into).collect();
-        let made: Vec<Aggregate> = aggregates.into_iter().collect();
+        let calls: Vec<Aggregate> = aggregates.into_iter().collect();
         self.step(|input, schema| {
-            let made = made.into_iter().map(|aggregate| named_aggregate(aggregate, schema));
-            let made = made.collect::<Result<_, Error>>()?;
-            Ok(Plan::Aggregate(input, keys(by, schema)?, made))
+            let calls = calls.into_iter().map(|aggregate| named_aggregate(aggregate, schema));
+            let calls = calls.collect::<Result<_, Error>>()?;
+            Ok(Plan::Aggregate(input, resolve_columns(by, schema)?, calls))
         })
     }
 
@@ -108,7 +108,7 @@ impl Query {
         self.group_by([] as [&str; 0], aggregates)
     }
 
-    /// `ORDER BY keys`, given as names, expressions, or `col("x").desc()`. The sort is stable. NULL
+    /// `ORDER BY resolve_columns`, given as names, expressions, or `col("x").desc()`. The sort is stable. NULL
     /// is smaller than every value, unless a key specifies otherwise.
     pub fn order_by<T: Into<SortKey>>(self, by: impl IntoIterator<Item = T>) -> Query {
         let by: Vec<SortKey> = by.into_iter().map(Into::into).collect();
@@ -148,7 +148,7 @@ impl Query {
 }
 
 /// Resolves the column references in `columns` and assigns default names.
-fn keys(columns: Vec<Named>, schema: &Schema) -> Result<Rc<[Named]>, Error> {
+fn resolve_columns(columns: Vec<Named>, schema: &Schema) -> Result<Rc<[Named]>, Error> {
     let column = |(at, named): (usize, Named)| {
         let expr = named.expr.resolved(schema)?;
         let name = match &expr {
@@ -167,7 +167,7 @@ fn named_aggregate(aggregate: Aggregate, schema: &Schema) -> Result<Aggregate, E
     let function = aggregate.function.to_string().to_ascii_lowercase();
     let name = match &argument {
         _ if !aggregate.name.is_empty() => aggregate.name,
-        Some(Expr::Column(label)) => format!("{function}_{}", bare(label)).into(),
+        Some(Expr::Column(label)) => format!("{function}_{}", unqualified(label)).into(),
         _ => function.into(),
     };
     Ok(Aggregate { name, function: aggregate.function, argument })

@@ -223,7 +223,7 @@ impl Statistics {
             let mut seen = Index::default();
             let mut common: Vec<(Value, u64)> = Vec::new();
             for value in known() {
-                let number = seen.number(std::slice::from_ref(value));
+                let number = seen.intern(std::slice::from_ref(value));
                 match common.get_mut(number) {
                     Some((_, count)) => *count += 1,
                     None if number <= MAX_FREQUENCIES => common.push((value.clone(), 1)),

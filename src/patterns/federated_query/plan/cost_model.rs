@@ -1,8 +1,8 @@
 //! The cost model of a federated query. It estimates the rows, bytes and time of each sub-query to
 //! a source, and of the whole plan that combines their results.
 
+use super::cardinality::{Estimate, Estimator, RelationStats};
 use super::catalog::{Catalog, Filters, Fragment};
-use super::cost::{Estimate, Estimator, RelationStats};
 use super::logical::{Plan, Scan};
 use super::physical::{Execution, SubQuery, part_table};
 use crate::patterns::federated_query::relation::{Error, Name};
@@ -15,87 +15,97 @@ pub(super) struct CostModel<'e> {
 
 impl CostModel<'_> {
     /// Estimates the result of a plan that reads the results of sub-queries.
-    pub(super) fn shape(&self, plan: &Plan) -> Result<RelationStats, Error> {
-        self.known(plan, &[], 0)
+    pub(super) fn plan_stats(&self, plan: &Plan) -> Result<RelationStats, Error> {
+        self.stats_with(plan, &[], 0)
     }
 
     /// Estimates the result of a plan. `fragments` lists the fragments that the plan's scans read,
     /// each as a table name and a fragment number. An empty list stands for all fragments. `keys`
     /// is the number of keys that a bind join ships.
-    pub(super) fn known(
+    pub(super) fn stats_with(
         &self,
         plan: &Plan,
         fragments: &[(Name, u32)],
         keys: u64,
     ) -> Result<RelationStats, Error> {
-        let scan = |scan: &Scan| self.scanned(scan, fragments);
-        Estimator { scan: &scan, keys }.shape(plan)
+        let scan = |scan: &Scan| self.scan_stats(scan, fragments);
+        Estimator { scan: &scan, keys }.estimate(plan)
     }
 
-    fn scanned(&self, scan: &Scan, fragments: &[(Name, u32)]) -> RelationStats {
+    fn scan_stats(&self, scan: &Scan, fragments: &[(Name, u32)]) -> RelationStats {
         let of_part = |part: &&SubQuery| part_table(part.number) == *scan.table;
         if let Some(part) = self.parts.iter().find(of_part)
-            && let Ok(shape) = self.answer(part)
+            && let Ok(stats) = self.part_stats(part)
         {
-            return shape;
+            return stats;
         }
         let table = self.catalog.table(&scan.table);
         let all = table.map_or(&[][..], |table| &table.fragments);
         let chosen = |(number, _): &(u32, &Fragment)| {
             fragments.is_empty() || fragments.contains(&(scan.table.clone(), *number))
         };
-        let held: Vec<&Fragment> = (0..).zip(all).filter(chosen).map(|(_, held)| held).collect();
-        RelationStats::of(&scan.schema, &held)
+        let fragment: Vec<&Fragment> =
+            (0..).zip(all).filter(chosen).map(|(_, fragment)| fragment).collect();
+        RelationStats::of(&scan.schema, &fragment)
     }
 
     /// Estimates the result of a sub-query.
-    pub(super) fn answer(&self, part: &SubQuery) -> Result<RelationStats, Error> {
-        self.within(&part.plan, part)
+    pub(super) fn part_stats(&self, part: &SubQuery) -> Result<RelationStats, Error> {
+        self.operator_stats(&part.plan, part)
     }
 
     /// Estimates the output of an operator within a sub-query.
-    pub(super) fn within(&self, plan: &Plan, part: &SubQuery) -> Result<RelationStats, Error> {
-        self.known(plan, &part.fragments, self.keys(part)?)
+    pub(super) fn operator_stats(
+        &self,
+        plan: &Plan,
+        part: &SubQuery,
+    ) -> Result<RelationStats, Error> {
+        self.stats_with(plan, &part.fragments, self.key_count(part)?)
     }
 
     /// Estimates the number of keys that are shipped with a sub-query.
-    pub(super) fn keys(&self, part: &SubQuery) -> Result<u64, Error> {
-        part.bind.as_ref().map_or(Ok(0), |bind| Ok(self.shape(&bind.keys)?.rows))
+    pub(super) fn key_count(&self, part: &SubQuery) -> Result<u64, Error> {
+        part.bind.as_ref().map_or(Ok(0), |bind| Ok(self.plan_stats(&bind.keys)?.rows))
     }
 
     /// Estimates the cost of a sub-query, from request to reply.
     pub(super) fn cost(&self, part: &SubQuery) -> Result<Estimate, Error> {
-        let keys = self.keys(part)?;
-        let shape = self.known(&part.plan, &part.fragments, keys)?;
+        let keys = self.key_count(part)?;
+        let stats = self.stats_with(&part.plan, &part.fragments, keys)?;
         let source = self.catalog.source(part.source);
         let replica = part.replicas.first().and_then(|at| source.replicas.get(*at as usize));
         let latency = replica.map_or(0, |replica| replica.latency_us);
         // A key lookup reads only the matching rows. Anything else is a full scan.
-        let held = |(table, number): &(Name, u32)| {
+        let fragment = |(table, number): &(Name, u32)| {
             self.catalog.table(table)?.fragments.get(*number as usize)
         };
-        let by_key =
-            part.fragments.iter().filter_map(held).any(|held| {
-                matches!(held.abilities.filters, Filters::Key(_) | Filters::KeyOnly(_))
-            });
+        let by_key = part.fragments.iter().filter_map(fragment).any(|fragment| {
+            matches!(fragment.abilities.filters, Filters::Key(_) | Filters::KeyOnly(_))
+        });
         let filtered = part.plan.operators().iter().any(|plan| matches!(plan, Plan::Filter(..)));
         let work = match by_key && filtered {
-            true => shape.rows,
-            false => part.fragments.iter().filter_map(held).map(|held| held.statistics.rows).sum(),
+            true => stats.rows,
+            false => part
+                .fragments
+                .iter()
+                .filter_map(fragment)
+                .map(|fragment| fragment.statistics.rows)
+                .sum(),
         };
-        let bytes = shape.bytes().saturating_add(keys.saturating_mul(8));
+        let bytes = stats.bytes().saturating_add(keys.saturating_mul(8));
         let sent = bytes.saturating_mul(1_000) / source.bytes_per_ms.max(1);
         let time_us =
             latency.saturating_add(work.saturating_mul(source.row_us)).saturating_add(sent);
-        Ok(Estimate { rows: shape.rows, bytes, time_us, messages: 2 })
+        Ok(Estimate { rows: stats.rows, bytes, time_us, messages: 2 })
     }
 
     /// Returns the estimated time from the start of the query to this sub-query's reply, in
     /// microseconds. It assumes parallel execution, and includes the wait for the sub-queries that
     /// supply its keys.
-    fn arrives(&self, part: &SubQuery) -> u64 {
+    fn arrival_us(&self, part: &SubQuery) -> u64 {
         let before = part.bind.iter().flat_map(|bind| &bind.after);
-        let waited = before.filter_map(|at| self.parts.get(*at as usize)).map(|p| self.arrives(p));
+        let waited =
+            before.filter_map(|at| self.parts.get(*at as usize)).map(|p| self.arrival_us(p));
         waited.max().unwrap_or(0).saturating_add(part.estimate.time_us)
     }
 
@@ -111,12 +121,12 @@ impl CostModel<'_> {
             }
             at += 1;
         }
-        let mut all = Estimate { rows: self.shape(plan)?.rows, ..Estimate::default() };
+        let mut all = Estimate { rows: self.plan_stats(plan)?.rows, ..Estimate::default() };
         for part in numbers.iter().filter_map(|at| self.parts.get(*at as usize)) {
             all.bytes = all.bytes.saturating_add(part.estimate.bytes);
             all.messages += part.estimate.messages;
             all.time_us = match execution {
-                Execution::Parallel => all.time_us.max(self.arrives(part)),
+                Execution::Parallel => all.time_us.max(self.arrival_us(part)),
                 Execution::Sequential => all.time_us.saturating_add(part.estimate.time_us),
             };
         }

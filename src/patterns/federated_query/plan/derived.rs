@@ -33,8 +33,8 @@ impl Operands {
     }
 
     /// Returns a fresh column label that neither side uses.
-    fn fresh(&self, word: &str) -> String {
-        let mut name = word.to_string();
+    fn fresh_label(&self, base: &str) -> String {
+        let mut name = base.to_string();
         while self.a.has(&name) || self.b.has(&name) {
             name.push('_');
         }
@@ -43,7 +43,7 @@ impl Operands {
 }
 
 /// Returns the identity projection of a schema.
-fn all(schema: &Schema) -> Vec<Named> {
+fn all_columns(schema: &Schema) -> Vec<Named> {
     schema.columns().iter().map(|column| Named::from(&*column.label)).collect()
 }
 
@@ -60,7 +60,7 @@ fn placeholder(kind: Type) -> Value {
 }
 
 /// Returns the only column of a subquery.
-fn only(schema: &Schema) -> Result<Expr, Error> {
+fn only_column(schema: &Schema) -> Result<Expr, Error> {
     match schema.columns() {
         [column] => Ok(col(&column.label)),
         columns => Err(Error::Branches(1, columns.len() as u32)),
@@ -68,60 +68,61 @@ fn only(schema: &Schema) -> Result<Expr, Error> {
 }
 
 impl Query {
-    fn with(self, other: Query, build: impl FnOnce(Operands) -> Result<Query, Error>) -> Query {
+    fn combine(self, other: Query, build: impl FnOnce(Operands) -> Result<Query, Error>) -> Query {
         Query::checked(Operands::of(self, other).and_then(build).and_then(Query::build))
     }
 
     /// `RIGHT JOIN other ON on`: unmatched rows of `other` are kept.
     pub fn right_join(self, other: Query, on: Expr) -> Query {
-        self.with(other, |two| {
-            let columns = [all(&two.a), all(&two.b)].concat();
-            let joined = Query::from(two.right).left_join(Query::from(two.left), on);
+        self.combine(other, |sides| {
+            let columns = [all_columns(&sides.a), all_columns(&sides.b)].concat();
+            let joined = Query::from(sides.right).left_join(Query::from(sides.left), on);
             Ok(joined.select(columns))
         })
     }
 
     /// `FULL JOIN other ON on`: unmatched rows of both sides are kept.
     pub fn full_join(self, other: Query, on: Expr) -> Query {
-        self.with(other, |two| {
-            let mark = two.fresh("matched");
-            let marked = [all(&two.a), vec![lit(true).named(&mark)]].concat();
-            let nulls = two.a.columns().iter().map(|column| null().named(&column.label));
-            let columns = nulls.chain(all(&two.b)).collect::<Vec<_>>();
-            let left = Query::from(two.left.clone()).select(marked);
-            let unmatched = Query::from(two.right.clone())
+        self.combine(other, |sides| {
+            let mark = sides.fresh_label("matched");
+            let marked = [all_columns(&sides.a), vec![lit(true).named(&mark)]].concat();
+            let nulls = sides.a.columns().iter().map(|column| null().named(&column.label));
+            let columns = nulls.chain(all_columns(&sides.b)).collect::<Vec<_>>();
+            let left = Query::from(sides.left.clone()).select(marked);
+            let unmatched = Query::from(sides.right.clone())
                 .left_join(left, on.clone())
                 .filter(col(&mark).is_null())
                 .select(columns);
-            Ok(Query::from(two.left).left_join(Query::from(two.right), on).union_all(unmatched))
+            Ok(Query::from(sides.left).left_join(Query::from(sides.right), on).union_all(unmatched))
         })
     }
 
     /// `WHERE operand IN (SELECT …)`, a semi-join. The subquery must have one column.
     pub fn where_in(self, operand: Expr, members: Query) -> Query {
-        self.with(members, |two| {
-            let key = two.fresh("member");
-            let columns = all(&two.a);
-            let members = Query::from(two.right).select([only(&two.b)?.named(&key)]).distinct();
-            let operand = operand.resolved(&two.a)?;
-            Ok(Query::from(two.left).join(members, operand.eq(col(&key))).select(columns))
+        self.combine(members, |sides| {
+            let key = sides.fresh_label("member");
+            let columns = all_columns(&sides.a);
+            let members =
+                Query::from(sides.right).select([only_column(&sides.b)?.named(&key)]).distinct();
+            let operand = operand.resolved(&sides.a)?;
+            Ok(Query::from(sides.left).join(members, operand.eq(col(&key))).select(columns))
         })
     }
 
     /// `WHERE operand NOT IN (SELECT …)`. The subquery must have one column. If it contains a NULL,
     /// no row is kept. If it is empty, all rows are kept.
     pub fn where_not_in(self, operand: Expr, members: Query) -> Query {
-        self.with(members, |two| {
-            let (key, rows) = (two.fresh("member"), two.fresh("members"));
-            let known = two.fresh("members_known");
-            let columns = all(&two.a);
-            let member = only(&two.b)?.named(&key);
-            let members = || Query::from(two.right.clone()).select([member.clone()]);
+        self.combine(members, |sides| {
+            let (key, rows) = (sides.fresh_label("member"), sides.fresh_label("members"));
+            let known = sides.fresh_label("members_known");
+            let columns = all_columns(&sides.a);
+            let member = only_column(&sides.b)?.named(&key);
+            let members = || Query::from(sides.right.clone()).select([member.clone()]);
             let counted = [count_rows().named(&rows), count(col(&key)).named(&known)];
-            let operand = operand.resolved(&two.a)?;
+            let operand = operand.resolved(&sides.a)?;
             let none = col(&key).is_null().and(col(&rows).eq(col(&known)));
             let absent = none.and(operand.clone().is_not_null());
-            let joined = Query::from(two.left)
+            let joined = Query::from(sides.left)
                 .cross_join(members().aggregate(counted))
                 .left_join(members().distinct(), operand.eq(col(&key)));
             Ok(joined.filter(col(&rows).eq(0).or(absent)).select(columns))
@@ -130,11 +131,12 @@ impl Query {
 
     /// `WHERE NOT EXISTS (SELECT … WHERE on)`, an anti-join: keeps the rows that have no match.
     pub fn where_not_exists(self, other: Query, on: Expr) -> Query {
-        self.with(other, |two| {
-            let mark = two.fresh("matched");
-            let columns = all(&two.a);
-            let marked = [all(&two.b), vec![lit(true).named(&mark)]].concat();
-            let joined = Query::from(two.left).left_join(Query::from(two.right).select(marked), on);
+        self.combine(other, |sides| {
+            let mark = sides.fresh_label("matched");
+            let columns = all_columns(&sides.a);
+            let marked = [all_columns(&sides.b), vec![lit(true).named(&mark)]].concat();
+            let joined =
+                Query::from(sides.left).left_join(Query::from(sides.right).select(marked), on);
             Ok(joined.filter(col(&mark).is_null()).select(columns))
         })
     }
@@ -142,20 +144,22 @@ impl Query {
     /// `WHERE EXISTS (SELECT … WHERE on)`, a semi-join: keeps the rows that have a match, with
     /// their original multiplicity.
     pub fn where_exists(self, other: Query, on: Expr) -> Query {
-        self.with(other, |two| {
-            let (columns, mut same, mut kept) = (all(&two.a), Vec::new(), Vec::new());
-            for (at, column) in (1..).zip(two.a.columns()) {
-                let (mine, name) = (col(&column.label), two.fresh(&format!("found_{at}")));
-                kept.push(mine.clone().named(&name));
+        self.combine(other, |sides| {
+            let (columns, mut same, mut kept) = (all_columns(&sides.a), Vec::new(), Vec::new());
+            for (at, column) in (1..).zip(sides.a.columns()) {
+                let (original, name) =
+                    (col(&column.label), sides.fresh_label(&format!("found_{at}")));
+                kept.push(original.clone().named(&name));
                 // Here NULL must equal NULL. Express that as two plain equalities, which a hash
                 // join can use as keys: both sides agree on `IS NULL`, and they are equal once NULL
                 // is replaced by a placeholder.
                 let known = |it: Expr| it.or_else(placeholder(column.kind));
-                same.push(mine.clone().is_null().eq(col(&name).is_null()));
-                same.push(known(mine).eq(known(col(&name))));
+                same.push(original.clone().is_null().eq(col(&name).is_null()));
+                same.push(known(original).eq(known(col(&name))));
             }
-            let found = Query::from(two.left.clone()).join(Query::from(two.right), on);
-            let joined = Query::from(two.left).join(found.select(kept).distinct(), Expr::all(same));
+            let found = Query::from(sides.left.clone()).join(Query::from(sides.right), on);
+            let joined =
+                Query::from(sides.left).join(found.select(kept).distinct(), Expr::all(same));
             Ok(joined.select(columns))
         })
     }
@@ -167,30 +171,30 @@ impl Query {
 
     /// `INTERSECT`: the distinct rows that occur on both sides.
     pub fn intersect(self, other: Query) -> Query {
-        self.sides(other, |first, last| first.eq(1).and(last.eq(2)))
+        self.set_operation(other, |first, last| first.eq(1).and(last.eq(2)))
     }
 
     /// `EXCEPT`: the distinct rows that do not occur in `other`.
     pub fn except(self, other: Query) -> Query {
-        self.sides(other, |_, last| last.eq(1))
+        self.set_operation(other, |_, last| last.eq(1))
     }
 
     /// Implements `INTERSECT` and `EXCEPT`: returns the distinct rows that `wanted` selects, based
     /// on which operands contain them. The left operand is numbered 1, and the right operand 2. For
     /// each row, `wanted` gets the lowest and the highest number of an operand that contains it:
     /// (1, 1) for left only, (2, 2) for right only, and (1, 2) for both.
-    fn sides(self, other: Query, wanted: impl FnOnce(Expr, Expr) -> Expr) -> Query {
-        self.with(other, |two| {
-            let side = two.fresh("side");
-            let (first, last) = (two.fresh("first_side"), two.fresh("last_side"));
+    fn set_operation(self, other: Query, wanted: impl FnOnce(Expr, Expr) -> Expr) -> Query {
+        self.combine(other, |sides| {
+            let side = sides.fresh_label("side");
+            let (first, last) = (sides.fresh_label("first_side"), sides.fresh_label("last_side"));
             let tagged = |schema: &Schema, number: i64| {
-                [all(schema), vec![lit(number).named(&side)]].concat()
+                [all_columns(schema), vec![lit(number).named(&side)]].concat()
             };
-            let left = Query::from(two.left).select(tagged(&two.a, 1));
-            let right = Query::from(two.right).select(tagged(&two.b, 2));
-            let made = [min(col(&side)).named(&first), max(col(&side)).named(&last)];
-            let grouped = left.union_all(right).group_by(all(&two.a), made);
-            Ok(grouped.filter(wanted(col(&first), col(&last))).select(all(&two.a)))
+            let left = Query::from(sides.left).select(tagged(&sides.a, 1));
+            let right = Query::from(sides.right).select(tagged(&sides.b, 2));
+            let aggregates = [min(col(&side)).named(&first), max(col(&side)).named(&last)];
+            let grouped = left.union_all(right).group_by(all_columns(&sides.a), aggregates);
+            Ok(grouped.filter(wanted(col(&first), col(&last))).select(all_columns(&sides.a)))
         })
     }
 }

@@ -10,7 +10,7 @@
 //! that a long query does not block a frame.
 
 use super::logical::Plan;
-use super::work::{Rows, Work};
+use super::operator::{Operator, Rows};
 use crate::patterns::federated_query::relation::{Error, Relation, Row, Schema, Tables};
 
 /// Evaluates a plan over these tables. Without ORDER BY, rows come in processing order: a join
@@ -38,12 +38,12 @@ pub struct Cursor {
     /// Index of the current step.
     at: usize,
     /// The step index of each operator, by operator number.
-    places: Vec<usize>,
+    step_indices: Vec<usize>,
 }
 
 /// An operator with its inputs and its output so far.
 struct Step {
-    work: Work,
+    operator: Operator,
     inputs: Vec<usize>,
     rows: Rows,
 }
@@ -52,34 +52,34 @@ impl Cursor {
     /// Creates a cursor that has not processed any row. It takes a snapshot of the tables.
     pub fn new(plan: &Plan, tables: &dyn Tables) -> Result<Cursor, Error> {
         let schema = plan.schema()?;
-        let mut cursor = Cursor { schema, steps: Vec::new(), at: 0, places: Vec::new() };
+        let mut cursor = Cursor { schema, steps: Vec::new(), at: 0, step_indices: Vec::new() };
         cursor.compile(plan, tables)?;
         Ok(cursor)
     }
 
     /// Appends the steps of a plan and returns the index of its root.
     fn compile(&mut self, plan: &Plan, tables: &dyn Tables) -> Result<usize, Error> {
-        let number = self.places.len();
-        self.places.push(0);
+        let number = self.step_indices.len();
+        self.step_indices.push(0);
         let mut inputs = Vec::new();
         for input in plan.inputs() {
             inputs.push(self.compile(input, tables)?);
         }
-        let (work, rows) = Work::new(plan, tables)?;
-        self.steps.push(Step { work, inputs, rows });
-        self.places[number] = self.steps.len() - 1;
-        Ok(self.places[number])
+        let (work, rows) = Operator::new(plan, tables)?;
+        self.steps.push(Step { operator: work, inputs, rows });
+        self.step_indices[number] = self.steps.len() - 1;
+        Ok(self.step_indices[number])
     }
 
     /// Runs until the result is ready or about `budget` rows have been processed. A row counts once
     /// for every operator that it passes through.
     pub fn advance(&mut self, budget: u64) -> Result<Progress, Error> {
-        let mut left = budget;
+        let mut remaining = budget;
         while self.at < self.steps.len() {
             let (before, rest) = self.steps.split_at_mut(self.at);
             let Some(step) = rest.first_mut() else { break };
             let inputs: Vec<&[Row]> = step.inputs.iter().map(|at| before[*at].rows.all()).collect();
-            let done = step.work.advance(&inputs, &mut step.rows, &mut left)?;
+            let done = step.operator.advance(&inputs, &mut step.rows, &mut remaining)?;
             if !done {
                 return Ok(Progress::Working);
             }
@@ -91,13 +91,13 @@ impl Cursor {
     /// Returns the result, once it is ready.
     pub fn result(&self) -> Option<Relation> {
         let root = self.steps.last().filter(|_| self.at == self.steps.len())?;
-        Some(Relation::trusted(self.schema.clone(), root.rows.all().to_vec()))
+        Some(Relation::new_unchecked(self.schema.clone(), root.rows.all().to_vec()))
     }
 
     /// Returns an operator's output so far. Operators are numbered as in [`Plan::operators`].
     pub fn rows(&self, number: u32) -> &[Row] {
-        let place = self.places.get(number as usize);
-        place.map_or(&[], |at| self.steps[*at].rows.all())
+        let index = self.step_indices.get(number as usize);
+        index.map_or(&[], |at| self.steps[*at].rows.all())
     }
 
     /// Returns the number of finished operators and the total number.

@@ -1,14 +1,14 @@
 //! Turns a logical query plan into sub-queries for the sources and a plan that combines their
 //! results. This is the planner's entry point.
 
+use super::cardinality::exceeds;
 use super::catalog::Catalog;
-use super::cost::exceeds;
 use super::cost_model::CostModel;
 use super::logical::Plan;
 use super::physical::{Decision, Federated, JoinChoice, Options, Rule};
-use super::place::{Placer, Sources};
-use super::rules::columns::{labels, narrow};
-use super::rules::filters::PredicatePushdown;
+use super::placement::{Placer, PushdownMode};
+use super::rules::predicate_pushdown::PredicatePushdown;
+use super::rules::projection_pushdown::{labels, prune_columns};
 use crate::lesson::Switch;
 use crate::patterns::federated_query::relation::Error;
 use crate::patterns::federated_query::text::plan as words;
@@ -26,22 +26,25 @@ use crate::patterns::federated_query::text::plan as words;
 /// Pushdown can cost more because a join at a source repeats a row for each match, and because
 /// shipping keys costs a round trip.
 pub fn federate(query: &Plan, catalog: &Catalog, options: &Options) -> Result<Federated, Error> {
-    let all = planned(query, catalog, options, Sources::DoAll)?;
+    let maximal = plan_with(query, catalog, options, PushdownMode::Everything)?;
     if options.pushdown == Switch::Off {
-        return Ok(all);
+        return Ok(maximal);
     }
-    let whole = Options { pushdown: Switch::Off, ..*options };
-    let Ok(whole) = planned(query, catalog, &whole, Sources::DoAll) else { return Ok(all) };
-    if !costs_more(&all, &whole) {
-        return Ok(all);
+    let no_pushdown = Options { pushdown: Switch::Off, ..*options };
+    let Ok(no_pushdown) = plan_with(query, catalog, &no_pushdown, PushdownMode::Everything) else {
+        return Ok(maximal);
+    };
+    if !costs_more(&maximal, &no_pushdown) {
+        return Ok(maximal);
     }
-    let mut some = planned(query, catalog, options, Sources::Save)?;
-    if costs_more(&some, &whole) {
-        some = whole.clone();
+    let mut selective = plan_with(query, catalog, options, PushdownMode::ShrinkingOnly)?;
+    if costs_more(&selective, &no_pushdown) {
+        selective = no_pushdown.clone();
     }
-    let text = words::compared(&all.estimate, &whole.estimate, &some.estimate);
-    some.decisions.push(Decision::new(Rule::Join, text));
-    Ok(some)
+    let text =
+        words::cost_comparison(&maximal.estimate, &no_pushdown.estimate, &selective.estimate);
+    selective.decisions.push(Decision::new(Rule::Join, text));
+    Ok(selective)
 }
 
 /// Returns whether `plan` is estimated to take longer or to transfer more bytes than `than`.
@@ -50,22 +53,23 @@ fn costs_more(plan: &Federated, than: &Federated) -> bool {
     exceeds(a.time_us, b.time_us) || exceeds(a.bytes, b.bytes)
 }
 
-fn planned(
+fn plan_with(
     query: &Plan,
     catalog: &Catalog,
     options: &Options,
-    sources: Sources,
+    sources: PushdownMode,
 ) -> Result<Federated, Error> {
     let schema = query.schema()?;
     let mut decisions = Vec::new();
     let mut pass = PredicatePushdown { mistake: options.mistake, decisions: &mut decisions };
     let mut plan = pass.push_down(query, Vec::new())?;
     if options.pushdown == Switch::On {
-        plan = narrow(&plan, &labels(&schema))?;
+        plan = prune_columns(&plan, &labels(&schema))?;
     }
-    let mut placer = Placer { catalog, options: *options, sources, parts: Vec::new(), decisions };
+    let mut placer =
+        Placer { catalog, options: *options, mode: sources, parts: Vec::new(), decisions };
     let placed = placer.place(&plan)?;
-    let finish = placer.local(placed)?;
+    let finish = placer.to_local(placed)?;
     let Placer { parts, decisions, .. } = placer;
     let estimate = CostModel { catalog, parts: &parts }.total(&finish, options.execution)?;
     Ok(Federated { query: query.clone(), parts, finish, decisions, estimate })

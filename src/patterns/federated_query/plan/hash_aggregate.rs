@@ -1,6 +1,6 @@
 //! Hash aggregation: each row updates the accumulators of its group.
 
-use super::work::{Rows, slice};
+use super::operator::{Rows, take_rows};
 use crate::patterns::federated_query::relation::{
     Accumulator, Error, Expr, Function, Index, Row, Value,
 };
@@ -12,15 +12,16 @@ pub(super) struct HashAggregate {
     index: Index,
     /// One accumulator per group and function: all those of group 0, then those of group 1, and so
     /// on.
-    running: Vec<Accumulator>,
+    accumulators: Vec<Accumulator>,
     at: usize,
     emitted: usize,
 }
 
 impl HashAggregate {
     pub(super) fn new(keys: Vec<Expr>, functions: Vec<(Function, Expr)>) -> HashAggregate {
-        let (index, running) = (Index::default(), Vec::new());
-        let mut grouping = HashAggregate { keys, functions, index, running, at: 0, emitted: 0 };
+        let (index, accumulators) = (Index::default(), Vec::new());
+        let mut grouping =
+            HashAggregate { keys, functions, index, accumulators, at: 0, emitted: 0 };
         if grouping.keys.is_empty() {
             grouping.group(&[]);
         }
@@ -29,8 +30,8 @@ impl HashAggregate {
 
     /// Returns the index of this key's group, and creates the group if it is new.
     fn group(&mut self, key: &[Value]) -> usize {
-        let number = self.index.number(key);
-        self.running.resize(self.index.len() * self.functions.len(), Accumulator::new());
+        let number = self.index.intern(key);
+        self.accumulators.resize(self.index.len() * self.functions.len(), Accumulator::new());
         number
     }
 
@@ -41,16 +42,16 @@ impl HashAggregate {
         budget: &mut u64,
     ) -> Result<bool, Error> {
         let mut key = Vec::new();
-        for row in slice(input, &mut self.at, budget) {
+        for row in take_rows(input, &mut self.at, budget) {
             key.clear();
             for expr in &self.keys {
-                key.push(expr.value(row)?);
+                key.push(expr.eval(row)?);
             }
             let from = self.group(&key) * self.functions.len();
-            for ((function, argument), running) in
-                self.functions.iter().zip(&mut self.running[from..])
+            for ((function, argument), accumulator) in
+                self.functions.iter().zip(&mut self.accumulators[from..])
             {
-                running.take(*function, argument.value(row)?)?;
+                accumulator.update(*function, argument.eval(row)?)?;
             }
         }
         if self.at < input.len() {
@@ -63,8 +64,10 @@ impl HashAggregate {
             *budget -= 1;
             let from = self.emitted * self.functions.len();
             let mut row = self.index.key(self.emitted).to_vec();
-            for ((function, _), running) in self.functions.iter().zip(&self.running[from..]) {
-                row.push(running.result(*function)?);
+            for ((function, _), accumulator) in
+                self.functions.iter().zip(&self.accumulators[from..])
+            {
+                row.push(accumulator.result(*function)?);
             }
             out.push(row.into());
             self.emitted += 1;

@@ -1,7 +1,7 @@
 //! Hash join: builds an index on the right side and probes it with each left row.
 
 use super::logical::{Join, JoinKind};
-use super::work::Rows;
+use super::operator::Rows;
 use crate::patterns::federated_query::relation::{
     Comparison, Error, Expr, Index, Row, Schema, Value,
 };
@@ -30,9 +30,9 @@ impl HashJoin {
         let mut keys = (Vec::new(), Vec::new());
         let mut rest = Vec::new();
         for part in join.on.conjuncts() {
-            match equal_sides(&part, &left, &right) {
+            match equi_join_keys(&part, &left, &right) {
                 Some((a, b)) => {
-                    let ((a, a_kind), (b, b_kind)) = (a.bound(&left)?, b.bound(&right)?);
+                    let ((a, a_kind), (b, b_kind)) = (a.bind(&left)?, b.bind(&right)?);
                     let kind = a_kind.common(b_kind).unwrap_or(a_kind);
                     keys.0.push(a.widened(a_kind, kind));
                     keys.1.push(b.widened(b_kind, kind));
@@ -43,7 +43,7 @@ impl HashJoin {
         let both = left.beside(&right)?;
         let residual = match rest.is_empty() {
             true => None,
-            false => Some(Expr::all(rest).bound(&both)?.0),
+            false => Some(Expr::all(rest).bind(&both)?.0),
         };
         Ok(HashJoin {
             kind: join.kind,
@@ -77,7 +77,7 @@ impl HashJoin {
             self.built += 1;
             let at = right.len() - self.built;
             if key_of(&self.keys.1, &right[at], &mut key)? {
-                let number = self.index.number(&key);
+                let number = self.index.intern(&key);
                 self.first.resize(self.index.len(), 0);
                 self.next[at] = std::mem::replace(&mut self.first[number], at as u32 + 1);
             }
@@ -87,9 +87,9 @@ impl HashJoin {
                 return Ok(false);
             }
             let row = &left[self.probed];
-            let known = key_of(&self.keys.0, row, &mut key)?;
-            let number = if known { self.index.find(&key) } else { None };
-            let pairs = self.pairs(row, right, number, out)?;
+            let has_key = key_of(&self.keys.0, row, &mut key)?;
+            let number = if has_key { self.index.find(&key) } else { None };
+            let pairs = self.emit_matches(row, right, number, out)?;
             *budget = budget.saturating_sub(1 + pairs);
             self.probed += 1;
         }
@@ -99,7 +99,7 @@ impl HashJoin {
     /// Emits the join output for a left row, and returns the number of right rows examined.
     /// `number` is the position of the row's key in `index`, or `None` if no right row has that
     /// key.
-    fn pairs(
+    fn emit_matches(
         &self,
         row: &Row,
         right: &[Row],
@@ -107,28 +107,28 @@ impl HashJoin {
         out: &mut Rows,
     ) -> Result<u64, Error> {
         let mut next = number.map_or(0, |number| self.first[number]);
-        let (mut looked, mut unmatched) = (0, true);
+        let (mut examined, mut unmatched) = (0, true);
         while let Some(at) = next.checked_sub(1) {
-            let pair = beside(row, &right[at as usize]);
-            let belongs = match &self.residual {
+            let pair = concat_rows(row, &right[at as usize]);
+            let is_match = match &self.residual {
                 Some(residual) => residual.holds(&pair)?,
                 None => true,
             };
-            if belongs {
+            if is_match {
                 out.push(pair);
                 unmatched = false;
             }
-            looked += 1;
+            examined += 1;
             next = self.next[at as usize];
         }
         if unmatched && self.kind == JoinKind::Left {
-            out.push(beside(row, &self.null_padding));
+            out.push(concat_rows(row, &self.null_padding));
         }
-        Ok(looked)
+        Ok(examined)
     }
 }
 
-fn beside(left: &Row, right: &Row) -> Row {
+fn concat_rows(left: &Row, right: &Row) -> Row {
     left.iter().chain(right.iter()).cloned().collect()
 }
 
@@ -136,7 +136,7 @@ fn beside(left: &Row, right: &Row) -> Row {
 fn key_of(keys: &[Expr], row: &Row, key: &mut Vec<Value>) -> Result<bool, Error> {
     key.clear();
     for expr in keys {
-        let value = expr.value(row)?;
+        let value = expr.eval(row)?;
         if value.is_null() {
             return Ok(false);
         }
@@ -146,7 +146,7 @@ fn key_of(keys: &[Expr], row: &Row, key: &mut Vec<Value>) -> Result<bool, Error>
 }
 
 /// Returns the left and the right key, if this conjunct is an equi-join condition.
-pub(super) fn equal_sides(part: &Expr, left: &Schema, right: &Schema) -> Option<(Expr, Expr)> {
+pub(super) fn equi_join_keys(part: &Expr, left: &Schema, right: &Schema) -> Option<(Expr, Expr)> {
     let Expr::Compare(Comparison::Equal, a, b) = part else { return None };
     let within = |expr: &Expr, schema: &Schema| {
         let columns = expr.columns();

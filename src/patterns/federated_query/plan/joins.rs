@@ -9,16 +9,16 @@
 //! The bind join, a form of semi-join reduction, follows R* (Mackert and Lohman 1986) and later
 //! federated systems.
 
+use super::cardinality::{Estimate, exceeds};
 use super::catalog::{Abilities, Filters, Operation};
-use super::cost::{Estimate, exceeds};
 use super::cost_model::{CostModel, part_numbers};
-use super::hash_join::equal_sides;
+use super::hash_join::equi_join_keys;
 use super::logical::{Join, JoinKind, Plan};
 use super::parts::Trial;
 use super::physical::{Bind, Execution, JoinChoice, Mistake, Rule, SubQuery};
-use super::place::{Branch, Placed, Placer, Sources, disjoint};
-use super::rules::filters::PredicatePushdown;
-use super::rules::ranges::condition;
+use super::placement::{Branch, Placement, Placer, PushdownMode, have_disjoint_ranges};
+use super::rules::partition_pruning::range_predicate;
+use super::rules::predicate_pushdown::PredicatePushdown;
 use crate::lesson::Switch;
 use crate::patterns::federated_query::relation::{Error, Expr, Name, Schema};
 use crate::patterns::federated_query::text::plan as words;
@@ -52,16 +52,16 @@ impl Placer<'_> {
     ///
     /// - `Hash`: the hash join wins.
     /// - `Cheapest`: the bind join wins if it is cheaper and pushdown is on.
-    /// - `Bind`: the bind join wins. With `Sources::Save`, it must also transfer fewer bytes, or be
+    /// - `Bind`: the bind join wins. With `PushdownMode::ShrinkingOnly`, it must also transfer fewer bytes, or be
     ///   no slower within the tolerance of `exceeds`.
-    pub(super) fn place_join(&mut self, plan: &Plan, join: &Join) -> Result<Placed, Error> {
+    pub(super) fn place_join(&mut self, plan: &Plan, join: &Join) -> Result<Placement, Error> {
         let (left, right) = (self.place(&join.left)?, self.place(&join.right)?);
         let (left, right) = match (left, right) {
-            (Placed::Remote(a, left), Placed::Remote(b, right)) => {
+            (Placement::Remote(a, left), Placement::Remote(b, right)) => {
                 if self.is_colocated(&a, &b, join, (&left, &right)) {
                     return self.colocated_join(plan, a, b);
                 }
-                (Placed::Remote(a, left), Placed::Remote(b, right))
+                (Placement::Remote(a, left), Placement::Remote(b, right))
             }
             sides => sides,
         };
@@ -88,7 +88,7 @@ impl Placer<'_> {
         let chosen = best.filter(|(_, bind)| match self.options.join {
             JoinChoice::Bind => {
                 let saves = bind.bytes < hash.bytes || !exceeds(bind.time_us, hash.time_us);
-                needed || self.sources == Sources::DoAll || saves
+                needed || self.mode == PushdownMode::Everything || saves
             }
             JoinChoice::Hash => needed,
             JoinChoice::Cheapest => {
@@ -97,11 +97,11 @@ impl Placer<'_> {
             }
         });
         match chosen {
-            Some((binding, cost)) => self.bind(join, left, right, binding, (cost, hash)),
+            Some((binding, cost)) => self.bind_join(join, left, right, binding, (cost, hash)),
             None => {
                 let sides = [&join.left, &join.right].map(|side| side.tables());
-                self.decide(Rule::Join, words::hash_join(&sides, &hash));
-                self.above(plan, vec![left, right])
+                self.record_decision(Rule::Join, words::hash_join(&sides, &hash));
+                self.place_in_engine(plan, vec![left, right])
             }
         }
     }
@@ -114,9 +114,9 @@ impl Placer<'_> {
         join: &Join,
         sides: (&Schema, &Schema),
     ) -> bool {
-        let joins = self.can(a, Operation::Join) && self.can(b, Operation::Join);
+        let joins = self.can_push(a, Operation::Join) && self.can_push(b, Operation::Join);
         let same = a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.source == b.source);
-        if !joins || !same || a.is_empty() || self.sources == Sources::Save {
+        if !joins || !same || a.is_empty() || self.mode == PushdownMode::ShrinkingOnly {
             return false;
         }
         if a.len() == 1 {
@@ -127,7 +127,7 @@ impl Placer<'_> {
         let equal = |a: &Name, b: &Name| {
             let pair = (Expr::Column(a.clone()), Expr::Column(b.clone()));
             let mut parts = join.on.conjuncts().into_iter();
-            parts.any(|part| equal_sides(&part, sides.0, sides.1).as_ref() == Some(&pair))
+            parts.any(|part| equi_join_keys(&part, sides.0, sides.1).as_ref() == Some(&pair))
         };
         let paired = a.iter().zip(b).all(|(a, b)| match (&a.range, &b.range) {
             (Some((x, one)), Some((y, other))) => {
@@ -135,7 +135,7 @@ impl Placer<'_> {
             }
             _ => false,
         });
-        paired && self.trusts_ranges() && disjoint(a, |_| true)
+        paired && self.trusts_ranges() && have_disjoint_ranges(a, |_| true)
     }
 
     fn colocated_join(
@@ -143,9 +143,9 @@ impl Placer<'_> {
         plan: &Plan,
         a: Vec<Branch>,
         b: Vec<Branch>,
-    ) -> Result<Placed, Error> {
+    ) -> Result<Placement, Error> {
         let tables = [&a, &b].map(|side| &side[0].fragments[0].0);
-        self.decide(Rule::Join, words::joined_there(&self.names(&a), tables));
+        self.record_decision(Rule::Join, words::colocated_join(&self.names(&a), tables));
         let pair = |(a, b): (Branch, Branch)| {
             let able = |operation: &Operation| b.abilities.can(*operation);
             let operations = a.abilities.operations.iter().copied().filter(able).collect();
@@ -155,20 +155,25 @@ impl Placer<'_> {
             Branch {
                 abilities: Abilities { filters, operations },
                 fragments: [a.fragments, b.fragments].concat(),
-                plan: plan.above(vec![a.plan, b.plan]),
+                plan: plan.with_inputs(vec![a.plan, b.plan]),
                 ..a
             }
         };
         let branches = a.into_iter().zip(b).map(pair).collect();
-        Ok(Placed::Remote(branches, plan.schema()?))
+        Ok(Placement::Remote(branches, plan.schema()?))
     }
 
     /// Returns the possible bind joins.
-    fn bindings(&self, join: &Join, left: &Placed, right: &Placed) -> Result<Vec<Binding>, Error> {
+    fn bindings(
+        &self,
+        join: &Join,
+        left: &Placement,
+        right: &Placement,
+    ) -> Result<Vec<Binding>, Error> {
         let (a, b) = (join.left.schema()?, join.right.schema()?);
         let mut all = Vec::new();
         for part in join.on.conjuncts() {
-            let Some((x, y)) = equal_sides(&part, &a, &b) else { continue };
+            let Some((x, y)) = equi_join_keys(&part, &a, &b) else { continue };
             if x.kind(&a)? != y.kind(&b)? {
                 continue;
             }
@@ -187,37 +192,42 @@ impl Placer<'_> {
         Ok(all)
     }
 
-    fn bind(
+    fn bind_join(
         &mut self,
         join: &Join,
-        left: Placed,
-        right: Placed,
+        left: Placement,
+        right: Placement,
         binding: Binding,
         (cost, hash): (Estimate, Estimate),
-    ) -> Result<Placed, Error> {
+    ) -> Result<Placement, Error> {
         let (keys, probed) = match binding.side {
             Side::Right => (left, right),
             Side::Left => (right, left),
         };
-        let keys = self.local(keys)?;
-        let Placed::Remote(branches, schema) = probed else { return Err(Error::Empty) };
+        let keys = self.to_local(keys)?;
+        let Placement::Remote(branches, schema) = probed else { return Err(Error::Empty) };
         let text = words::bind_join(&binding.keys, &self.names(&branches), &cost, &hash);
-        self.decide(Rule::Join, text);
+        self.record_decision(Rule::Join, text);
         let mut bound = Vec::new();
         for branch in branches {
-            bound.push(self.bound(branch, &binding, &keys)?);
+            bound.push(self.restrict_to_keys(branch, &binding, &keys)?);
         }
-        let probed = self.local(Placed::Remote(bound, schema))?;
+        let probed = self.to_local(Placement::Remote(bound, schema))?;
         let (left, right) = match binding.side {
             Side::Right => (keys, probed),
             Side::Left => (probed, keys),
         };
         let (left, right) = (Rc::new(left), Rc::new(right));
-        Ok(Placed::Local(Plan::Join(Join { kind: join.kind, left, right, on: join.on.clone() })))
+        Ok(Placement::Local(Plan::Join(Join { kind: join.kind, left, right, on: join.on.clone() })))
     }
 
     /// Returns `branch` restricted to the rows that match the shipped keys.
-    fn bound(&self, branch: Branch, binding: &Binding, keys: &Plan) -> Result<Branch, Error> {
+    fn restrict_to_keys(
+        &self,
+        branch: Branch,
+        binding: &Binding,
+        keys: &Plan,
+    ) -> Result<Branch, Error> {
         let column: Name = "key".into();
         let shipped = binding.keys.clone().named(&column);
         let mut wanted = Plan::Project(Rc::new(keys.clone()), [shipped].into());
@@ -225,7 +235,7 @@ impl Placer<'_> {
             && *label == binding.probed
             && self.trusts_ranges()
         {
-            wanted = Plan::Filter(Rc::new(wanted), condition(&column, range));
+            wanted = Plan::Filter(Rc::new(wanted), range_predicate(&column, range));
         }
         let wanted = Plan::Distinct(Rc::new(wanted));
         let key_predicate = key_predicate(&binding.probed);
@@ -238,11 +248,11 @@ impl Placer<'_> {
 
     /// Returns a plan over the results of `placed`, for cost estimation only. This appends
     /// tentative sub-queries to `self.parts`, which the caller must remove again.
-    fn trial_plan(&mut self, placed: &Placed) -> Result<Plan, Error> {
+    fn trial_plan(&mut self, placed: &Placement) -> Result<Plan, Error> {
         match placed {
-            Placed::Local(plan) => Ok(plan.clone()),
-            Placed::Remote(branches, schema) => {
-                self.local_of(branches.clone(), schema.clone(), Trial::Yes)
+            Placement::Local(plan) => Ok(plan.clone()),
+            Placement::Remote(branches, schema) => {
+                self.make_parts(branches.clone(), schema.clone(), Trial::Yes)
             }
         }
     }
@@ -251,24 +261,24 @@ impl Placer<'_> {
     fn bind_cost(
         &mut self,
         binding: &Binding,
-        keys: &Placed,
-        probed: &Placed,
+        keys: &Placement,
+        probed: &Placement,
     ) -> Result<Estimate, Error> {
         let before = self.parts.len();
         let keys = self.trial_plan(keys)?;
-        let Placed::Remote(branches, schema) = probed else { return Err(Error::Empty) };
+        let Placement::Remote(branches, schema) = probed else { return Err(Error::Empty) };
         let mut bound = Vec::new();
         for branch in branches {
-            bound.push(self.bound(branch.clone(), binding, &keys)?);
+            bound.push(self.restrict_to_keys(branch.clone(), binding, &keys)?);
         }
-        let probed = self.local_of(bound, schema.clone(), Trial::Yes)?;
+        let probed = self.make_parts(bound, schema.clone(), Trial::Yes)?;
         let cost = self.cost_of(&[keys, probed]);
         self.parts.truncate(before);
         cost
     }
 
     /// Estimates the cost of fetching both sides for a hash join.
-    fn hash_cost(&mut self, left: &Placed, right: &Placed) -> Result<Estimate, Error> {
+    fn hash_cost(&mut self, left: &Placement, right: &Placement) -> Result<Estimate, Error> {
         let before = self.parts.len();
         let sides = [self.trial_plan(left)?, self.trial_plan(right)?];
         let cost = self.cost_of(&sides);
@@ -302,17 +312,17 @@ fn key_predicate(column: &Name) -> Expr {
 }
 
 /// Returns whether all sources of this side support key lookups on this column.
-fn takes_keys(side: &Placed, column: &Name) -> bool {
-    let Placed::Remote(branches, _) = side else { return false };
+fn takes_keys(side: &Placement, column: &Name) -> bool {
+    let Placement::Remote(branches, _) = side else { return false };
     let takes =
         |branch: &Branch| branch.bind.is_none() && branch.can_filter(&key_predicate(column));
     !branches.is_empty() && branches.iter().all(takes)
 }
 
 /// Returns whether a source of this side refuses a full scan.
-fn needs_keys(side: &Placed) -> bool {
+fn needs_keys(side: &Placement) -> bool {
     match side {
-        Placed::Local(_) => false,
-        Placed::Remote(branches, _) => branches.iter().any(Branch::refuses),
+        Placement::Local(_) => false,
+        Placement::Remote(branches, _) => branches.iter().any(Branch::is_refused),
     }
 }

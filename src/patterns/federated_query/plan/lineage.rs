@@ -34,11 +34,11 @@ impl Lineage {
         let mut tables = Vec::new();
         let (marked, marks) = marked(plan, &mut tables)?;
         let schema = plan.schema()?;
-        let columns = columns(&schema).into_iter().chain(marks.iter().map(own)).collect();
+        let columns = columns(&schema).into_iter().chain(marks.iter().map(identity)).collect();
         let plan = Plan::Project(Rc::new(marked), columns);
         // List the tables in marker order. A table that was pruned entirely is not scanned, so it
         // has no marker and is not listed.
-        let tables = marks.iter().map(|mark| tables[number(mark)].clone()).collect();
+        let tables = marks.iter().map(|mark| tables[marker_index(mark)].clone()).collect();
         Ok(Lineage { plan, schema, tables })
     }
 
@@ -64,27 +64,27 @@ impl Lineage {
         let width = self.schema.len();
         let rows = all.rows().iter().map(|row| row[..width].into()).collect();
         let marks = all.rows().iter().map(|row| row[width..].iter().map(Value::is_true).collect());
-        (Relation::trusted(self.schema.clone(), rows), marks.collect())
+        (Relation::new_unchecked(self.schema.clone(), rows), marks.collect())
     }
 }
 
 /// Returns the label of the marker for the scan at this index. The label contains a space, so that
 /// it does not collide with an ordinary column name.
-fn mark(at: usize) -> Name {
+fn marker_label(at: usize) -> Name {
     format!("from {at}").into()
 }
 
-fn number(mark: &Name) -> usize {
+fn marker_index(mark: &Name) -> usize {
     mark.trim_start_matches("from ").parse().unwrap_or_default()
 }
 
 /// Returns the identity projection of a column.
-fn own(label: &Name) -> Named {
+fn identity(label: &Name) -> Named {
     Named { name: label.clone(), expr: Expr::Column(label.clone()) }
 }
 
 fn columns(schema: &Schema) -> Vec<Named> {
-    schema.columns().iter().map(|column| own(&column.label)).collect()
+    schema.columns().iter().map(|column| identity(&column.label)).collect()
 }
 
 /// Returns the plan with marker columns added, and the markers' labels. Appends the name of each
@@ -92,7 +92,7 @@ fn columns(schema: &Schema) -> Vec<Named> {
 fn marked(plan: &Plan, tables: &mut Vec<Name>) -> Result<(Plan, Vec<Name>), Error> {
     Ok(match plan {
         Plan::Scan(scan) => {
-            let mark = mark(tables.len());
+            let mark = marker_label(tables.len());
             tables.push(scan.table.clone());
             let mut all = columns(&scan.schema);
             all.push(lit(true).named(&mark));
@@ -101,11 +101,11 @@ fn marked(plan: &Plan, tables: &mut Vec<Name>) -> Result<(Plan, Vec<Name>), Erro
         Plan::Nothing(_) => (plan.clone(), Vec::new()),
         Plan::Filter(input, _) | Plan::Sort(input, _) | Plan::Limit(input, _) => {
             let (input, marks) = marked(input, tables)?;
-            (plan.above(vec![input]), marks)
+            (plan.with_inputs(vec![input]), marks)
         }
         Plan::Project(input, chosen) => {
             let (input, marks) = marked(input, tables)?;
-            let all = chosen.iter().cloned().chain(marks.iter().map(own)).collect();
+            let all = chosen.iter().cloned().chain(marks.iter().map(identity)).collect();
             (Plan::Project(Rc::new(input), all), marks)
         }
         Plan::Join(join) => {
@@ -115,28 +115,28 @@ fn marked(plan: &Plan, tables: &mut Vec<Name>) -> Result<(Plan, Vec<Name>), Erro
             let (left, right) = (Rc::new(left), Rc::new(right));
             (Plan::Join(Join { kind: join.kind, left, right, on: join.on.clone() }), marks)
         }
-        Plan::Aggregate(input, keys, made) => {
+        Plan::Aggregate(input, keys, aggregates) => {
             let (input, marks) = marked(input, tables)?;
-            let most = marks.iter().map(|mark| max(col(mark)).named(mark));
-            let made = made.iter().cloned().chain(most).collect();
-            (Plan::Aggregate(Rc::new(input), keys.clone(), made), marks)
+            let maxima = marks.iter().map(|mark| max(col(mark)).named(mark));
+            let aggregates = aggregates.iter().cloned().chain(maxima).collect();
+            (Plan::Aggregate(Rc::new(input), keys.clone(), aggregates), marks)
         }
         Plan::Distinct(inner) => {
             let keys = columns(&inner.schema()?).into();
             let (input, marks) = marked(inner, tables)?;
-            let most = marks.iter().map(|mark| max(col(mark)).named(mark)).collect();
-            (Plan::Aggregate(Rc::new(input), keys, most), marks)
+            let maxima = marks.iter().map(|mark| max(col(mark)).named(mark)).collect();
+            (Plan::Aggregate(Rc::new(input), keys, maxima), marks)
         }
         Plan::Union(branches) => {
             let (mut inputs, mut marks) = (Vec::new(), Vec::new());
             for branch in branches.iter() {
-                let (input, mine) = marked(branch, tables)?;
-                inputs.push((columns(&branch.schema()?), input, mine.clone()));
-                marks.extend(mine);
+                let (input, branch_marks) = marked(branch, tables)?;
+                inputs.push((columns(&branch.schema()?), input, branch_marks.clone()));
+                marks.extend(branch_marks);
             }
-            let branch = |(mut all, input, mine): (Vec<Named>, Plan, Vec<Name>)| {
-                all.extend(marks.iter().map(|mark| match mine.contains(mark) {
-                    true => own(mark),
+            let branch = |(mut all, input, branch_marks): (Vec<Named>, Plan, Vec<Name>)| {
+                all.extend(marks.iter().map(|mark| match branch_marks.contains(mark) {
+                    true => identity(mark),
                     false => null().named(mark),
                 }));
                 Plan::Project(Rc::new(input), all.into())

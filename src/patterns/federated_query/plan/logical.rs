@@ -169,23 +169,25 @@ impl Plan {
             Plan::Nothing(schema) => Ok(schema.clone()),
             Plan::Filter(input, predicate) => {
                 let schema = input.schema()?;
-                truth(predicate, &schema)?;
+                check_predicate(predicate, &schema)?;
                 Ok(schema)
             }
-            Plan::Project(input, columns) => named(columns, &input.schema()?).and_then(full),
+            Plan::Project(input, columns) => {
+                typed_columns(columns, &input.schema()?).and_then(nonempty_schema)
+            }
             Plan::Join(join) => {
                 let schema = join.left.schema()?.beside(&join.right.schema()?)?;
-                truth(&join.on, &schema)?;
+                check_predicate(&join.on, &schema)?;
                 Ok(schema)
             }
             Plan::Aggregate(input, keys, aggregates) => {
                 let schema = input.schema()?;
-                let mut columns = named(keys, &schema)?;
+                let mut columns = typed_columns(keys, &schema)?;
                 for aggregate in aggregates.iter() {
                     let kind = aggregate.kind(&schema)?;
                     columns.push(Column { label: aggregate.name.clone(), kind });
                 }
-                full(columns)
+                nonempty_schema(columns)
             }
             Plan::Sort(input, keys) => {
                 let schema = input.schema()?;
@@ -195,7 +197,7 @@ impl Plan {
                 Ok(schema)
             }
             Plan::Limit(input, _) | Plan::Distinct(input) => input.schema(),
-            Plan::Union(branches) => union(branches),
+            Plan::Union(branches) => union_schema(branches),
         }
     }
 
@@ -215,7 +217,7 @@ impl Plan {
     }
 
     /// Returns this operator with new inputs. Their number must stay the same.
-    pub(crate) fn above(&self, inputs: Vec<Plan>) -> Plan {
+    pub(crate) fn with_inputs(&self, inputs: Vec<Plan>) -> Plan {
         let mut next = inputs.clone().into_iter().map(Rc::new);
         let mut input = || next.next().unwrap_or_else(|| Rc::new(self.clone()));
         match self {
@@ -226,7 +228,9 @@ impl Plan {
                 let (left, right) = (input(), input());
                 Plan::Join(Join { kind: join.kind, left, right, on: join.on.clone() })
             }
-            Plan::Aggregate(_, keys, made) => Plan::Aggregate(input(), keys.clone(), made.clone()),
+            Plan::Aggregate(_, keys, aggregates) => {
+                Plan::Aggregate(input(), keys.clone(), aggregates.clone())
+            }
             Plan::Sort(_, keys) => Plan::Sort(input(), keys.clone()),
             Plan::Limit(_, window) => Plan::Limit(input(), *window),
             Plan::Distinct(_) => Plan::Distinct(input()),
@@ -259,7 +263,7 @@ impl Plan {
     }
 }
 
-fn truth(predicate: &Expr, schema: &Schema) -> Result<(), Error> {
+fn check_predicate(predicate: &Expr, schema: &Schema) -> Result<(), Error> {
     let kind = predicate.kind(schema)?;
     match kind.common(Type::Boolean) {
         Some(_) => Ok(()),
@@ -267,20 +271,20 @@ fn truth(predicate: &Expr, schema: &Schema) -> Result<(), Error> {
     }
 }
 
-fn named(columns: &[Named], input: &Schema) -> Result<Vec<Column>, Error> {
+fn typed_columns(columns: &[Named], input: &Schema) -> Result<Vec<Column>, Error> {
     let column =
         |named: &Named| Ok(Column { label: named.name.clone(), kind: named.expr.kind(input)? });
     columns.iter().map(column).collect()
 }
 
-fn full(columns: Vec<Column>) -> Result<Schema, Error> {
+fn nonempty_schema(columns: Vec<Column>) -> Result<Schema, Error> {
     if columns.is_empty() {
         return Err(Error::Empty);
     }
     Schema::of(columns)
 }
 
-fn union(branches: &[Plan]) -> Result<Schema, Error> {
+fn union_schema(branches: &[Plan]) -> Result<Schema, Error> {
     let (first, rest) = branches.split_first().ok_or(Error::Empty)?;
     let mut columns = first.schema()?.columns().to_vec();
     for branch in rest {
@@ -290,8 +294,8 @@ fn union(branches: &[Plan]) -> Result<Schema, Error> {
         }
         for (column, other) in columns.iter_mut().zip(other.columns()) {
             let common = column.kind.common(other.kind);
-            let wrong = || Error::Types(column.kind, other.kind, column.label.clone());
-            column.kind = common.ok_or_else(wrong)?;
+            let mismatch = || Error::Types(column.kind, other.kind, column.label.clone());
+            column.kind = common.ok_or_else(mismatch)?;
         }
     }
     Schema::of(columns)
@@ -307,10 +311,11 @@ impl fmt::Display for Plan {
             Plan::Filter(_, predicate) => write!(f, "Filter {predicate}"),
             Plan::Project(_, columns) => write!(f, "Project {}", list(columns)),
             Plan::Join(join) => write!(f, "{} ON {}", join.kind, join.on),
-            Plan::Aggregate(_, keys, made) => {
-                let made: Vec<String> = made.iter().map(|a| format!("{a} AS {}", a.name)).collect();
+            Plan::Aggregate(_, keys, aggregates) => {
+                let aggregates: Vec<String> =
+                    aggregates.iter().map(|a| format!("{a} AS {}", a.name)).collect();
                 f.write_str("Aggregate ")?;
-                f.write_str(&made.join(", "))?;
+                f.write_str(&aggregates.join(", "))?;
                 match keys.is_empty() {
                     true => Ok(()),
                     false => write!(f, " BY {}", list(keys)),
@@ -361,14 +366,14 @@ impl fmt::Display for Window {
 impl fmt::Display for SortKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.expr.to_string())?;
-        f.write_str(self.words())
+        f.write_str(self.modifiers())
     }
 }
 
 impl SortKey {
     /// Returns the SQL modifiers that follow the expression, such as ` DESC`. Those that are
     /// SQLite's default are omitted.
-    pub(crate) fn words(&self) -> &'static str {
+    pub(crate) fn modifiers(&self) -> &'static str {
         match (self.direction, self.nulls) {
             (Direction::Ascending, Nulls::First) => "",
             (Direction::Ascending, Nulls::Last) => " NULLS LAST",

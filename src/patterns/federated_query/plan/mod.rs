@@ -73,13 +73,13 @@
 
 mod build;
 mod catalog;
-mod cost;
+mod cardinality;
 mod cost_model;
 mod derived;
 mod evaluate;
 mod federate;
 mod fingerprint;
-mod groups;
+mod aggregate_pushdown;
 mod hash_aggregate;
 mod hash_join;
 mod joins;
@@ -87,17 +87,17 @@ mod lineage;
 mod logical;
 mod parts;
 mod physical;
-mod place;
+mod placement;
 mod rules;
-mod sorting;
-mod work;
+mod merge_sort;
+mod operator;
 
 pub use build::Query;
+pub use cardinality::Estimate;
 pub use catalog::{
     Abilities, Catalog, ColumnStatistics, Filters, Fragment, Operation, Range, Replica, Source,
     SourceId, Statistics, Table,
 };
-pub use cost::Estimate;
 pub use evaluate::{Cursor, Progress, evaluate};
 pub use federate::{alternatives, federate};
 pub use lineage::Lineage;

@@ -2,11 +2,11 @@
 //! the plan that one source will run, and lists the replicas that may serve it. The rest of the
 //! plan runs in the query engine. It reads each part's result as a table, such as `part_0`.
 
+use super::cardinality::Estimate;
 use super::catalog::{Replica, SourceId};
-use super::cost::Estimate;
 use super::logical::{Plan, Scan};
 use super::physical::{Bind, Rule, SubQuery, part_table, renumbered};
-use super::place::{Branch, Placed, Placer};
+use super::placement::{Branch, Placement, Placer};
 use crate::patterns::federated_query::relation::{Error, Name, Schema};
 use crate::patterns::federated_query::text::plan as words;
 use crate::sim::sorted::sort_by_key;
@@ -22,27 +22,27 @@ pub(super) enum Trial {
 impl Placer<'_> {
     /// Returns a plan that produces the rows of `placed` in the engine. If `placed` is remote, its
     /// branches become parts.
-    pub(super) fn local(&mut self, placed: Placed) -> Result<Plan, Error> {
+    pub(super) fn to_local(&mut self, placed: Placement) -> Result<Plan, Error> {
         match placed {
-            Placed::Local(plan) => Ok(plan),
-            Placed::Remote(branches, schema) => self.local_of(branches, schema, Trial::No),
+            Placement::Local(plan) => Ok(plan),
+            Placement::Remote(branches, schema) => self.make_parts(branches, schema, Trial::No),
         }
     }
 
-    pub(super) fn local_of(
+    pub(super) fn make_parts(
         &mut self,
         branches: Vec<Branch>,
         schema: Schema,
         trial: Trial,
     ) -> Result<Plan, Error> {
         let mut scans = Vec::new();
-        let kept = branches.first().and_then(|branch| branch.kept.clone());
-        let sent = match (&kept, branches.first()) {
+        let projection = branches.first().and_then(|branch| branch.deferred_projection.clone());
+        let sent = match (&projection, branches.first()) {
             (Some(_), Some(branch)) => branch.plan.schema()?,
             _ => schema.clone(),
         };
         for branch in branches {
-            if trial == Trial::No && branch.refuses() {
+            if trial == Trial::No && branch.is_refused() {
                 let source = self.catalog.source(branch.source).name.clone();
                 return Err(Error::Refused(source, branch.fragments[0].0.clone()));
             }
@@ -68,7 +68,7 @@ impl Placer<'_> {
             1 => scans.remove(0),
             _ => Plan::Union(scans.into()),
         };
-        Ok(match kept {
+        Ok(match projection {
             Some(columns) => Plan::Project(Rc::new(rows), columns),
             None => rows,
         })
@@ -80,20 +80,26 @@ impl Placer<'_> {
         let source = self.catalog.source(id);
         let bound = self.options.lag_us;
         let fresh =
-            |(_, replica): &(u32, &Replica)| bound.is_none_or(|most| replica.lag_us <= most);
+            |(_, replica): &(u32, &Replica)| bound.is_none_or(|max_lag| replica.lag_us <= max_lag);
         let all: Vec<(u32, &Replica)> = (0..).zip(&source.replicas).collect();
-        let mut fit: Vec<(u32, &Replica)> = all.iter().copied().filter(fresh).collect();
-        sort_by_key(&mut fit, |(number, replica)| (replica.latency_us, replica.lag_us, *number));
-        let text = match fit.first() {
+        let mut eligible: Vec<(u32, &Replica)> = all.iter().copied().filter(fresh).collect();
+        sort_by_key(&mut eligible, |(number, replica)| {
+            (replica.latency_us, replica.lag_us, *number)
+        });
+        let text = match eligible.first() {
             None => words::no_replica(&source.name, bound),
             Some(_) if all.len() == 1 => words::one_replica(&source.name),
-            Some((number, replica)) => {
-                words::soonest(&source.name, number + 1, fit.len(), replica.latency_us, bound)
-            }
+            Some((number, replica)) => words::fastest_replica(
+                &source.name,
+                number + 1,
+                eligible.len(),
+                replica.latency_us,
+                bound,
+            ),
         };
         if trial == Trial::No {
-            self.decide(Rule::Replica, text);
+            self.record_decision(Rule::Replica, text);
         }
-        fit.iter().map(|(number, _)| *number).collect()
+        eligible.iter().map(|(number, _)| *number).collect()
     }
 }

@@ -21,8 +21,8 @@
 //! evaluate [`Federated::finish`]. It reads the result of each part as a table: `part_0`, `part_1`
 //! and so on.
 
+use super::cardinality::Estimate;
 use super::catalog::{Catalog, SourceId};
-use super::cost::Estimate;
 use super::cost_model::CostModel;
 use super::evaluate;
 use super::logical::Plan;
@@ -255,7 +255,7 @@ pub(crate) fn part_table(number: u32) -> String {
 /// Returns the plan with a parameter replaced by `keys`.
 fn fill(plan: &Plan, parameter: u32, keys: &[Value]) -> Plan {
     let inputs = plan.inputs().iter().map(|input| fill(input, parameter, keys)).collect();
-    match plan.above(inputs) {
+    match plan.with_inputs(inputs) {
         Plan::Filter(input, predicate) => {
             Plan::Filter(input, fill_expr(&predicate, parameter, keys))
         }
@@ -266,7 +266,7 @@ fn fill(plan: &Plan, parameter: u32, keys: &[Value]) -> Plan {
 /// Returns the plan with every placeholder for keys changed to `Expr::Parameter(number)`.
 pub(crate) fn renumbered(plan: &Plan, number: u32) -> Plan {
     let inputs = plan.inputs().iter().map(|input| renumbered(input, number)).collect();
-    match plan.above(inputs) {
+    match plan.with_inputs(inputs) {
         Plan::Filter(input, predicate) => Plan::Filter(input, renumbered_expr(&predicate, number)),
         other => other,
     }
@@ -344,12 +344,12 @@ impl Federated {
         for input in plan.inputs() {
             inputs.push(self.node(site, input, next, model)?);
         }
-        let shape = match site {
-            Site::Engine => model.shape(plan)?,
-            Site::Part(number) => model.within(plan, &self.parts[number as usize])?,
+        let stats = match site {
+            Site::Engine => model.plan_stats(plan)?,
+            Site::Part(number) => model.operator_stats(plan, &self.parts[number as usize])?,
         };
         let mut estimate =
-            Estimate { rows: shape.rows, bytes: shape.bytes(), ..Estimate::default() };
+            Estimate { rows: stats.rows, bytes: stats.bytes(), ..Estimate::default() };
         if let (Site::Engine, Plan::Scan(scan)) = (site, plan)
             && let Some(part) = self.parts.iter().find(|part| part.table() == *scan.table)
         {

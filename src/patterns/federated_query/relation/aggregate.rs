@@ -98,7 +98,7 @@ impl Aggregate {
     }
 
     /// Formats the aggregate as SQL, with this text as its argument.
-    pub(crate) fn written(&self, argument: &str) -> String {
+    pub(crate) fn to_sql(&self, argument: &str) -> String {
         let distinct = if self.function == Function::Different { "DISTINCT " } else { "" };
         format!("{}({distinct}{argument})", self.function)
     }
@@ -123,8 +123,8 @@ impl Aggregate {
 impl fmt::Display for Aggregate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.argument {
-            Some(argument) => f.write_str(&self.written(&argument.to_string())),
-            None => f.write_str(&self.written("*")),
+            Some(argument) => f.write_str(&self.to_sql(&argument.to_string())),
+            None => f.write_str(&self.to_sql("*")),
         }
     }
 }
@@ -145,7 +145,7 @@ impl Accumulator {
     }
 
     /// Adds a value. For `COUNT(*)`, the caller passes any non-NULL value.
-    pub(crate) fn take(&mut self, function: Function, value: Value) -> Result<(), Error> {
+    pub(crate) fn update(&mut self, function: Function, value: Value) -> Result<(), Error> {
         if value.is_null() {
             return Ok(());
         }
@@ -153,7 +153,7 @@ impl Accumulator {
         let better = match function {
             Function::Count => return Ok(()),
             Function::Different => {
-                self.seen.number(&[value]);
+                self.seen.intern(&[value]);
                 return Ok(());
             }
             Function::Sum | Function::Average => {

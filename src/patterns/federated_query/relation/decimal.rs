@@ -69,7 +69,7 @@ impl Decimal {
     pub fn over(self, divisor: Decimal) -> Option<Decimal> {
         let whole = self.0.checked_div(divisor.0)?;
         let rest = self.0.checked_rem(divisor.0)?;
-        places(whole, rest, divisor.0)
+        long_division(whole, rest, divisor.0)
     }
 
     /// Returns the integer part, truncated toward zero: −3.7 becomes −3.
@@ -79,7 +79,7 @@ impl Decimal {
 }
 
 /// Computes `whole + rest / divisor` as a decimal by long division.
-fn places(whole: i64, mut rest: i64, divisor: i64) -> Option<Decimal> {
+fn long_division(whole: i64, mut rest: i64, divisor: i64) -> Option<Decimal> {
     let mut found = whole;
     for _ in 0..6 {
         rest = rest.checked_mul(10)?;

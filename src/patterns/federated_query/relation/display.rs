@@ -48,23 +48,26 @@ impl Expr {
             Expr::Literal(value) => write_value(text, value),
             Expr::Parameter(number) => text.push_str(&format!(":keys_{number}")),
             Expr::Compare(comparison, a, b) => {
-                a.inside(Precedence::Sum, text, column);
-                text.push_str(comparison.sign());
-                b.inside(Precedence::Sum, text, column);
+                a.write_operand(Precedence::Sum, text, column);
+                text.push_str(comparison.symbol());
+                b.write_operand(Precedence::Sum, text, column);
             }
             Expr::Arithmetic(operation, a, b) => {
-                let mine = self.precedence();
-                a.inside(mine, text, column);
-                text.push_str(operation.sign());
-                let after =
-                    if mine == Precedence::Sum { Precedence::Product } else { Precedence::Atom };
-                b.inside(after, text, column);
+                let precedence = self.precedence();
+                a.write_operand(precedence, text, column);
+                text.push_str(operation.symbol());
+                let after = if precedence == Precedence::Sum {
+                    Precedence::Product
+                } else {
+                    Precedence::Atom
+                };
+                b.write_operand(after, text, column);
             }
-            Expr::And(parts) => connect(parts, " AND ", Precedence::Not, text, column),
-            Expr::Or(parts) => connect(parts, " OR ", Precedence::And, text, column),
+            Expr::And(parts) => write_joined(parts, " AND ", Precedence::Not, text, column),
+            Expr::Or(parts) => write_joined(parts, " OR ", Precedence::And, text, column),
             Expr::Not(part) => write_not(part, text, column),
             Expr::IsNull(part) => {
-                part.inside(Precedence::Sum, text, column);
+                part.write_operand(Precedence::Sum, text, column);
                 text.push_str(" IS NULL");
             }
             Expr::In(..) | Expr::Among(..) => self.write_in(" IN (", text, column),
@@ -94,14 +97,19 @@ impl Expr {
         }
     }
 
-    fn inside(&self, least: Precedence, text: &mut String, column: &dyn Fn(&str) -> String) {
-        let open = self.precedence() < least;
+    fn write_operand(
+        &self,
+        min_precedence: Precedence,
+        text: &mut String,
+        column: &dyn Fn(&str) -> String,
+    ) {
+        let open = self.precedence() < min_precedence;
         text.push_str(if open { "(" } else { "" });
         self.write(text, column);
         text.push_str(if open { ")" } else { "" });
     }
 
-    fn write_in(&self, word: &str, text: &mut String, column: &dyn Fn(&str) -> String) {
+    fn write_in(&self, keyword: &str, text: &mut String, column: &dyn Fn(&str) -> String) {
         let literals: Vec<Expr>;
         let (operand, members) = match self {
             Expr::In(operand, members) => (operand, &**members),
@@ -112,8 +120,8 @@ impl Expr {
             }
             other => return other.write(text, column),
         };
-        operand.inside(Precedence::Sum, text, column);
-        text.push_str(word);
+        operand.write_operand(Precedence::Sum, text, column);
+        text.push_str(keyword);
         for (at, member) in members.iter().enumerate() {
             text.push_str(if at == 0 { "" } else { ", " });
             member.write(text, column);
@@ -125,27 +133,27 @@ impl Expr {
 fn write_not(part: &Expr, text: &mut String, column: &dyn Fn(&str) -> String) {
     match part {
         Expr::IsNull(inner) => {
-            inner.inside(Precedence::Sum, text, column);
+            inner.write_operand(Precedence::Sum, text, column);
             text.push_str(" IS NOT NULL");
         }
         Expr::In(..) | Expr::Among(..) => part.write_in(" NOT IN (", text, column),
         other => {
             text.push_str("NOT ");
-            other.inside(Precedence::Atom, text, column);
+            other.write_operand(Precedence::Atom, text, column);
         }
     }
 }
 
-fn connect(
+fn write_joined(
     parts: &[Expr],
-    word: &str,
-    least: Precedence,
+    keyword: &str,
+    min_precedence: Precedence,
     text: &mut String,
     column: &dyn Fn(&str) -> String,
 ) {
     for (at, part) in parts.iter().enumerate() {
-        text.push_str(if at == 0 { "" } else { word });
-        part.inside(least, text, column);
+        text.push_str(if at == 0 { "" } else { keyword });
+        part.write_operand(min_precedence, text, column);
     }
 }
 
@@ -163,7 +171,7 @@ fn write_value(text: &mut String, value: &Value) {
 }
 
 impl Comparison {
-    fn sign(self) -> &'static str {
+    fn symbol(self) -> &'static str {
         match self {
             Comparison::Equal => " = ",
             Comparison::Unequal => " <> ",
@@ -176,7 +184,7 @@ impl Comparison {
 }
 
 impl Arithmetic {
-    fn sign(self) -> &'static str {
+    fn symbol(self) -> &'static str {
         match self {
             Arithmetic::Add => " + ",
             Arithmetic::Subtract => " - ",

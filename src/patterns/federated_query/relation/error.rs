@@ -46,9 +46,9 @@ impl fmt::Display for Error {
             }
             Error::Ambiguous(one, other) => write!(f, "{one} or {other}? Write the table, too"),
             Error::Twice(name) => write!(f, "two columns are called {name}"),
-            Error::Types(a, b, place) => write!(f, "{a} and {b} do not go together in {place}"),
-            Error::Expected(wanted, found, place) => {
-                write!(f, "{place} should be of type {wanted} and is of type {found}")
+            Error::Types(a, b, context) => write!(f, "{a} and {b} do not go together in {context}"),
+            Error::Expected(wanted, found, context) => {
+                write!(f, "{context} should be of type {wanted} and is of type {found}")
             }
             Error::Unread(text, kind) => write!(f, "“{text}” is no value of type {kind}"),
             Error::Width(values, columns) => {

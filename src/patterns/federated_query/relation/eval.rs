@@ -9,7 +9,7 @@ use super::value::{Type, Value};
 impl Expr {
     /// Evaluates the expression for this row. The expression must have been bound to the row's
     /// schema, which replaces column names with indices.
-    pub(crate) fn value(&self, row: &[Value]) -> Result<Value, Error> {
+    pub(crate) fn eval(&self, row: &[Value]) -> Result<Value, Error> {
         match self {
             Expr::Place(at) => Ok(row[*at as usize].clone()),
             Expr::Literal(value) => Ok(value.clone()),
@@ -17,20 +17,20 @@ impl Expr {
             Expr::Parameter(number) => Err(Error::Unbound(*number)),
             Expr::Compare(comparison, a, b) => compare(*comparison, a, b, row),
             Expr::Arithmetic(operation, a, b) => {
-                arithmetic(*operation, &a.value(row)?, &b.value(row)?)
+                arithmetic(*operation, &a.eval(row)?, &b.eval(row)?)
             }
             Expr::And(parts) => and_or(parts, false, row),
             Expr::Or(parts) => and_or(parts, true, row),
-            Expr::Not(part) => Ok(match part.value(row)? {
+            Expr::Not(part) => Ok(match part.eval(row)? {
                 Value::Boolean(truth) => Value::Boolean(!truth),
                 other => other,
             }),
-            Expr::IsNull(part) => Ok(Value::Boolean(part.value(row)?.is_null())),
-            Expr::In(operand, members) => member(&operand.value(row)?, members, row),
-            Expr::Among(operand, set, null) => Ok(among(&operand.value(row)?, set, *null)),
+            Expr::IsNull(part) => Ok(Value::Boolean(part.eval(row)?.is_null())),
+            Expr::In(operand, members) => in_list(&operand.eval(row)?, members, row),
+            Expr::Among(operand, set, null) => Ok(in_sorted_set(&operand.eval(row)?, set, *null)),
             Expr::Coalesce(parts) => {
                 for part in parts.iter() {
-                    let value = part.value(row)?;
+                    let value = part.eval(row)?;
                     if !value.is_null() {
                         return Ok(value);
                     }
@@ -39,19 +39,19 @@ impl Expr {
             }
             Expr::Case(cases, last) => {
                 for (condition, result) in cases.iter() {
-                    if condition.value(row)?.is_true() {
-                        return result.value(row);
+                    if condition.eval(row)?.is_true() {
+                        return result.eval(row);
                     }
                 }
-                last.value(row)
+                last.eval(row)
             }
-            Expr::Cast(part, kind) => cast(&part.value(row)?, *kind),
+            Expr::Cast(part, kind) => cast(&part.eval(row)?, *kind),
         }
     }
 
     /// Returns whether the expression is TRUE for this row.
     pub(crate) fn holds(&self, row: &[Value]) -> Result<bool, Error> {
-        Ok(self.value(row)?.is_true())
+        Ok(self.eval(row)?.is_true())
     }
 }
 
@@ -60,7 +60,7 @@ impl Expr {
 fn and_or(parts: &[Expr], decisive: bool, row: &[Value]) -> Result<Value, Error> {
     let mut result = Value::Boolean(!decisive);
     for part in parts {
-        match part.value(row)? {
+        match part.eval(row)? {
             Value::Boolean(truth) if truth == decisive => return Ok(Value::Boolean(decisive)),
             Value::Boolean(_) => {}
             _ => result = Value::Null,
@@ -76,7 +76,7 @@ fn compare(c: Comparison, a: &Expr, b: &Expr, row: &[Value]) -> Result<Value, Er
         Expr::Place(at) => &row[*at as usize],
         Expr::Literal(value) => value,
         other => {
-            left = other.value(row)?;
+            left = other.eval(row)?;
             &left
         }
     };
@@ -84,7 +84,7 @@ fn compare(c: Comparison, a: &Expr, b: &Expr, row: &[Value]) -> Result<Value, Er
         Expr::Place(at) => &row[*at as usize],
         Expr::Literal(value) => value,
         other => {
-            right = other.value(row)?;
+            right = other.eval(row)?;
             &right
         }
     };
@@ -101,10 +101,10 @@ fn compare(c: Comparison, a: &Expr, b: &Expr, row: &[Value]) -> Result<Value, Er
     }))
 }
 
-fn member(operand: &Value, members: &[Expr], row: &[Value]) -> Result<Value, Error> {
+fn in_list(operand: &Value, members: &[Expr], row: &[Value]) -> Result<Value, Error> {
     let mut result = Value::Boolean(false);
     for member in members {
-        let member = member.value(row)?;
+        let member = member.eval(row)?;
         if member.is_null() || operand.is_null() {
             result = Value::Null;
         } else if member == *operand {
@@ -114,7 +114,7 @@ fn member(operand: &Value, members: &[Expr], row: &[Value]) -> Result<Value, Err
     Ok(result)
 }
 
-fn among(operand: &Value, set: &[Value], null: Nullable) -> Value {
+fn in_sorted_set(operand: &Value, set: &[Value], null: Nullable) -> Value {
     if set.is_empty() && null == Nullable::WithoutNull {
         return Value::Boolean(false);
     }
@@ -153,7 +153,7 @@ pub(crate) fn average(sum: &Value, count: i64) -> Result<Value, Error> {
 fn arithmetic(operation: Arithmetic, a: &Value, b: &Value) -> Result<Value, Error> {
     let found = match (a, b) {
         (Value::Null, _) | (_, Value::Null) => return Ok(Value::Null),
-        (Value::Integer(a), Value::Integer(b)) => return whole(operation, *a, *b),
+        (Value::Integer(a), Value::Integer(b)) => return integer_arithmetic(operation, *a, *b),
         (Value::Time(a), Value::Time(b)) => a.checked_sub(*b).map(Value::Integer),
         (Value::Time(a), Value::Integer(b)) if operation == Arithmetic::Add => {
             a.checked_add(*b).map(Value::Time)
@@ -165,12 +165,12 @@ fn arithmetic(operation: Arithmetic, a: &Value, b: &Value) -> Result<Value, Erro
         {
             a.0.checked_mul(*b).map(|product| Value::Decimal(Decimal(product)))
         }
-        _ => return decimal(operation, a, b),
+        _ => return decimal_arithmetic(operation, a, b),
     };
     found.ok_or(Error::Overflow)
 }
 
-fn whole(operation: Arithmetic, a: i64, b: i64) -> Result<Value, Error> {
+fn integer_arithmetic(operation: Arithmetic, a: i64, b: i64) -> Result<Value, Error> {
     let found = match operation {
         Arithmetic::Add => a.checked_add(b),
         Arithmetic::Subtract => a.checked_sub(b),
@@ -182,7 +182,7 @@ fn whole(operation: Arithmetic, a: i64, b: i64) -> Result<Value, Error> {
     found.map(Value::Integer).ok_or(Error::Overflow)
 }
 
-fn decimal(operation: Arithmetic, a: &Value, b: &Value) -> Result<Value, Error> {
+fn decimal_arithmetic(operation: Arithmetic, a: &Value, b: &Value) -> Result<Value, Error> {
     let (a, b) = (cast(a, Type::Decimal)?, cast(b, Type::Decimal)?);
     let (Value::Decimal(a), Value::Decimal(b)) = (a, b) else { return Ok(Value::Null) };
     let found = match operation {

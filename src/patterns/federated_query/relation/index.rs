@@ -40,7 +40,7 @@ impl Index {
     }
 
     /// Returns the number of this key, inserting the key if it is new.
-    pub(crate) fn number(&mut self, key: &[Value]) -> usize {
+    pub(crate) fn intern(&mut self, key: &[Value]) -> usize {
         if self.slots.len() < 2 * (self.len() + 1) {
             self.grow();
         }
@@ -116,7 +116,7 @@ mod tests {
                 let key =
                     [Value::from(number / 2), Value::from(format!("k{}", number % 2).as_str())];
                 let at = usize::try_from(number).unwrap();
-                assert_eq!(index.number(&key), at, "round {round}");
+                assert_eq!(index.intern(&key), at, "round {round}");
                 assert_eq!((index.find(&key), index.key(at)), (Some(at), &key[..]));
             }
         }
@@ -128,14 +128,14 @@ mod tests {
     fn empty_keys_are_equal() {
         let mut index = Index::default();
         assert_eq!(index.find(&[]), None);
-        assert_eq!((index.number(&[]), index.number(&[]), index.find(&[])), (0, 0, Some(0)));
+        assert_eq!((index.intern(&[]), index.intern(&[]), index.find(&[])), (0, 0, Some(0)));
     }
 
     #[test]
     fn null_is_a_key() {
         let mut index = Index::default();
-        assert_eq!(index.number(&[Value::Null]), 0);
-        assert_eq!(index.number(&[Value::from(0)]), 1);
-        assert_eq!(index.number(&[Value::Null]), 0);
+        assert_eq!(index.intern(&[Value::Null]), 0);
+        assert_eq!(index.intern(&[Value::from(0)]), 1);
+        assert_eq!(index.intern(&[Value::Null]), 0);
     }
 }

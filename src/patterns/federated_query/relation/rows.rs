@@ -35,17 +35,17 @@ impl Relation {
     ) -> Result<Relation, Error> {
         let rows: Result<Vec<Row>, Error> =
             rows.into_iter().map(|row| checked_row(&schema, row)).collect();
-        Ok(Relation::trusted(schema, rows?))
+        Ok(Relation::new_unchecked(schema, rows?))
     }
 
     /// Creates a relation without checking the rows against the schema.
-    pub(crate) fn trusted(schema: Schema, rows: Vec<Row>) -> Relation {
+    pub(crate) fn new_unchecked(schema: Schema, rows: Vec<Row>) -> Relation {
         Relation { schema, rows: rows.into() }
     }
 
     /// Creates a relation without rows.
     pub fn empty(schema: Schema) -> Relation {
-        Relation::trusted(schema, Vec::new())
+        Relation::new_unchecked(schema, Vec::new())
     }
 
     /// Returns the schema.
@@ -65,7 +65,7 @@ impl Relation {
 
     /// Returns whether both relations point to the same allocation of rows, or both are empty. The
     /// values are not compared.
-    pub(crate) fn is(&self, other: &Relation) -> bool {
+    pub(crate) fn shares_rows_with(&self, other: &Relation) -> bool {
         Rc::ptr_eq(&self.rows, &other.rows) || (self.rows.is_empty() && other.rows.is_empty())
     }
 
@@ -74,7 +74,7 @@ impl Relation {
     pub fn sorted(&self) -> Relation {
         let mut rows = self.rows.to_vec();
         sort_by_key(&mut rows, Row::clone);
-        Relation::trusted(self.schema.clone(), rows)
+        Relation::new_unchecked(self.schema.clone(), rows)
     }
 
     /// Returns the same rows under another schema, for example to change the table alias. The new

@@ -24,12 +24,12 @@ impl Column {
 
     /// Returns the label without its table qualifier.
     pub fn bare(&self) -> &str {
-        bare(&self.label)
+        unqualified(&self.label)
     }
 }
 
 /// Returns a label without its table qualifier.
-pub(crate) fn bare(label: &str) -> &str {
+pub(crate) fn unqualified(label: &str) -> &str {
     label.rsplit_once('.').map_or(label, |(_, name)| name)
 }
 
@@ -86,8 +86,8 @@ impl Schema {
             return Ok(at);
         }
         let dotted = reference.contains('.');
-        let means = |column: &Column| !dotted && column.bare() == reference;
-        let mut found = (0..self.0.len()).filter(|at| means(&self.0[*at]));
+        let is_match = |column: &Column| !dotted && column.bare() == reference;
+        let mut found = (0..self.0.len()).filter(|at| is_match(&self.0[*at]));
         match (found.next(), found.next()) {
             (Some(at), None) => Ok(at),
             (Some(one), Some(other)) => Err(Error::Ambiguous(label(one), label(other))),

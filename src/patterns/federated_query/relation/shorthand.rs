@@ -7,7 +7,7 @@ use super::schema::Schema;
 use super::value::Value;
 
 impl Expr {
-    /// `self IS TRUE`, which is never NULL. For `IS NOT TRUE`, use `is_true().not()`. For `IS
+    /// `self IS TRUE_CLOCK`, which is never NULL. For `IS NOT TRUE_CLOCK`, use `is_true().not()`. For `IS
     /// UNKNOWN`, use [`is_null`](Expr::is_null).
     pub fn is_true(self) -> Expr {
         self.or_else(false)
@@ -49,7 +49,7 @@ impl Expr {
         if columns.len() != row.len() {
             return Err(Error::Width(row.len() as u32, columns.len() as u32));
         }
-        self.bound(columns)?.0.value(row)
+        self.bind(columns)?.0.eval(row)
     }
 
     /// Evaluates an expression that references no columns: `SELECT self`.

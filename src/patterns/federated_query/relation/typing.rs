@@ -13,7 +13,7 @@ use std::rc::Rc;
 impl Expr {
     /// Returns the expression's type under this schema.
     pub fn kind(&self, schema: &Schema) -> Result<Type, Error> {
-        self.bound(schema).map(|(_, kind)| kind)
+        self.bind(schema).map(|(_, kind)| kind)
     }
 
     /// Returns the expression with every column reference expanded to its full label.
@@ -28,7 +28,7 @@ impl Expr {
 
     /// Binds the expression to a schema, and returns it with its type. Binding replaces column
     /// names by indices, coerces numeric operands to a common type, and sorts constant IN lists.
-    pub(crate) fn bound(&self, schema: &Schema) -> Result<(Expr, Type), Error> {
+    pub(crate) fn bind(&self, schema: &Schema) -> Result<(Expr, Type), Error> {
         match self {
             Expr::Column(name) => {
                 let at = schema.find(name)?;
@@ -43,25 +43,29 @@ impl Expr {
                 let (Some(a), Some(b)) = (a, b) else { return Err(Error::Empty) };
                 Ok((Expr::Compare(*comparison, a, b), Type::Boolean))
             }
-            Expr::Arithmetic(operation, a, b) => self.bound_arithmetic(*operation, a, b, schema),
-            Expr::And(parts) => Ok((Expr::And(self.truths(parts, schema)?), Type::Boolean)),
-            Expr::Or(parts) => Ok((Expr::Or(self.truths(parts, schema)?), Type::Boolean)),
-            Expr::Not(part) => Ok((Expr::Not(Rc::new(self.truth(part, schema)?)), Type::Boolean)),
-            Expr::IsNull(part) => Ok((Expr::IsNull(Rc::new(part.bound(schema)?.0)), Type::Boolean)),
+            Expr::Arithmetic(operation, a, b) => self.bind_arithmetic(*operation, a, b, schema),
+            Expr::And(parts) => {
+                Ok((Expr::And(self.bind_predicates(parts, schema)?), Type::Boolean))
+            }
+            Expr::Or(parts) => Ok((Expr::Or(self.bind_predicates(parts, schema)?), Type::Boolean)),
+            Expr::Not(part) => {
+                Ok((Expr::Not(Rc::new(self.bind_predicate(part, schema)?)), Type::Boolean))
+            }
+            Expr::IsNull(part) => Ok((Expr::IsNull(Rc::new(part.bind(schema)?.0)), Type::Boolean)),
             Expr::In(operand, members) => {
-                Ok((self.bound_in(operand, members, schema)?, Type::Boolean))
+                Ok((self.bind_in(operand, members, schema)?, Type::Boolean))
             }
             Expr::Among(operand, set, null) => {
-                let operand = Rc::new(operand.bound(schema)?.0);
+                let operand = Rc::new(operand.bind(schema)?.0);
                 Ok((Expr::Among(operand, set.clone(), *null), Type::Boolean))
             }
             Expr::Coalesce(parts) => {
                 let (parts, kind) = self.bind_common(&parts.iter().collect::<Vec<_>>(), schema)?;
                 Ok((Expr::Coalesce(parts.into()), kind))
             }
-            Expr::Case(cases, last) => self.bound_case(cases, last, schema),
+            Expr::Case(cases, last) => self.bind_case(cases, last, schema),
             Expr::Cast(part, kind) => {
-                let (part, found) = part.bound(schema)?;
+                let (part, found) = part.bind(schema)?;
                 if !kind.is_number() || !found.is_number() {
                     return Err(Error::Types(found, *kind, self.to_string().into()));
                 }
@@ -75,7 +79,7 @@ impl Expr {
         let mut kind = Type::Unknown;
         let mut bound = Vec::new();
         for part in parts {
-            let (part, found) = part.bound(schema)?;
+            let (part, found) = part.bind(schema)?;
             let common = kind.common(found);
             kind = common.ok_or_else(|| Error::Types(kind, found, self.to_string().into()))?;
             bound.push((part, found));
@@ -93,26 +97,26 @@ impl Expr {
     }
 
     /// Binds a subexpression that must be boolean.
-    fn truth(&self, part: &Expr, schema: &Schema) -> Result<Expr, Error> {
-        let (bound, kind) = part.bound(schema)?;
+    fn bind_predicate(&self, part: &Expr, schema: &Schema) -> Result<Expr, Error> {
+        let (bound, kind) = part.bind(schema)?;
         match kind.common(Type::Boolean) {
             Some(_) => Ok(bound),
             None => Err(Error::Expected(Type::Boolean, kind, part.to_string().into())),
         }
     }
 
-    fn truths(&self, parts: &[Expr], schema: &Schema) -> Result<Rc<[Expr]>, Error> {
-        parts.iter().map(|part| self.truth(part, schema)).collect()
+    fn bind_predicates(&self, parts: &[Expr], schema: &Schema) -> Result<Rc<[Expr]>, Error> {
+        parts.iter().map(|part| self.bind_predicate(part, schema)).collect()
     }
 
-    fn bound_arithmetic(
+    fn bind_arithmetic(
         &self,
         operation: Arithmetic,
         a: &Expr,
         b: &Expr,
         schema: &Schema,
     ) -> Result<(Expr, Type), Error> {
-        let ((a, left), (b, right)) = (a.bound(schema)?, b.bound(schema)?);
+        let ((a, left), (b, right)) = (a.bind(schema)?, b.bind(schema)?);
         let kind = match (operation, left, right) {
             (Arithmetic::Subtract, Type::Time, Type::Time) => Type::Integer,
             (Arithmetic::Add | Arithmetic::Subtract, Type::Time, Type::Integer) => Type::Time,
@@ -128,7 +132,7 @@ impl Expr {
         Ok((Expr::Arithmetic(operation, Rc::new(a), Rc::new(b)), kind))
     }
 
-    fn bound_in(&self, operand: &Expr, members: &[Expr], schema: &Schema) -> Result<Expr, Error> {
+    fn bind_in(&self, operand: &Expr, members: &[Expr], schema: &Schema) -> Result<Expr, Error> {
         let all: Vec<&Expr> = std::iter::once(operand).chain(members).collect();
         let (mut bound, kind) = self.bind_common(&all, schema)?;
         let operand = Rc::new(bound.remove(0));
@@ -150,7 +154,7 @@ impl Expr {
         Ok(Expr::Among(operand, set.into(), null))
     }
 
-    fn bound_case(
+    fn bind_case(
         &self,
         cases: &[(Expr, Expr)],
         last: &Expr,
@@ -161,7 +165,7 @@ impl Expr {
         let last = results.pop().ok_or(Error::Empty)?;
         let mut bound = Vec::new();
         for ((condition, _), result) in cases.iter().zip(results) {
-            bound.push((self.truth(condition, schema)?, result));
+            bound.push((self.bind_predicate(condition, schema)?, result));
         }
         Ok((Expr::Case(bound.into(), Rc::new(last)), kind))
     }

@@ -2,19 +2,19 @@
 //! data source. That box shows either the scan of the source or the central copy of its tables.
 //! Another box joins or unions the rows, and a last box computes the result.
 
-use super::shapes::{self, Line, Paint};
-use super::{SceneContext, figures, sources};
+use super::shapes::{self, CylinderStyle, Line};
+use super::{SceneContext, format, sources};
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign, Track, things};
 use crate::lesson::Switch;
 use crate::patterns::federated_query::answer::Answer;
 use crate::patterns::federated_query::cast::ENGINE;
-use crate::patterns::federated_query::engine::{Branch, Stage};
+use crate::patterns::federated_query::engine::{Stage, SubQueryRun};
 use crate::patterns::federated_query::text::{self, short};
 use crate::patterns::federated_query::{Asked, Moment};
-use crate::patterns::kit::words::many;
+use crate::patterns::kit::words::pluralize;
 
 /// The state of a step of the plan.
-enum State {
+enum StepState {
     /// No query has been sent.
     Idle,
     Waiting,
@@ -30,39 +30,39 @@ pub(super) fn engine(ctx: &SceneContext<'_>) -> Item {
     let name = ctx.shot.trace.name(ENGINE);
     let mut item =
         things::server("engine", layout.engine, name, Color::Ink, ctx.shot.status(ENGINE));
-    if let Some((word, color, sign)) = things::outage(ctx.shot.status(ENGINE)) {
+    if let Some((word, color, icon)) = things::outage(ctx.shot.status(ENGINE)) {
         // The title bar of a small engine has no room for the outage label, so show the label in a
         // chip inside the engine.
         let frame =
             Rect::around(layout.sum().center().toward(layout.join().center(), 0.5), 76.0, 22.0);
         if item.children.iter().all(|child| child.texts().is_empty()) {
             let chip = Item::new("outage", frame).shape(Shape::rect(frame, 7.0).tinted(color));
-            item = item.child(chip.shapes(shapes::lines(frame, &[Line::state(word, color, sign)])));
+            item = item.child(chip.shapes(shapes::lines(frame, &[Line::state(word, color, icon)])));
         }
     }
     for source in lesson.all_sources() {
         let state = scan_state(ctx, source);
-        let color = matches!(state, State::Done(..)).then(|| ctx.color(source));
-        let is_used = lesson.split.asked.contains(&source);
-        item = item.shapes(is_used.then(|| flow(&scan_to_join(ctx, source), color)));
+        let color = matches!(state, StepState::Done(..)).then(|| ctx.color(source));
+        let is_used = lesson.split.queried.contains(&source);
+        item = item.shapes(is_used.then(|| flow_line(&scan_to_join(ctx, source), color)));
         item = item.child(match lesson.centralised {
-            Switch::On => copy(ctx, source),
+            Switch::On => copy_cylinder(ctx, source),
             Switch::Off => {
                 let title = scan_title(ctx, source);
                 step(&format!("scan-{source}"), layout.scan(source), title, state)
             }
         });
     }
-    let answer = ctx.work.as_ref().and_then(|it| it.answer);
+    let answer = ctx.timeline.as_ref().and_then(|it| it.answer);
     let state = |output: fn(&SceneContext<'_>, &Answer) -> Vec<String>| match answer {
-        Some(answer) => State::Done(output(ctx, answer), Color::Ink),
-        None if ctx.work.is_some() => State::Waiting,
-        None => State::Idle,
+        Some(answer) => StepState::Done(output(ctx, answer), Color::Ink),
+        None if ctx.timeline.is_some() => StepState::Waiting,
+        None => StepState::Idle,
     };
     let (first, last) = step_titles(ctx);
     item.shapes(join_to_sum(ctx, answer.map(|_| Color::Ink)))
-        .child(step("join", layout.join(), vec![first.to_string()], state(joined)))
-        .child(step("sum", layout.sum(), last, state(summed)))
+        .child(step("join", layout.join(), vec![first.to_string()], state(join_labels)))
+        .child(step("sum", layout.sum(), last, state(sum_labels)))
         .children(tags(ctx))
         .node(ENGINE)
 }
@@ -82,20 +82,20 @@ fn step_titles(ctx: &SceneContext<'_>) -> (&'static str, Vec<String>) {
     }
 }
 
-fn joined(ctx: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
+fn join_labels(ctx: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
     let (input, output) =
         (answer.reads.iter().map(|it| it.rows).sum::<u64>(), answer.rows.rows().len());
-    let words = match ctx.lesson.query {
-        Asked::Holdings => many(output as u64, "holding"),
+    let label = match ctx.lesson.query {
+        Asked::Holdings => pluralize(output as u64, "holding"),
         Asked::Sectors | Asked::Limits => "done".to_string(),
-        Asked::Movers | Asked::Largest | Asked::Crowded => many(input, "row"),
+        Asked::Movers | Asked::Largest | Asked::Crowded => pluralize(input, "row"),
     };
-    vec![words, "done".to_string()]
+    vec![label, "done".to_string()]
 }
 
-fn summed(_: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
-    let total = answer.total.map(figures::price);
-    total.into_iter().chain([figures::rows(answer.rows.rows().len())]).collect()
+fn sum_labels(_: &SceneContext<'_>, answer: &Answer) -> Vec<String> {
+    let total = answer.total.map(format::price);
+    total.into_iter().chain([format::rows(answer.rows.rows().len())]).collect()
 }
 
 fn scan_title(ctx: &SceneContext<'_>, source: u8) -> Vec<String> {
@@ -104,93 +104,97 @@ fn scan_title(ctx: &SceneContext<'_>, source: u8) -> Vec<String> {
     let long = match tables[..] {
         [] => None,
         _ if ctx.lesson.is_feed(source) => Some(format!("Scan {}", ctx.lesson.source_name(source))),
-        [table] => Some(format!("Scan {}", figures::reworded(text::table(table)))),
+        [table] => Some(format!("Scan {}", format::reworded(text::table(table)))),
         _ => Some(format!("Scan {} tables", tables.len())),
     };
     long.into_iter().chain(["Scan".to_string()]).collect()
 }
 
-fn scan_state(ctx: &SceneContext<'_>, source: u8) -> State {
+fn scan_state(ctx: &SceneContext<'_>, source: u8) -> StepState {
     let split = &ctx.lesson.split;
-    if !split.asked.contains(&source) {
-        return State::Unused(if split.pruned.contains(&source) { "skipped" } else { "unused" });
+    if !split.queried.contains(&source) {
+        return StepState::Unused(if split.pruned.contains(&source) {
+            "skipped"
+        } else {
+            "unused"
+        });
     }
-    let Some(work) = &ctx.work else { return State::Idle };
-    let own = || work.branches.iter().filter(|branch| branch.query.source == source);
-    if own().any(|branch| branch.stage == Stage::Missing) {
-        return State::Missing;
+    let Some(timeline) = &ctx.timeline else { return StepState::Idle };
+    let own = || timeline.sub_queries.iter().filter(|sub| sub.query.source == source);
+    if own().any(|sub| sub.stage == Stage::Missing) {
+        return StepState::Missing;
     }
-    if own().all(|branch| branch.stage == Stage::Waiting) {
+    if own().all(|sub| sub.stage == Stage::Waiting) {
         let needs_keys =
-            split.parts.iter().any(|it| it.query.source == source && !it.needs.is_empty());
-        return State::Unused(if needs_keys { "needs keys" } else { "not sent" });
+            split.parts.iter().any(|it| it.query.source == source && !it.depends_on.is_empty());
+        return StepState::Unused(if needs_keys { "needs keys" } else { "not sent" });
     }
-    if !own().all(Branch::is_closed) {
-        return State::Waiting;
+    if !own().all(SubQueryRun::is_closed) {
+        return StepState::Waiting;
     }
-    if own().all(|branch| branch.got().is_none()) {
-        return State::Unused("no keys");
+    if own().all(|sub| sub.reply().is_none()) {
+        return StepState::Unused("no keys");
     }
-    let count = own().filter_map(Branch::got).map(|got| got.rows.rows().len()).sum();
-    let (rows, color) = (figures::rows(count), ctx.color(source));
-    if own().any(|branch| !branch.doubled.is_empty()) {
-        State::Done(vec![format!("{rows} twice"), "twice".into()], Color::Bad)
-    } else if own().filter_map(Branch::got).all(|got| got.remembered) {
-        State::Done(vec![format!("{count} cached"), "cached".into()], color)
+    let count = own().filter_map(SubQueryRun::reply).map(|reply| reply.rows.rows().len()).sum();
+    let (rows, color) = (format::rows(count), ctx.color(source));
+    if own().any(|sub| !sub.extra_replies.is_empty()) {
+        StepState::Done(vec![format!("{rows} twice"), "twice".into()], Color::Bad)
+    } else if own().filter_map(SubQueryRun::reply).all(|reply| reply.is_cached) {
+        StepState::Done(vec![format!("{count} cached"), "cached".into()], color)
     } else {
-        State::Done(vec![rows, count.to_string()], color)
+        StepState::Done(vec![rows, count.to_string()], color)
     }
 }
 
 /// Returns the box for a step of the plan, which is dashed until its rows arrive. A frame that is
 /// less than 30 units high gets one line of text instead of two.
-fn step(key: &str, frame: Rect, title: Vec<String>, state: State) -> Item {
-    let hull = Shape::rect(frame, 8.0);
-    let dashed = hull.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
+fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState) -> Item {
+    let outline = Shape::rect(frame, 8.0);
+    let dashed = outline.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
     let face = frame.part(3.0, 2.0, frame.width - 6.0, frame.height - 4.0);
     let is_flat = frame.height < 30.0;
-    let (hull, value) = match state {
-        State::Idle => (dashed, None),
-        State::Waiting => (dashed, Some(Line::state("waiting", Color::Soft, Sign::Wait))),
-        State::Unused(why) => (dashed, Some(Line::plain(vec![why.into()], Color::Soft))),
-        State::Missing => {
+    let (outline, value) = match state {
+        StepState::Idle => (dashed, None),
+        StepState::Waiting => (dashed, Some(Line::state("waiting", Color::Soft, Sign::Wait))),
+        StepState::Unused(why) => (dashed, Some(Line::plain(vec![why.into()], Color::Soft))),
+        StepState::Missing => {
             let value = Line::state("missing", Color::Bad, Sign::Cross);
-            (hull.tinted(Color::Bad).dash(Dash::Dashed), Some(value))
+            (outline.tinted(Color::Bad).dash(Dash::Dashed), Some(value))
         }
-        State::Done(output, color) => {
-            let hull =
-                if color == Color::Ink { hull.fill(Color::WALL) } else { hull.tinted(color) };
+        StepState::Done(output, color) => {
+            let outline =
+                if color == Color::Ink { outline.fill(Color::WALL) } else { outline.tinted(color) };
             if is_flat {
                 let name = title.last().map_or("", String::as_str);
                 let both = output.iter().map(|it| format!("{name} {it}"));
                 let line = Line::bold(both.chain([name.to_string()]).collect(), color);
-                return Item::new(key, frame).shape(hull).shapes(shapes::lines(face, &[line]));
+                return Item::new(key, frame).shape(outline).shapes(shapes::lines(face, &[line]));
             }
-            (hull, Some(Line::bold(output, color)))
+            (outline, Some(Line::bold(output, color)))
         }
     };
     let title = Line::plain(title, Color::Soft);
     let content: Vec<Line> = [title].into_iter().chain(value.filter(|_| !is_flat)).collect();
-    Item::new(key, frame).shape(hull).shapes(shapes::lines(face, &content))
+    Item::new(key, frame).shape(outline).shapes(shapes::lines(face, &content))
 }
 
 /// Returns the cylinder that represents the central copy of a source's tables.
-fn copy(ctx: &SceneContext<'_>, source: u8) -> Item {
+fn copy_cylinder(ctx: &SceneContext<'_>, source: u8) -> Item {
     let (key, frame) = (format!("copy-{source}"), ctx.layout.scan(source));
     let copies = ctx.engine().into_iter().flat_map(|engine| engine.copies.iter());
     let oldest =
         copies.filter(|((of, _), _)| *of == source).map(|(_, it)| it).min_by_key(|it| it.as_of);
     let Some(copy) = oldest else {
         let empty = Line::plain(vec!["no copy yet".into(), "no copy".into()], Color::Soft);
-        return shapes::cylinder(&key, frame, 0.0, Paint::dashed(Color::Edge), &[empty]);
+        return shapes::cylinder(&key, frame, 0.0, CylinderStyle::dashed(Color::Edge), &[empty]);
     };
     let content = sources::content(ctx, source, copy.version as usize);
-    let age = figures::age(ctx.clock(ENGINE).since(copy.as_of));
+    let age = format::age(ctx.clock(ENGINE).since(copy.as_of));
     let is_stale = ctx.has_jumped(source, copy.version);
     let (paint, lines) = if is_stale {
-        (Paint::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
+        (CylinderStyle::stale(), [Line::bold(content, Color::Bad), Line::bold(age, Color::Bad)])
     } else {
-        let paint = Paint::new(ctx.color(source), Color::Ink);
+        let paint = CylinderStyle::new(ctx.color(source), Color::Ink);
         (paint, [Line::plain(content, Color::Ink), Line::bold(age, Color::Soft)])
     };
     shapes::cylinder(&key, frame, 0.0, paint, &lines)
@@ -198,7 +202,7 @@ fn copy(ctx: &SceneContext<'_>, source: u8) -> Item {
 }
 
 /// Returns a line along which rows flow. It is solid if `color` is given, and dashed otherwise.
-fn flow(track: &Track, color: Option<Color>) -> Shape {
+fn flow_line(track: &Track, color: Option<Color>) -> Shape {
     let line = track.trail(1.0, Color::Edge);
     color
         .map_or(line.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed), |it| line.stroke(it, 2.2))
@@ -225,7 +229,10 @@ fn join_to_sum(ctx: &SceneContext<'_>, color: Option<Color>) -> [Shape; 2] {
         (join.at(join.width / 2.0, 0.0), sum.at(join.width / 2.0, sum.height + 2.0), 0.0)
     };
     let head = Shape::path(end, "M-5 6l5-6 5 6").rotated(degrees);
-    [flow(&Track::from(start).line_to(end), color), head.stroke(color.unwrap_or(Color::Edge), 1.8)]
+    [
+        flow_line(&Track::from(start).line_to(end), color),
+        head.stroke(color.unwrap_or(Color::Edge), 1.8),
+    ]
 }
 
 /// Returns the small labels inside the engine that show the snapshot age or the freshness bound,
@@ -247,16 +254,16 @@ fn tags(ctx: &SceneContext<'_>) -> Vec<Item> {
     if let Some(engine) = ctx.engine().filter(|it| !it.queue.is_empty()) {
         tags.push((["In the queue", "Queue", ""], engine.queue.len().to_string(), Color::Warn));
     }
-    let tag = |(place, ([long, name, lead], value, color)): (u8, ([&str; 3], String, Color))| {
-        let frame = ctx.layout.tag(place)?;
+    let tag = |(index, ([long, name, lead], value, color)): (u8, ([&str; 3], String, Color))| {
+        let frame = ctx.layout.tag(index)?;
         let lines = if ctx.layout.is_narrow() {
             vec![Line::bold(vec![format!("{name} {value}"), value], color)]
         } else {
             let value = Line::bold(vec![format!("{lead}{value}"), value], color);
             vec![Line::plain(vec![long.into(), name.into()], color), value]
         };
-        let hull = Shape::rect(frame, 8.0).tinted(color).stroke(color, 1.0);
-        Some(Item::new(name, frame).shape(hull).shapes(shapes::lines(frame.grown(-1.0), &lines)))
+        let outline = Shape::rect(frame, 8.0).tinted(color).stroke(color, 1.0);
+        Some(Item::new(name, frame).shape(outline).shapes(shapes::lines(frame.grown(-1.0), &lines)))
     };
     (0..).zip(tags).filter_map(tag).collect()
 }

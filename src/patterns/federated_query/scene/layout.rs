@@ -34,7 +34,7 @@ impl Layout {
     /// Returns the layout, or `None` if the canvas is too small for this many sources.
     pub(super) fn new(lesson: &Federation, room: Room) -> Option<Layout> {
         let rect = Rect::new;
-        let (most, feet, [screen, bubble, inset, engine, primaries]) = match room {
+        let (max_sources, feet, [screen, bubble, inset, engine, primaries]) = match room {
             Room::Wide => (
                 8,
                 Point::new(44.0, 260.0),
@@ -72,7 +72,7 @@ impl Layout {
         let (sources, replicas) = (f64::from(lesson.sources), f64::from(lesson.replicas - 1));
         let layout =
             Layout { room, sources, replicas, screen, feet, bubble, inset, engine, primaries };
-        (lesson.sources <= most).then_some(layout)
+        (lesson.sources <= max_sources).then_some(layout)
     }
 
     pub(super) fn is_narrow(&self) -> bool {
@@ -85,7 +85,7 @@ impl Layout {
     }
 
     /// Returns the area for a source: a row, or a column in the narrow layout.
-    fn slot(&self, source: u8) -> Rect {
+    fn source_area(&self, source: u8) -> Rect {
         let all = self.primaries;
         let whole = if self.is_narrow() { all.width } else { all.height };
         let share = whole / self.sources;
@@ -99,7 +99,7 @@ impl Layout {
     }
 
     pub(super) fn primary(&self, source: u8) -> Rect {
-        let slot = self.slot(source);
+        let slot = self.source_area(source);
         if self.is_narrow() {
             let rise = if self.replicas == 0.0 { 18.0 } else { 0.0 };
             return slot.part(4.0, -rise, slot.width - 6.0, slot.height + rise);
@@ -111,13 +111,13 @@ impl Layout {
     /// Returns whether replicas are drawn partly behind their primary. If a source's row is not
     /// tall enough for that, they are drawn beside it.
     pub(super) fn is_stacked(&self) -> bool {
-        !self.is_narrow() && self.primary(0).y - self.slot(0).y >= NOTCH
+        !self.is_narrow() && self.primary(0).y - self.source_area(0).y >= NOTCH
     }
 
     /// Returns the frame of the part of a replica that its primary does not cover. Replicas are
     /// numbered from 1.
     pub(super) fn replica(&self, source: u8, replica: u16) -> Rect {
-        let (slot, before) = (self.slot(source), f64::from(replica) - 1.0);
+        let (slot, before) = (self.source_area(source), f64::from(replica) - 1.0);
         if self.is_narrow() {
             let height = 44.0 / self.replicas;
             return slot.part(2.0, height * before - 44.0, slot.width - 16.0, height);
@@ -134,12 +134,12 @@ impl Layout {
     pub(super) fn scan(&self, source: u8) -> Rect {
         let engine = self.engine;
         if self.is_narrow() {
-            let slot = self.slot(source);
+            let slot = self.source_area(source);
             return Rect::new(slot.x + 4.0, engine.y + 65.0, slot.width - 8.0, 36.0);
         }
         let height =
             ((engine.height - 46.0) / self.sources - 4.0).min(self.pick([54.0, 48.0, 0.0]));
-        let beside = |source: u8| self.slot(source).center().y + 8.0 - height / 2.0;
+        let beside = |source: u8| self.source_area(source).center().y + 8.0 - height / 2.0;
         let first = beside(0).max(engine.y + 39.0);
         let last = beside(self.sources as u8 - 1).min(engine.bottom() - 7.0 - height);
         let y = first + (last - first) * f64::from(source) / (self.sources - 1.0);
@@ -167,12 +167,12 @@ impl Layout {
 
     /// Returns the frame of a small label in the engine, such as the freshness bound, or `None` if
     /// there is no room. `index` counts from 0 at the bottom.
-    pub(super) fn tag(&self, place: u8) -> Option<Rect> {
+    pub(super) fn tag(&self, index: u8) -> Option<Rect> {
         if self.is_narrow() {
-            return (place == 0).then(|| self.engine.part(4.0, 36.0, 94.0, 21.0));
+            return (index == 0).then(|| self.engine.part(4.0, 36.0, 94.0, 21.0));
         }
         let (sum, height) = (self.sum(), self.pick([46.0, 36.0, 0.0]));
-        let y = self.engine.bottom() - 4.0 - (height + 4.0) * f64::from(place + 1);
+        let y = self.engine.bottom() - 4.0 - (height + 4.0) * f64::from(index + 1);
         Some(Rect::new(sum.x, y, sum.width, height))
     }
 
@@ -276,18 +276,18 @@ impl Layout {
         }
         // The arrows to two replicas start side by side in the space above the primary.
         let start = primary.at(primary.width * 0.4 + 22.0 * f64::from(replica), 0.0);
-        let corner = Point::new(start.x, self.slot(source).y + 7.0);
+        let corner = Point::new(start.x, self.source_area(source).y + 7.0);
         let end = Point::new(primary.x + 16.0, corner.y);
         Track::from(start).curve_to(corner, corner, corner.offset(-14.0, 0.0)).line_to(end)
     }
 
     /// Returns the position for a label on the track from the engine to a node: the middle of the
     /// gap between the engine and the sources.
-    pub(super) fn lane(&self, source: u8, replica: u16) -> Point {
+    pub(super) fn label_position(&self, source: u8, replica: u16) -> Point {
         let track = self.sub_query_track(source, replica);
         if self.is_narrow() {
             // Shift a replica's outcome label, so that it does not cover the track to the primary.
-            let x = self.slot(source).center().x - if replica > 0 { 11.0 } else { 0.0 };
+            let x = self.source_area(source).center().x - if replica > 0 { 11.0 } else { 0.0 };
             return Point::new(x.max(44.0), self.engine.bottom() + 24.0);
         }
         let end = if self.replicas == 0.0 { self.primaries.x } else { self.replica(source, 1).x };

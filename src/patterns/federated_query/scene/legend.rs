@@ -16,8 +16,10 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     if layout.is_narrow() || is_selling || lesson.replicas < 2 {
         return Vec::new();
     }
-    if ctx.shot.has_cue(cue::WANTED) && messages().any(|it| matches!(it, Message::Query { .. })) {
-        let at = Point::new(layout.lane(0, 1).x, layout.engine.y - 2.0);
+    if ctx.shot.has_cue(cue::SUB_QUERIES)
+        && messages().any(|it| matches!(it, Message::Query { .. }))
+    {
+        let at = Point::new(layout.label_position(0, 1).x, layout.engine.y - 2.0);
         let heading = plain(at, "Sub-queries", Anchor::Middle, Color::Request).bold();
         return vec![Item::of_text("wanted", heading)];
     }
@@ -27,8 +29,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     if !ctx.shot.has_cue(cue::LEGEND) || !lesson.all_sources().any(is_cut) {
         return Vec::new();
     }
-    let entry = |at: Point, words: &str, ink: Color| {
-        let mut item = Item::of_text(words, plain(at.offset(12.0, 0.0), words, Anchor::Start, ink));
+    let entry = |at: Point, label: &str, ink: Color| {
+        let mut item = Item::of_text(label, plain(at.offset(12.0, 0.0), label, Anchor::Start, ink));
         item.bounds = item.bounds.union(Rect::around(at, 16.0, 16.0));
         item
     };

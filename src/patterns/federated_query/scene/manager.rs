@@ -1,8 +1,8 @@
 //! Draws the portfolio manager and her speech bubble, in which she comments on a result or a sale.
 
 use super::SceneContext;
-use super::figures::price;
-use super::result::Shown;
+use super::format::price;
+use super::result::ShownResult;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Shape};
 use crate::patterns::federated_query::cast::MANAGER;
@@ -13,62 +13,67 @@ const COLOR: Color = Color::Id(3);
 
 /// The manager's speech bubble and facial expression.
 pub(super) struct Speech {
-    words: String,
+    text: String,
     /// A one-line summary of a sale, or of her laptop's outage, for layouts without a speech
     /// bubble.
-    pub(super) sale: Option<String>,
+    pub(super) summary: Option<String>,
     pub(super) color: Color,
     mood: Mood,
 }
 
 impl Speech {
-    fn new(words: impl Into<String>, color: Color, mood: Mood) -> Speech {
-        Speech { words: words.into(), sale: None, color, mood }
+    fn new(text: impl Into<String>, color: Color, mood: Mood) -> Speech {
+        Speech { text: text.into(), summary: None, color, mood }
     }
 
-    fn briefly(self, line: String) -> Speech {
-        Speech { sale: Some(line), ..self }
+    fn with_summary(self, line: String) -> Speech {
+        Speech { summary: Some(line), ..self }
     }
 }
 
 /// Returns what the manager says. If her laptop has an outage, she remarks on that. Otherwise she
 /// remarks on the most recent `Note` that her node emitted.
-pub(super) fn speech<'s>(ctx: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Option<Speech> {
+pub(super) fn speech<'s>(
+    ctx: &SceneContext<'s>,
+    shown: Option<&ShownResult<'s>>,
+) -> Option<Speech> {
     if let Some((word, color, _)) = things::outage(ctx.shot.status(MANAGER)) {
         let line = format!("The manager's laptop has {word}");
-        return Some(Speech::new(format!("My laptop has {word}."), color, Mood::Sad).briefly(line));
+        return Some(
+            Speech::new(format!("My laptop has {word}."), color, Mood::Sad).with_summary(line),
+        );
     }
     let open = ctx.manager()?.open.len();
     let (.., note) = ctx.shot.notes().iter().rev().find(|(_, node, _)| *node == MANAGER)?;
     Some(match note {
         Note::Sells { shares, symbol, seen } => {
             let order = format!("Sell {shares} {symbol} at {}", price(*seen));
-            Speech::new(format!("{order}!"), Color::Ink, Mood::Plain).briefly(order)
+            Speech::new(format!("{order}!"), Color::Ink, Mood::Plain).with_summary(order)
         }
-        Note::Sold { shares, seen, paid, .. } => sale((seen - paid) * shares, *paid),
+        Note::Sold { shares, seen, paid, .. } => sale_speech((seen - paid) * shares, *paid),
         Note::NothingToSell => Speech::new("I have no price to sell at.", Color::Warn, Mood::Plain),
         _ if open > 1 => Speech::new(format!("{open} queries are open."), Color::Ink, Mood::Plain),
-        _ => result(ctx, shown?)?,
+        _ => result_speech(ctx, shown?)?,
     })
 }
 
-fn sale(loss: i64, paid: i64) -> Speech {
+fn sale_speech(loss: i64, paid: i64) -> Speech {
     let (amount, paid) = (price(loss.abs()), price(paid));
-    let (way, color, mood) = match loss {
+    let (direction, color, mood) = match loss {
         0 => {
             let speech =
                 Speech::new("I got the price\nthat my screen showed.", Color::Ink, Mood::Glad);
-            return speech.briefly(format!("Sold at {paid}, as shown"));
+            return speech.with_summary(format!("Sold at {paid}, as shown"));
         }
         1.. => ("less", Color::Bad, Mood::Sad),
         _ => ("more", Color::Warn, Mood::Plain),
     };
-    Speech::new(format!("I got {amount} {way}\nthan my screen showed!"), color, mood)
-        .briefly(format!("Sold at {paid}: {amount} {way}"))
+    Speech::new(format!("I got {amount} {direction}\nthan my screen showed!"), color, mood)
+        .with_summary(format!("Sold at {paid}: {amount} {direction}"))
 }
 
-fn result<'s>(ctx: &SceneContext<'s>, shown: &Shown<'s>) -> Option<Speech> {
-    let took = short(*ctx.shot.world.history().figures.took.last()?);
+fn result_speech<'s>(ctx: &SceneContext<'s>, shown: &ShownResult<'s>) -> Option<Speech> {
+    let took = short(*ctx.shot.world.history().stats.latencies.last()?);
     Some(if !shown.answer.missing.is_empty() {
         Speech::new("At least I can see\nwhat is missing.", Color::Warn, Mood::Plain)
     } else if !shown.answer.stale.is_empty() {
@@ -97,6 +102,6 @@ pub(super) fn items(ctx: &SceneContext<'_>, speech: Option<&Speech>) -> Vec<Item
         return vec![person.node(MANAGER)];
     }
     let bubble =
-        |it: &Speech| things::bubble("bubble", layout.bubble, &it.words, it.color, Tail::Left);
+        |it: &Speech| things::bubble("bubble", layout.bubble, &it.text, it.color, Tail::Left);
     [person.node(MANAGER)].into_iter().chain(speech.map(bubble)).collect()
 }

@@ -2,10 +2,10 @@
 //! with its plan, and the sources with their replicas. A small chart, the inset, shows either the
 //! latency of each sub-query, or a live price next to an older copy of it.
 
-mod bars;
-mod chart;
+mod latency_bars;
+mod price_chart;
 mod engine;
-mod figures;
+mod format;
 mod layout;
 mod legend;
 mod manager;
@@ -16,8 +16,8 @@ mod shapes;
 mod sources;
 #[cfg(test)]
 mod tests;
-mod traffic;
-mod work;
+mod messages;
+mod timeline;
 
 pub(super) use poster::poster;
 
@@ -28,11 +28,11 @@ use super::manager::Manager;
 use super::message::Message;
 use super::source::Source;
 use crate::draw::{Color, Flight, Item, Room, Scene, things};
-use crate::lesson::{Sent, Shot, Switch};
+use crate::lesson::{SentMessage, Shot, Switch};
 use crate::sim::{LocalTime, NodeId, Status};
 use layout::Layout;
-use result::Shown;
-use work::Work;
+use result::ShownResult;
+use timeline::Timeline;
 
 /// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {
@@ -41,7 +41,7 @@ pub(super) mod cue {
     /// Labels the dots and the crosses between primaries and replicas.
     pub(crate) const LEGEND: &str = "legend";
     /// Shows the heading "Sub-queries" while sub-query messages are on the tracks.
-    pub(crate) const WANTED: &str = "wanted";
+    pub(crate) const SUB_QUERIES: &str = "wanted";
     /// Shows the number of rows in the table of holdings.
     pub(crate) const ROWS: &str = "rows";
 }
@@ -54,10 +54,10 @@ struct SceneContext<'s> {
     lesson: &'s Federation,
     shot: &'s Shot<'s, Federation>,
     layout: Layout,
-    flights: Vec<(Flight, Sent<'s, Federation>)>,
+    flights: Vec<(Flight, SentMessage<'s, Federation>)>,
     /// The timeline of the query that the scene shows. This is the running query, if there is one.
     /// A finished query stays here until the manager sends the next one.
-    work: Option<Work<'s>>,
+    timeline: Option<Timeline<'s>>,
 }
 
 /// Draws a moment, or returns `None` if the canvas is too small for this many sources.
@@ -66,22 +66,22 @@ pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room)
     let flights = shot.flights();
     let is_asking = flights
         .iter()
-        .any(|(it, sent)| it.is_under_way() && matches!(sent.message, Message::Ask { .. }));
-    let work = Work::of(shot).filter(|it| it.answer.is_none() || !is_asking);
-    let ctx = SceneContext { lesson, shot, layout, flights, work };
-    let shown = Shown::of(&ctx);
+        .any(|(it, sent)| it.is_in_transit() && matches!(sent.message, Message::Ask { .. }));
+    let timeline = Timeline::of(shot).filter(|it| it.answer.is_none() || !is_asking);
+    let ctx = SceneContext { lesson, shot, layout, flights, timeline };
+    let shown = ShownResult::of(&ctx);
     let mut scene = Scene::new(room);
-    traffic::add_tracks(&ctx, &mut scene);
+    messages::add_tracks(&ctx, &mut scene);
     scene.add(screen::screen(&ctx, shown.as_ref()));
     let speech = manager::speech(&ctx, shown.as_ref());
     scene.items.extend(manager::items(&ctx, speech.as_ref()));
     scene.add(engine::engine(&ctx));
     scene.items.extend(sources::items(&ctx));
     scene.add(ctx.inset(speech.as_ref()));
-    traffic::add_outcomes(&ctx, &mut scene);
+    messages::add_outcomes(&ctx, &mut scene);
     screen::add_stale_tags(&ctx, shown.as_ref(), &mut scene);
     scene.items.extend(legend::items(&ctx));
-    traffic::add_messages(&ctx, &mut scene);
+    messages::add_messages(&ctx, &mut scene);
     let verdict = result::verdict(&ctx, shown.as_ref());
     scene.summary = ctx.summary(shown.as_ref(), &verdict.0);
     scene.verdict = Some(verdict);
@@ -118,7 +118,7 @@ impl<'s> SceneContext<'s> {
     /// Returns the color of a source. All portfolio databases share one.
     fn color(&self, source: u8) -> Color {
         let lesson = self.lesson;
-        Color::Id(if lesson.has(source, "positions") {
+        Color::Id(if lesson.has_table(source, "positions") {
             0
         } else if !lesson.is_feed(source) {
             4
@@ -148,10 +148,10 @@ impl<'s> SceneContext<'s> {
     fn has_missed_update(&self, replica: NodeId) -> bool {
         let version = |node| self.source(node).map_or(0, |it| it.ticks.len());
         let next = version(replica) + 1;
-        let brings_next = |(flight, sent): &(Flight, Sent<'s, Federation>)| {
+        let brings_next = |(flight, sent): &(Flight, SentMessage<'s, Federation>)| {
             let is_next =
                 matches!(sent.message, Message::Replicate { ticks, .. } if ticks.len() == next);
-            is_next && sent.to == replica && flight.is_under_way()
+            is_next && sent.to == replica && flight.is_in_transit()
         };
         let primary = self.lesson.replica(self.lesson.source_of(replica), 0);
         version(primary) >= next && !self.flights.iter().any(brings_next)
@@ -161,28 +161,29 @@ impl<'s> SceneContext<'s> {
     /// sale if there is one, and otherwise summarizes the price chart or the latency bars.
     fn inset(&self, speech: Option<&manager::Speech>) -> Item {
         let frame = self.layout.inset;
-        let chart = chart::Chart::of(self);
+        let chart = price_chart::PriceChart::of(self);
         if self.layout.is_narrow() {
-            let sale = speech.and_then(|it| Some((it.sale.clone()?, it.color)));
-            let line = sale.or_else(|| chart.map(|it| it.conclusion()));
-            let (words, color) = line.unwrap_or_else(|| bars::conclusion(self));
-            let line = shapes::fitted(frame.center(), &[&words, ""], frame.width, color);
+            let sale = speech.and_then(|it| Some((it.summary.clone()?, it.color)));
+            let line = sale.or_else(|| chart.map(|it| it.summary()));
+            let (label, color) = line.unwrap_or_else(|| latency_bars::summary(self));
+            let line = shapes::fitted(frame.center(), &[&label, ""], frame.width, color);
             return Item::new(INSET, frame).shape(line);
         }
         match chart {
             Some(chart) => chart.inset(frame),
-            None => chart::before_copy(self).unwrap_or_else(|| bars::inset(self)),
+            None => price_chart::before_copy(self).unwrap_or_else(|| latency_bars::inset(self)),
         }
     }
 
-    fn summary(&self, shown: Option<&Shown<'s>>, verdict: &str) -> String {
+    fn summary(&self, shown: Option<&ShownResult<'s>>, verdict: &str) -> String {
         let mut sentences = vec![format!("{verdict}.")];
         if let Some(total) = shown.and_then(|it| it.answer.total) {
-            sentences.push(format!("The manager sees a total of {}.", figures::price(total)));
+            sentences.push(format!("The manager sees a total of {}.", format::price(total)));
         }
-        if let Some(work) = self.work.as_ref().filter(|it| it.answer.is_none()) {
-            let done = work.branches.iter().filter(|it| it.is_closed()).count();
-            sentences.push(format!("{done} of {} sub-queries are done.", work.branches.len()));
+        if let Some(timeline) = self.timeline.as_ref().filter(|it| it.answer.is_none()) {
+            let done = timeline.sub_queries.iter().filter(|it| it.is_closed()).count();
+            sentences
+                .push(format!("{done} of {} sub-queries are done.", timeline.sub_queries.len()));
         }
         for (node, _) in self.shot.world.nodes() {
             let name = self.shot.trace.name(node);
@@ -192,7 +193,8 @@ impl<'s> SceneContext<'s> {
                 sentences.push(format!("{name} has missed an update."));
             }
         }
-        sentences.extend(chart::Chart::of(self).map(|it| format!("{}.", it.conclusion().0)));
+        sentences
+            .extend(price_chart::PriceChart::of(self).map(|it| format!("{}.", it.summary().0)));
         sentences.join(" ")
     }
 }

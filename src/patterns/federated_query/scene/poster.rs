@@ -1,7 +1,7 @@
 //! Draws the pattern's picture on the home page. It shows a stock price on the portfolio manager's
 //! screen, beside the price at which her shares were actually sold.
 
-use super::figures::{price, seconds};
+use super::format::{price, seconds};
 use super::shapes;
 use crate::draw::{Color, Item, Point, Rect, Shape};
 use crate::lesson::Shot;

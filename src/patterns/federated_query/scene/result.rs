@@ -2,9 +2,9 @@
 //! computes a verdict on the result, such as "Complete", "Partial" or "Wrong result".
 
 use super::SceneContext;
-use super::figures::price;
+use super::format::price;
 use crate::draw::Color;
-use crate::patterns::federated_query::algorithm::broken;
+use crate::patterns::federated_query::algorithm::broken_rules;
 use crate::patterns::federated_query::answer::{Answer, Read};
 use crate::patterns::federated_query::relation::Value;
 use crate::patterns::federated_query::tables::cents;
@@ -14,7 +14,7 @@ use crate::patterns::kit::words::dollars;
 use crate::sim::Span;
 
 /// The result that the manager sees.
-pub(super) struct Shown<'s> {
+pub(super) struct ShownResult<'s> {
     pub(super) answer: &'s Answer,
     /// Whether a broken rule has made the result wrong or incomplete without a warning.
     pub(super) is_wrong: bool,
@@ -34,22 +34,25 @@ pub(super) struct Row {
     /// The highlight color. It is amber if the result reports the row's source as too old.
     /// Otherwise it is green if the source has replicas and the row came from the primary. A row
     /// whose price has jumped since it was read (`is_stale`) is never green.
-    pub(super) mark: Option<Color>,
+    pub(super) highlight: Option<Color>,
     /// Whether the row's price has jumped since it was read. The manager cannot see this.
     pub(super) is_stale: bool,
 }
 
-impl<'s> Shown<'s> {
+impl<'s> ShownResult<'s> {
     /// Returns the manager's last result, or `None` if she is waiting for another query. A burst is
     /// an exception: all its queries are sent at once, so each result is shown until the next one
     /// arrives.
-    pub(super) fn of(ctx: &SceneContext<'s>) -> Option<Shown<'s>> {
+    pub(super) fn of(ctx: &SceneContext<'s>) -> Option<ShownResult<'s>> {
         let (lesson, manager) = (ctx.lesson, ctx.manager()?);
         let is_current = manager.open.is_empty() || lesson.workload == Workload::Burst;
         let answer = manager.last.as_deref().filter(|_| is_current)?;
         let hides_gap = !answer.absent.is_empty() && answer.missing.is_empty();
         let differs = || lesson.check_result(answer, ctx.shot.world.history()).is_err();
-        Some(Shown { answer, is_wrong: hides_gap || (!broken(lesson).is_empty() && differs()) })
+        Some(ShownResult {
+            answer,
+            is_wrong: hides_gap || (!broken_rules(lesson).is_empty() && differs()),
+        })
     }
 
     /// Returns up to `count` rows from the start of the result, and the number of rows omitted. The
@@ -58,47 +61,50 @@ impl<'s> Shown<'s> {
     pub(super) fn rows(&self, ctx: &SceneContext<'s>, count: usize) -> (Vec<Row>, usize) {
         let all = self.answer.rows.rows();
         let count = count.min(all.len());
-        let mut places: Vec<usize> = (0..count).collect();
+        let mut indices: Vec<usize> = (0..count).collect();
         let followed = ctx.lesson.shown.get(usize::from(ctx.lesson.last_feed())).cloned().flatten();
         if let Some(symbol) = followed.filter(|_| ctx.lesson.is_sellable())
-            && let Some(place) = all.iter().position(|row| row[0] == Value::Text(symbol.clone()))
-            && let Some(last) = places.last_mut()
+            && let Some(index) = all.iter().position(|row| row[0] == Value::Text(symbol.clone()))
+            && let Some(last) = indices.last_mut()
         {
-            *last = place.max(*last);
+            *last = index.max(*last);
         }
-        let rows = places.into_iter().map(|place| self.row(ctx, place));
+        let rows = indices.into_iter().map(|index| self.row(ctx, index));
         (rows.collect(), all.len() - count)
     }
 
-    fn row(&self, ctx: &SceneContext<'s>, place: usize) -> Row {
+    fn row(&self, ctx: &SceneContext<'s>, index: usize) -> Row {
         let (answer, lesson) = (self.answer, ctx.lesson);
         let cell =
-            |name: &str| Some(&answer.rows.rows()[place][answer.rows.schema().find(name).ok()?]);
-        let figure = |name: &str| cell(name).and_then(cents).unwrap_or(0);
-        let words = |name: &str| match cell(name) {
+            |name: &str| Some(&answer.rows.rows()[index][answer.rows.schema().find(name).ok()?]);
+        let cell_cents = |name: &str| cell(name).and_then(cents).unwrap_or(0);
+        let cell_text = |name: &str| match cell(name) {
             Some(Value::Text(text)) => text.to_string(),
             _ => format!("No {name}"),
         };
-        let (count, worth) = (|name: &str| figure(name) / 100, || dollars(figure("value") / 100));
+        let (count, worth) =
+            (|name: &str| cell_cents(name) / 100, || dollars(cell_cents("value") / 100));
         let (name, detail, value) = match lesson.query {
-            Asked::Holdings => {
-                (words("symbol"), format!("{} ×", count("quantity")), price(figure("price")))
-            }
-            Asked::Sectors => (words("sector"), String::new(), worth()),
-            Asked::Limits => (words("name"), String::new(), worth()),
-            Asked::Movers => (words("symbol"), "moved".to_string(), price(figure("moved"))),
+            Asked::Holdings => (
+                cell_text("symbol"),
+                format!("{} ×", count("quantity")),
+                price(cell_cents("price")),
+            ),
+            Asked::Sectors => (cell_text("sector"), String::new(), worth()),
+            Asked::Limits => (cell_text("name"), String::new(), worth()),
+            Asked::Movers => (cell_text("symbol"), "moved".to_string(), price(cell_cents("moved"))),
             Asked::Largest => {
                 let shares = format!("{} shares", count("quantity"));
-                (words("symbol"), format!("client {}", count("client_id")), shares)
+                (cell_text("symbol"), format!("client {}", count("client_id")), shares)
             }
             Asked::Crowded => {
-                let mean = (figure("mean") + 5) / 10;
+                let mean = (cell_cents("mean") + 5) / 10;
                 let mean = format!("avg {}.{}", mean / 10, mean % 10);
-                (words("symbol"), format!("{} ×", count("positions")), mean)
+                (cell_text("symbol"), format!("{} ×", count("positions")), mean)
             }
         };
-        let read = answer.reads_of(place).min_by_key(|it| (!lesson.is_feed(it.source), it.as_of));
-        let mark = |read: &Read| {
+        let read = answer.reads_of(index).min_by_key(|it| (!lesson.is_feed(it.source), it.as_of));
+        let highlight = |read: &Read| {
             if answer.stale.contains(&read.source) {
                 Some(Color::Warn)
             } else {
@@ -111,8 +117,8 @@ impl<'s> Shown<'s> {
             name,
             detail,
             value,
-            age: read.map(|it| answer.done.since(it.as_of)),
-            mark: read.and_then(mark).filter(|it| !is_stale || *it == Color::Warn),
+            age: read.map(|it| answer.finished_at.since(it.as_of)),
+            highlight: read.and_then(highlight).filter(|it| !is_stale || *it == Color::Warn),
             is_stale,
         }
     }
@@ -122,22 +128,26 @@ impl<'s> Shown<'s> {
     /// earlier snapshot on purpose.
     pub(super) fn is_behind(&self, ctx: &SceneContext<'s>) -> bool {
         let is_behind = |read: &Read| {
-            let (_, replaced) = ctx.shot.world.history().stood(read.source, read.version);
-            replaced < self.answer.asked && self.answer.asked.since(replaced) > ctx.lesson.lag
+            let (_, replaced) = ctx.shot.world.history().validity(read.source, read.version);
+            replaced < self.answer.started_at
+                && self.answer.started_at.since(replaced) > ctx.lesson.lag
         };
         ctx.lesson.cut == Moment::Latest && self.answer.reads.iter().any(is_behind)
     }
 }
 
 /// Returns the verdict on the result that the manager sees.
-pub(super) fn verdict<'s>(ctx: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> (String, Color) {
+pub(super) fn verdict<'s>(
+    ctx: &SceneContext<'s>,
+    shown: Option<&ShownResult<'s>>,
+) -> (String, Color) {
     let Some(shown) = shown else {
         let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
-        let words = if is_waiting { "Waiting for the result" } else { "No result yet" };
-        return (words.to_string(), Color::Soft);
+        let label = if is_waiting { "Waiting for the result" } else { "No result yet" };
+        return (label.to_string(), Color::Soft);
     };
     let (answer, age) = (shown.answer, short(shown.answer.age()));
-    match answer.named(&answer.missing)[..] {
+    match answer.names_of(&answer.missing)[..] {
         _ if shown.is_wrong => ("Wrong result, with no warning".to_string(), Color::Bad),
         [] if !answer.stale.is_empty() => (format!("Over the bound: {age} old"), Color::Warn),
         [] => {

@@ -1,9 +1,9 @@
 //! Draws the portfolio manager's screen, which shows her query, the first rows of the result, and
 //! the total.
 
-use super::result::{Row, Shown};
+use super::result::{Row, ShownResult};
 use super::shapes::{self, plain};
-use super::{SceneContext, figures};
+use super::{SceneContext, format};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Progress, Rect, Scene, Shape, Sign};
 use crate::patterns::federated_query::Federation;
@@ -11,11 +11,11 @@ use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
 use crate::patterns::federated_query::queries::Question;
 
 /// The width of the age column.
-const AGES: f64 = 74.0;
+const AGE_WIDTH: f64 = 74.0;
 /// Number of result rows shown. The narrow layout shows only one.
 const ROWS: u8 = 3;
 
-pub(super) fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&Shown<'s>>) -> Item {
+pub(super) fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
     let (layout, frame) = (&ctx.layout, ctx.layout.screen);
     let line = |row: f64| line(ctx, row);
     let count = if layout.is_narrow() { 1 } else { ROWS };
@@ -66,14 +66,14 @@ fn line(ctx: &SceneContext<'_>, row: f64) -> Rect {
 
 /// Returns the index of the screen line on which the result's rows begin. This is 1 if line 0 holds
 /// the warning about a missing source, and 0 otherwise.
-fn first_row(shown: &Shown<'_>) -> u8 {
+fn first_row(shown: &ShownResult<'_>) -> u8 {
     u8::from(!shown.answer.missing.is_empty())
 }
 
 /// Returns a banner that names the first missing source.
-fn warning(ctx: &SceneContext<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Item> {
-    let words = format!("{} is missing", ctx.lesson.source_name(*shown.answer.missing.first()?));
-    let wordings = [format!("Warning: {words}"), words];
+fn warning(ctx: &SceneContext<'_>, shown: &ShownResult<'_>, frame: Rect) -> Option<Item> {
+    let label = format!("{} is missing", ctx.lesson.source_name(*shown.answer.missing.first()?));
+    let wordings = [format!("Warning: {label}"), label];
     Some(Item::new("warning", frame).shapes([
         Shape::rect(frame, 5.0).solid(Color::Bad),
         shapes::fitted(frame.center(), &wordings, frame.width - 8.0, Color::On),
@@ -84,7 +84,7 @@ fn warning(ctx: &SceneContext<'_>, shown: &Shown<'_>, frame: Rect) -> Option<Ite
 /// outside the screen, because the manager does not know that the row is stale.
 pub(super) fn add_stale_tags<'s>(
     ctx: &SceneContext<'s>,
-    shown: Option<&Shown<'s>>,
+    shown: Option<&ShownResult<'s>>,
     scene: &mut Scene,
 ) {
     let is_track_busy = ctx.flights.iter().any(|(flight, sent)| {
@@ -93,11 +93,11 @@ pub(super) fn add_stale_tags<'s>(
     let Some(shown) = shown.filter(|_| !ctx.layout.is_narrow() && !is_track_busy) else { return };
     let first = first_row(shown);
     let (rows, _) = shown.rows(ctx, (ROWS - first).into());
-    for (place, _) in (first..).zip(rows).filter(|(_, row)| row.is_stale) {
-        let line = line(ctx, f64::from(place));
+    for (index, _) in (first..).zip(rows).filter(|(_, row)| row.is_stale) {
+        let line = line(ctx, f64::from(index));
         let frame = line.part(line.width + 16.0, 0.0, 48.0, line.height);
         if scene.items.iter().all(|it| it.is_backdrop || !it.bounds.overlaps(frame)) {
-            scene.add(Item::new(format!("stale-{place}"), frame).shapes([
+            scene.add(Item::new(format!("stale-{index}"), frame).shapes([
                 Shape::path(frame.at(1.0, frame.height / 2.0), "M0-6l-9 6 9 6z").solid(Color::Bad),
                 Shape::rect(frame, 4.0).solid(Color::Bad),
                 Shape::label(frame.center(), "stale", MIN_SIZE).fill(Color::On),
@@ -136,23 +136,23 @@ fn question(lesson: &Federation) -> [String; 2] {
 
 /// Draws one row of the result. If the frame is too narrow, the detail is dropped first and then
 /// the age.
-fn row(place: u8, row: &Row, frame: Rect) -> Item {
-    let width = |words: &str| text::width(words, MIN_SIZE);
+fn row(index: u8, row: &Row, frame: Rect) -> Item {
+    let width = |label: &str| text::width(label, MIN_SIZE);
     let at = |x: f64| frame.at(x, frame.height / 2.0);
-    let emphasized = |shape: Shape| row.mark.map_or(shape.clone(), |it| shape.fill(it).bold());
+    let emphasized = |shape: Shape| row.highlight.map_or(shape.clone(), |it| shape.fill(it).bold());
     let (left, right) = (21.0 + width(&row.name), frame.width - 6.0);
-    let age = row.age.filter(|_| left + width(&row.value) + AGES <= right);
-    let value_end = right - if age.is_some() { AGES } else { 0.0 };
+    let age = row.age.filter(|_| left + width(&row.value) + AGE_WIDTH <= right);
+    let value_end = right - if age.is_some() { AGE_WIDTH } else { 0.0 };
     let detail_end = value_end - width(&row.value).max(52.0) - 7.0;
     let age = age.map(|age| {
-        let wordings = figures::age(age);
-        let words = text::first_fitting(&wordings, MIN_SIZE, AGES - 4.0);
-        emphasized(plain(at(right), words, Anchor::End, Color::Soft))
+        let wordings = format::age(age);
+        let label = text::first_fitting(&wordings, MIN_SIZE, AGE_WIDTH - 4.0);
+        emphasized(plain(at(right), label, Anchor::End, Color::Soft))
     });
     let has_detail = !row.detail.is_empty() && left + width(&row.detail) <= detail_end;
-    Item::new(format!("row-{place}"), frame)
+    Item::new(format!("row-{index}"), frame)
         .shapes([
-            Shape::rect(frame, 5.0).solid(row.mark.map_or(Color::Panel, Color::tint)),
+            Shape::rect(frame, 5.0).solid(row.highlight.map_or(Color::Panel, Color::tint)),
             Shape::rect(Rect::around(at(8.5), 5.0, 13.0), 2.0).solid(row.color),
             emphasized(plain(at(17.0), &row.name, Anchor::Start, Color::Ink).bold()),
         ])
@@ -165,19 +165,19 @@ fn waiting(ctx: &SceneContext<'_>, frame: Rect) -> Item {
     let (start, end) =
         (frame.at(0.0, frame.height / 2.0), frame.at(frame.width, frame.height / 2.0));
     let is_waiting = ctx.manager().is_some_and(|it| !it.open.is_empty());
-    let words = if is_waiting { "waiting" } else { "no result yet" };
-    Item::new(words, frame)
+    let label = if is_waiting { "waiting" } else { "no result yet" };
+    Item::new(label, frame)
         .shape(plain(start, "Result", Anchor::Start, Color::Soft))
-        .shape(plain(end, words, Anchor::End, Color::Soft))
+        .shape(plain(end, label, Anchor::End, Color::Soft))
         .shapes(is_waiting.then(|| Sign::Wait.shape(end.offset(-62.0, 0.0), Color::Soft, 0.9)))
 }
 
-fn total(shown: &Shown<'_>, frame: Rect, size: f64) -> Item {
+fn total(shown: &ShownResult<'_>, frame: Rect, size: f64) -> Item {
     let answer = shown.answer;
     let (label, value) = match answer.total {
-        Some(total) => (["Total", "Partial total", "Wrong total"], figures::price(total)),
+        Some(total) => (["Total", "Partial total", "Wrong total"], format::price(total)),
         None => {
-            (["Result", "Partial result", "Wrong result"], figures::rows(answer.rows.rows().len()))
+            (["Result", "Partial result", "Wrong result"], format::rows(answer.rows.rows().len()))
         }
     };
     let start = frame.at(0.0, frame.height / 2.0);
@@ -186,13 +186,13 @@ fn total(shown: &Shown<'_>, frame: Rect, size: f64) -> Item {
         [_, partial, _] if !answer.missing.is_empty() => (partial, Color::Warn),
         [whole, ..] => (whole, Color::Ink),
     };
-    let room = frame.width - text::width(label, MIN_SIZE) - 4.0;
+    let max_width = frame.width - text::width(label, MIN_SIZE) - 4.0;
     let wordings = [value.as_str(), value.split('.').next().unwrap_or_default()];
-    let value = text::first_fitting(&wordings, MIN_SIZE, room);
+    let value = text::first_fitting(&wordings, MIN_SIZE, max_width);
     let value = Shape::label(start.offset(frame.width, 0.0), value, size).anchor(Anchor::End);
     let label = match ink {
         Color::Ink => plain(start, label, Anchor::Start, Color::Soft),
         _ => plain(start, label, Anchor::Start, ink).bold(),
     };
-    Item::new("total", frame).shapes([label, value.fit(room).fill(ink)])
+    Item::new("total", frame).shapes([label, value.fit(max_width).fill(ink)])
 }

@@ -8,13 +8,18 @@ use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 const LINE: f64 = 15.0;
 
 /// Returns the first of `wordings` that fits into `max_width`, as bold text centered on `center`.
-pub(super) fn fitted<S: AsRef<str>>(center: Point, wordings: &[S], room: f64, ink: Color) -> Shape {
-    Shape::label(center, text::first_fitting(wordings, MIN_SIZE, room), MIN_SIZE).fill(ink)
+pub(super) fn fitted<S: AsRef<str>>(
+    center: Point,
+    wordings: &[S],
+    max_width: f64,
+    ink: Color,
+) -> Shape {
+    Shape::label(center, text::first_fitting(wordings, MIN_SIZE, max_width), MIN_SIZE).fill(ink)
 }
 
 /// Returns regular text that is centered vertically on `at`.
-pub(super) fn plain(at: Point, words: &str, anchor: Anchor, ink: Color) -> Shape {
-    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), words, MIN_SIZE).anchor(anchor).fill(ink)
+pub(super) fn plain(at: Point, content: &str, anchor: Anchor, ink: Color) -> Shape {
+    Shape::text(at.offset(0.0, 0.36 * MIN_SIZE), content, MIN_SIZE).anchor(anchor).fill(ink)
 }
 
 /// A line of text in a box or a cylinder.
@@ -24,32 +29,32 @@ pub(super) struct Line {
     ink: Color,
     is_bold: bool,
     /// An icon before the text. It is omitted if the text needs the space.
-    sign: Option<Sign>,
+    icon: Option<Sign>,
 }
 
 impl Line {
     pub(super) fn plain(wordings: Vec<String>, ink: Color) -> Line {
-        Line { wordings, ink, is_bold: false, sign: None }
+        Line { wordings, ink, is_bold: false, icon: None }
     }
 
     pub(super) fn bold(wordings: Vec<String>, ink: Color) -> Line {
         Line { is_bold: true, ..Line::plain(wordings, ink) }
     }
 
-    pub(super) fn state(word: &str, ink: Color, sign: Sign) -> Line {
-        Line { sign: Some(sign), ..Line::bold(vec![word.to_string()], ink) }
+    pub(super) fn state(word: &str, ink: Color, icon: Sign) -> Line {
+        Line { icon: Some(icon), ..Line::bold(vec![word.to_string()], ink) }
     }
 
-    fn shapes(&self, center: Point, room: f64) -> Vec<Shape> {
+    fn shapes(&self, center: Point, max_width: f64) -> Vec<Shape> {
         // Text is measured as bold. Regular text is narrower, so allow it slightly more room.
-        let room = if self.is_bold { room } else { room / 0.96 };
-        let words = text::first_fitting(&self.wordings, MIN_SIZE, room);
-        let width = text::width(words, MIN_SIZE);
-        let sign = self.sign.filter(|_| width + 16.0 <= room);
-        let shift = if sign.is_some() && width > 0.0 { 8.0 } else { 0.0 };
-        let label = plain(center.offset(shift, 0.0), words, Anchor::Middle, self.ink).counting();
-        let sign = sign.map(|it| it.shape(center.offset(-width / 2.0, 0.0), self.ink, 0.75));
-        [if self.is_bold { label.bold() } else { label }].into_iter().chain(sign).collect()
+        let max_width = if self.is_bold { max_width } else { max_width / 0.96 };
+        let content = text::first_fitting(&self.wordings, MIN_SIZE, max_width);
+        let width = text::width(content, MIN_SIZE);
+        let icon = self.icon.filter(|_| width + 16.0 <= max_width);
+        let shift = if icon.is_some() && width > 0.0 { 8.0 } else { 0.0 };
+        let label = plain(center.offset(shift, 0.0), content, Anchor::Middle, self.ink).counting();
+        let icon = icon.map(|it| it.shape(center.offset(-width / 2.0, 0.0), self.ink, 0.75));
+        [if self.is_bold { label.bold() } else { label }].into_iter().chain(icon).collect()
     }
 }
 
@@ -71,31 +76,37 @@ pub(super) fn capacity(frame: Rect) -> usize {
 
 /// The colors and line style of a cylinder.
 #[derive(Copy, Clone)]
-pub(super) struct Paint {
+pub(super) struct CylinderStyle {
     pub(super) lid: Color,
     pub(super) edge: Color,
     pub(super) dash: Dash,
 }
 
-impl Paint {
-    pub(super) fn new(lid: Color, edge: Color) -> Paint {
-        Paint { lid, edge, dash: Dash::Solid }
+impl CylinderStyle {
+    pub(super) fn new(lid: Color, edge: Color) -> CylinderStyle {
+        CylinderStyle { lid, edge, dash: Dash::Solid }
     }
 
     /// Returns the style for stale data.
-    pub(super) fn stale() -> Paint {
-        Paint::new(Color::Bad, Color::Bad)
+    pub(super) fn stale() -> CylinderStyle {
+        CylinderStyle::new(Color::Bad, Color::Bad)
     }
 
     /// Returns the style for a database that is absent or not running.
-    pub(super) fn dashed(color: Color) -> Paint {
-        Paint { lid: color, edge: color, dash: Dash::Dashed }
+    pub(super) fn dashed(color: Color) -> CylinderStyle {
+        CylinderStyle { lid: color, edge: color, dash: Dash::Dashed }
     }
 }
 
 /// Returns a database cylinder in `frame`, labeled with `content`. It extends `tuck` units beyond
 /// the frame's right edge, so that a replica appears tucked behind its primary.
-pub(super) fn cylinder(key: &str, frame: Rect, tuck: f64, paint: Paint, content: &[Line]) -> Item {
+pub(super) fn cylinder(
+    key: &str,
+    frame: Rect,
+    tuck: f64,
+    paint: CylinderStyle,
+    content: &[Line],
+) -> Item {
     let spare = frame.height - 16.0 * content.len() as f64;
     let bulge = ((spare - 2.0) / 2.0).clamp(2.0, 7.0) as i32;
     let (radius, side) = ((frame.width + tuck) as i32 / 2, frame.height as i32 - 2 * bulge);

@@ -1,7 +1,7 @@
 //! Draws the sources: each primary with its live data, and each replica with the age of its data.
 
-use super::shapes::{self, Line, Paint, plain};
-use super::{SceneContext, figures};
+use super::shapes::{self, CylinderStyle, Line, plain};
+use super::{SceneContext, format};
 use crate::draw::{Anchor, Color, Item, Point, Shape, Sign, things};
 use crate::patterns::federated_query::relation::Tables;
 use crate::sim::NodeId;
@@ -15,9 +15,9 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     }
     if lesson.replicas > 1 && !layout.is_narrow() {
         let behind = layout.replica(0, 1);
-        let heading = |x: f64, words: &str| {
+        let heading = |x: f64, label: &str| {
             let at = Point::new(x, behind.y - 11.0);
-            Item::of_text(words, plain(at, words, Anchor::Middle, Color::Soft))
+            Item::of_text(label, plain(at, label, Anchor::Middle, Color::Soft))
         };
         let replicas = if lesson.replicas > 2 { "Replicas" } else { "Replica" };
         items.push(heading(behind.center().x + 4.0, replicas));
@@ -30,7 +30,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
 /// a price for a feed, and describe the main table for a database.
 pub(super) fn content(ctx: &SceneContext<'_>, source: u8, version: usize) -> Vec<String> {
     if let Some((symbol, cents)) = ctx.quote(source, version) {
-        let price = figures::price(cents);
+        let price = format::price(cents);
         return vec![format!("{symbol} {price}"), price, "prices".into()];
     }
     let tables = ctx.lesson.data.sources.get(usize::from(source));
@@ -44,7 +44,7 @@ pub(super) fn content(ctx: &SceneContext<'_>, source: u8, version: usize) -> Vec
 
 /// Returns a status line for a node that has queued sub-queries or runs slowly, and `None` for any
 /// other node.
-fn load(ctx: &SceneContext<'_>, node: NodeId) -> Option<Line> {
+fn load_status(ctx: &SceneContext<'_>, node: NodeId) -> Option<Line> {
     let source = ctx.source(node)?;
     if !source.queue.is_empty() {
         Some(Line::bold(vec![format!("{} queued", source.queue.len()), "busy".into()], Color::Warn))
@@ -58,8 +58,8 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
     let (name, color) = (ctx.lesson.source_name(source), ctx.color(source));
     let names = vec![name.clone(), name.replace(" DB", "")];
     let (paint, mut lines) = match things::outage(ctx.shot.status(node)) {
-        Some((word, ink, sign)) => {
-            (Paint::dashed(ink), vec![Line::bold(names, ink), Line::state(word, ink, sign)])
+        Some((word, ink, icon)) => {
+            (CylinderStyle::dashed(ink), vec![Line::bold(names, ink), Line::state(word, ink, icon)])
         }
         None => {
             let version = ctx.source(node).map_or(0, |it| it.ticks.len());
@@ -67,9 +67,9 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
             let lines = vec![
                 Line::bold(names, color),
                 Line::plain(content(ctx, source, version), Color::Ink),
-                load(ctx, node).unwrap_or_else(live),
+                load_status(ctx, node).unwrap_or_else(live),
             ];
-            (Paint::new(color, Color::Ink), lines)
+            (CylinderStyle::new(color, Color::Ink), lines)
         }
     };
     lines.truncate(shapes::capacity(frame));
@@ -106,20 +106,20 @@ fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
     content.drain(..usize::from(symbol.is_some()));
     let outage = things::outage(ctx.shot.status(node));
     let is_stale = outage.is_none() && ctx.has_missed_update(node);
-    let (paint, mut lines) = if let Some((word, ink, sign)) = outage {
-        (Paint::dashed(ink), vec![Line::state(word, ink, sign)])
+    let (paint, mut lines) = if let Some((word, ink, icon)) = outage {
+        (CylinderStyle::dashed(ink), vec![Line::state(word, ink, icon)])
     } else if is_stale {
         let stale = symbol.map_or(vec!["stale".into()], |it| vec![format!("stale {it}"), it]);
         let stale = Line::bold(stale, Color::Bad);
-        let lines = [content, figures::age(age)].map(|it| Line::bold(it, Color::Bad));
-        (Paint::stale(), [stale].into_iter().chain(lines).collect())
+        let lines = [content, format::age(age)].map(|it| Line::bold(it, Color::Bad));
+        (CylinderStyle::stale(), [stale].into_iter().chain(lines).collect())
     } else {
         let is_over = ctx.lesson.freshness.is_some_and(|bound| age > bound);
-        let first = load(ctx, node).unwrap_or_else(|| Line::plain(content, Color::Soft));
-        let age = Line::bold(figures::age(age), if is_over { Color::Warn } else { Color::Ink });
+        let first = load_status(ctx, node).unwrap_or_else(|| Line::plain(content, Color::Soft));
+        let age = Line::bold(format::age(age), if is_over { Color::Warn } else { Color::Ink });
         let symbol = symbol.map(|it| Line::plain(vec![it], Color::Soft));
         let lines = symbol.into_iter().chain([first, age]).collect();
-        (Paint::new(ctx.color(source), Color::Soft), lines)
+        (CylinderStyle::new(ctx.color(source), Color::Soft), lines)
     };
     lines.drain(..lines.len().saturating_sub(shapes::capacity(frame)));
     let tuck = if ctx.layout.is_stacked() { 12.0 } else { 0.0 };

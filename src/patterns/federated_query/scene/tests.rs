@@ -1,7 +1,7 @@
 //! Tests that each chapter's scenes show what its text says, and that scenes reflect settings that
 //! no chapter uses.
 
-use super::figures::price;
+use super::format::price;
 use crate::draw::{Color, Item, Room, Scene};
 use crate::lesson::Direction;
 use crate::patterns::federated_query::Federation;
@@ -11,7 +11,7 @@ use crate::patterns::testing::{notes, run};
 use crate::run::Trace;
 use crate::view::stage;
 
-fn part(id: &str, room: Room) -> Scene {
+fn part_scene(id: &str, room: Room) -> Scene {
     let mut parts =
         STORYBOARD.chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
@@ -31,7 +31,7 @@ fn at_last(query: &str, fact: &str) -> Scene {
 }
 
 /// Returns the text of the items whose keys start with `prefix`, messages included.
-fn words(scene: &Scene, prefix: &str) -> String {
+fn item_text(scene: &Scene, prefix: &str) -> String {
     let layers = scene.layers();
     let texts = layers.iter().filter(|item| item.key.starts_with(prefix)).flat_map(Item::texts);
     texts.map(|text| text.content.replace('\u{a0}', " ")).collect::<Vec<_>>().join(" ")
@@ -86,7 +86,7 @@ const CLAIMS: &[(&str, &str, &str)] = &[
 fn every_part_shows_the_figures_that_its_text_states() {
     for room in [Room::Wide, Room::Presenting] {
         for (id, key, claim) in CLAIMS {
-            let shown = words(&part(id, room), key);
+            let shown = item_text(&part_scene(id, room), key);
             assert!(shown.contains(claim), "{id} ({room:?}): {shown}");
         }
     }
@@ -107,7 +107,7 @@ fn a_phone_shows_the_price_and_the_harm() {
         ("stale-result", "SAGE $181.79 5.2 s old"),
         ("partial-result", "Feed B is missing Partial total"),
     ] {
-        let shown = words(&part(id, Room::Narrow), "");
+        let shown = item_text(&part_scene(id, Room::Narrow), "");
         assert!(shown.contains(claim), "{id}: {shown}");
     }
 }
@@ -125,7 +125,7 @@ fn the_part_after_each_question_shows_its_answer() {
     assert_eq!(asked.len(), expected.len());
     for ((quiz, next), (answer, key, claim)) in asked.into_iter().zip(expected) {
         assert_eq!(quiz.options[quiz.answer], answer);
-        assert!(words(&part(next, Room::Wide), key).contains(claim), "{next}");
+        assert!(item_text(&part_scene(next, Room::Wide), key).contains(claim), "{next}");
     }
 }
 
@@ -140,10 +140,10 @@ fn the_screen_never_shows_a_total_that_the_engine_has_replaced() {
     assert_eq!(totals.len(), 3);
     for event in 0..=trace.last() {
         let scene = at(&trace, event);
-        let shown = |key| totals.iter().find(|total| words(&scene, key).contains(*total));
+        let shown = |key| totals.iter().find(|total| item_text(&scene, key).contains(*total));
         assert!(shown("screen").is_none() || shown("screen") == shown("engine"), "{event}");
     }
-    assert!(words(&at(&trace, 57), "engine").contains(&totals[1]));
+    assert!(item_text(&at(&trace, 57), "engine").contains(&totals[1]));
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn the_verdict_describes_the_last_result() {
         ("from-the-copy", "Complete, data up to 6.4\u{a0}s old", Color::Warn),
         ("partial-result", "Partial: Feed B is missing", Color::Warn),
     ] {
-        assert_eq!(part(id, Room::Wide).verdict, Some((verdict.to_string(), color)));
+        assert_eq!(part_scene(id, Room::Wide).verdict, Some((verdict.to_string(), color)));
     }
 }
 
@@ -185,7 +185,7 @@ fn each_variant_shows_its_own_state() {
         ("skip=all&do=1s.crash.FB2~2s.ask.M", "outcome", "no reply"),
         ("mistake=limit-once&query=largest&sources=5", "screen", "Wrong result 10 rows"),
     ] {
-        let shown = words(&at_last(query, "receives-result"), key);
+        let shown = item_text(&at_last(query, "receives-result"), key);
         assert!(shown.contains(claim), "{query}: {shown}");
     }
 }
@@ -193,6 +193,6 @@ fn each_variant_shows_its_own_state() {
 #[test]
 fn a_replica_is_stale_only_after_it_has_missed_an_update() {
     let trace = run::<Federation>("");
-    let is_stale = |event| words(&at(&trace, event), "replica-2").contains("stale");
+    let is_stale = |event| item_text(&at(&trace, event), "replica-2").contains("stale");
     assert_eq!([29, 30, 68, 69].map(is_stale), [false, true, true, false]);
 }

@@ -24,8 +24,9 @@ fn setting_specific_lines_run_under_their_settings() {
         ("query=crowded&sources=5&skip=all&do=2s.ask.M", &["sum-and-count"]),
     ] {
         let trace = run(query);
-        let ran: Vec<&str> =
-            (0..=trace.last()).flat_map(|event| rules::lit(&trace, event).0).collect();
+        let ran: Vec<&str> = (0..=trace.last())
+            .flat_map(|event| rules::highlighted_lines(&trace, event).0)
+            .collect();
         assert!(lines.iter().all(|line| ran.contains(line)), "{query}: {ran:?}");
     }
 }
@@ -54,30 +55,30 @@ fn a_mistake_is_a_line_that_is_off() {
 }
 
 /// Returns the first event that emits the note `fact`.
-fn at(trace: &Trace, fact: &str) -> u32 {
-    let is = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-    (0..=trace.last()).find(is).unwrap_or_else(|| panic!("no note {fact}"))
+fn first_event_with(trace: &Trace, fact: &str) -> u32 {
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    (0..=trace.last()).find(has_fact).unwrap_or_else(|| panic!("no note {fact}"))
 }
 
 #[test]
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("freshness=3s&latency=constant");
-    let lit = |fact: &str| rules::lit(&trace, at(&trace, fact));
+    let highlighted = |fact: &str| rules::highlighted_lines(&trace, first_event_with(&trace, fact));
     let plans = ["split", "prove-first", "push-down", "send-query"];
-    assert_eq!(lit("plans"), (plans.to_vec(), "send-query"));
-    assert_eq!(lit("gets-rows"), (vec!["count-once"], "count-once"));
+    assert_eq!(highlighted("plans"), (plans.to_vec(), "send-query"));
+    assert_eq!(highlighted("gets-rows"), (vec!["count-once"], "count-once"));
     let last = ["count-once", "join-rows", "age-of-data", "one-moment", "send-answer"];
-    assert_eq!(lit("has-result"), (last.to_vec(), "send-answer"));
-    assert_eq!(lit("rejects"), (vec!["on-query", "reject-old"], "reject-old"));
-    assert_eq!(lit("asks-for-newer"), (vec!["no-rows", "next-replica"], "next-replica"));
-    assert_eq!(lit("has-new-prices").1, "new-prices");
-    assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
+    assert_eq!(highlighted("has-result"), (last.to_vec(), "send-answer"));
+    assert_eq!(highlighted("rejects"), (vec!["on-query", "reject-old"], "reject-old"));
+    assert_eq!(highlighted("asks-for-newer"), (vec!["no-rows", "next-replica"], "next-replica"));
+    assert_eq!(highlighted("has-new-prices").1, "new-prices");
+    assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
 #[test]
 fn every_variant_lists_its_lines_and_fits_the_column() {
     let result = "join-rows say-missing age-of-data one-moment send-answer on-query";
-    rules::lists::<Federation>(
+    rules::assert_lines::<Federation>(
         "cache=10s&hedge=p95&join=bind&moment=common&off=age-of-data,sell-once,prove-first",
         &format!(
             "split prove-first push-down wait-for-keys use-cache send-query ask-one-more no-rows \
@@ -85,7 +86,7 @@ fn every_variant_lists_its_lines_and_fits_the_column() {
              sell-once only-forward"
         ),
     );
-    rules::lists::<Federation>(
+    rules::assert_lines::<Federation>(
         "centralised=on&replicas=1&query=sectors&off=time-at-source",
         &format!("copy-tables read-copy {result} time-at-source new-prices"),
     );
@@ -94,8 +95,8 @@ fn every_variant_lists_its_lines_and_fits_the_column() {
 #[test]
 fn the_listing_follows_the_settings() {
     let (text, listing) = (rules::listing::<Federation>, Listing::of::<Federation>);
-    assert_eq!(listing("").switch("reject-old"), Some(false));
-    assert_eq!(listing("freshness=3s").switch("reject-old"), Some(true));
+    assert_eq!(listing("").is_switched_on("reject-old"), Some(false));
+    assert_eq!(listing("freshness=3s").is_switched_on("reject-old"), Some(true));
     assert!(listing("freshness=3s").shows("reject-old", "3s"));
     assert!(
         listing("query=crowded&sources=5").has("sum-and-count")

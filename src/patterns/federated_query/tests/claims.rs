@@ -1,14 +1,16 @@
 //! Tests of the pattern's claims, which are numbered statements about its behavior. Each claim has
 //! one test. Most tests run the same experiments that the page offers for that claim.
 
-use super::{emitters, figure, link, results, run, run_experiment};
+use super::{emitters, link, metric, results, run, run_experiment};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::link::Link;
 use crate::patterns::federated_query::Federation;
-use crate::patterns::federated_query::answer::Moments;
-use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, NEEDED, SAID, YOUNG};
+use crate::patterns::federated_query::answer::Consistency;
+use crate::patterns::federated_query::guarantees::{
+    BOUND, EQUAL, FRESH, MISSING_REPORTED, MOMENT, NEEDED,
+};
 use crate::patterns::federated_query::message::Note;
-use crate::patterns::testing::{assert_no_violations, holds, mean, notes};
+use crate::patterns::testing::{assert_holds, assert_no_violations, mean, notes};
 use crate::run::Trace;
 use crate::sim::{Span, Time};
 
@@ -30,8 +32,8 @@ fn every_row_reports_its_source_and_age() {
     let (asked, _) = results(link("stale-replica"))[1];
     let table = trace.operator(trace.event_at(asked), 0).table;
     let ages = |feed: &str| -> Vec<String> {
-        let said = |row: &&Vec<String>| row[row.len() - 2].contains(feed);
-        table.rows.iter().filter(said).map(|row| row[row.len() - 1].clone()).collect()
+        let is_from_feed = |row: &&Vec<String>| row[row.len() - 2].contains(feed);
+        table.rows.iter().filter(is_from_feed).map(|row| row[row.len() - 1].clone()).collect()
     };
     let (fresh, stale) = (ages("Feed A"), ages("Feed B"));
     assert_eq!(fresh.len() + stale.len(), table.rows.len());
@@ -44,7 +46,7 @@ fn claim_1_a_stale_feed_costs_money_and_a_bound_rejects_it() {
     let stale = run_experiment("stale-replica");
     let age = results(link("stale-replica"))[1].1.age();
     assert!((Span::ms(5_200)..Span::ms(5_250)).contains(&age), "{age}");
-    assert!(figure(&stale, "lost_dollars") > 1_000.0);
+    assert!(metric(&stale, "lost_dollars") > 1_000.0);
     assert_no_violations(&stale);
 
     let bounded = run_experiment("bound");
@@ -53,31 +55,31 @@ fn claim_1_a_stale_feed_costs_money_and_a_bound_rejects_it() {
         Some((bounded.cast[who.index()].code.clone(), age.0 / 100_000))
     });
     assert_eq!(rejected.collect::<Vec<_>>(), [("FB2".to_string(), 52)]);
-    assert_eq!(figure(&bounded, "lost_dollars"), 0.0, "the original knows the price");
-    assert_eq!((figure(&bounded, "partial"), figure(&bounded, "stale")), (0.0, 0.0));
-    holds(&bounded, BOUND);
-    holds(&bounded, YOUNG);
+    assert_eq!(metric(&bounded, "lost_dollars"), 0.0, "the original knows the price");
+    assert_eq!((metric(&bounded, "partial"), metric(&bounded, "stale")), (0.0, 0.0));
+    assert_holds(&bounded, BOUND);
+    assert_holds(&bounded, FRESH);
 
     let none = run_experiment("bound-missing");
     assert_eq!(results(link("bound-missing"))[1].1.missing.len(), 1);
     let nothing = emitters(link("bound-missing"), |note| matches!(note, Note::NothingToSell));
     assert_eq!(nothing.len(), 1);
-    holds(&none, BOUND);
-    holds(&none, SAID);
+    assert_holds(&none, BOUND);
+    assert_holds(&none, MISSING_REPORTED);
 }
 
 #[test]
 fn claim_2_data_stays_where_it_is() {
     let (federated, central) = (run_experiment("in-place"), run_experiment("central-copy"));
-    assert_eq!(figure(&federated, "copied_bytes"), 0.0);
-    let copied = figure(&central, "copied_bytes");
-    assert!(copied > 10.0 * figure(&federated, "bytes"), "{copied}");
-    assert!(figure(&central, "latency_ms") <= 20.001, "two delays");
-    assert!(figure(&federated, "latency_ms") >= 50.0);
-    let older = figure(&central, "age_ms") - figure(&federated, "age_ms");
+    assert_eq!(metric(&federated, "copied_bytes"), 0.0);
+    let copied = metric(&central, "copied_bytes");
+    assert!(copied > 10.0 * metric(&federated, "bytes"), "{copied}");
+    assert!(metric(&central, "latency_ms") <= 20.001, "two delays");
+    assert!(metric(&federated, "latency_ms") >= 50.0);
+    let older = metric(&central, "age_ms") - metric(&federated, "age_ms");
     assert!(older > 3_000.0, "{older}");
     for trace in [&federated, &central] {
-        holds(trace, EQUAL);
+        assert_holds(trace, EQUAL);
         assert_no_violations(trace);
     }
 }
@@ -100,15 +102,15 @@ fn claim_3_parallel_takes_the_longest_sequential_the_sum() {
 fn claim_4_pushdown_moves_fewer_bytes() {
     let (on, off) = (run_experiment("pushdown"), run_experiment("whole-tables"));
     assert_eq!(rows(&on), rows(&off));
-    let (few, many) = (figure(&on, "bytes"), figure(&off, "bytes"));
+    let (few, many) = (metric(&on, "bytes"), metric(&off, "bytes"));
     assert!(few * 5.0 < many, "{few} and {many}");
-    assert!(figure(&on, "latency_ms") < figure(&off, "latency_ms"));
+    assert!(metric(&on, "latency_ms") < metric(&off, "latency_ms"));
 }
 
 #[test]
 fn claim_5_cached_rows_are_faster_and_staler_and_the_bound_limits_how_stale() {
     assert_eq!(
-        figure(&run_experiment("cache"), "remembered"),
+        metric(&run_experiment("cache"), "remembered"),
         4.0,
         "the second query goes to no source"
     );
@@ -116,35 +118,35 @@ fn claim_5_cached_rows_are_faster_and_staler_and_the_bound_limits_how_stale() {
     assert_eq!(*time, Time(7_010_000), "as soon as it has the query");
     assert!((Span::ms(6_600)..Span::ms(6_650)).contains(&result.age()), "{}", result.age());
     let bounded = run_experiment("cache-bound");
-    assert_eq!(figure(&bounded, "remembered"), 0.0);
+    assert_eq!(metric(&bounded, "remembered"), 0.0);
     assert!(results(link("cache-bound"))[1].0 > Time(7_040_000));
-    holds(&bounded, BOUND);
+    assert_holds(&bounded, BOUND);
 }
 
 #[test]
 fn claim_6_a_replica_takes_over_or_the_result_says_what_is_missing() {
     let replica = run_experiment("fail-over");
-    assert_eq!((figure(&replica, "failed_over"), figure(&replica, "partial")), (1.0, 0.0));
-    let took = figure(&replica, "latency_ms");
+    assert_eq!((metric(&replica, "failed_over"), metric(&replica, "partial")), (1.0, 0.0));
+    let took = metric(&replica, "latency_ms");
     assert!((550.0..560.0).contains(&took), "the timeout, and then 30 ms: {took}");
     assert_no_violations(&replica);
     let none = run_experiment("partial");
-    assert_eq!(figure(&none, "partial"), 1.0);
+    assert_eq!(metric(&none, "partial"), 1.0);
     let result = &results(link("partial"))[0].1;
-    assert_eq!(result.named(&result.missing), ["Feed B"]);
+    assert_eq!(result.names_of(&result.missing), ["Feed B"]);
     assert_no_violations(&none);
-    holds(&none, EQUAL);
+    assert_holds(&none, EQUAL);
 }
 
 #[test]
 fn claim_7_only_relevant_sources_are_queried() {
     let fresh = run_experiment("only-needed");
-    assert_eq!(figure(&fresh, "sub_queries"), 4.0);
+    assert_eq!(metric(&fresh, "sub_queries"), 4.0);
     let skips_two = |note: &Note| matches!(note, Note::Planned { pruned, .. } if pruned.len() == 2);
     assert_eq!(emitters(link("only-needed"), skips_two).len(), 1);
-    holds(&fresh, NEEDED);
+    assert_holds(&fresh, NEEDED);
     let stale = run_experiment("stale-catalog");
-    assert_eq!(figure(&stale, "sub_queries"), 6.0);
+    assert_eq!(metric(&stale, "sub_queries"), 6.0);
     assert_eq!(rows(&fresh).len(), rows(&stale).len());
     assert_no_violations(&stale);
 }
@@ -165,7 +167,7 @@ fn claim_8_hedging_cuts_the_tail() {
 
 #[test]
 fn claim_9_workers_help_until_a_source_saturates() {
-    let rate = |id| figure(&run_experiment(id), "per_second");
+    let rate = |id| metric(&run_experiment(id), "per_second");
     let [one, four, eight] = ["one-worker", "four-workers", "eight-workers"].map(rate);
     assert!(four > 2.5 * one, "{one} {four}");
     // A replica takes 10 ms per sub-query, so it serves at most 100 per second.
@@ -177,7 +179,7 @@ fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
     let sends_keys = |id: &str| {
         let link = Link::parse(&format!("federated-query?{}", link(id)));
         let it = Federation::new(&Federation::params().resolve(&link.params).0);
-        it.split.parts.iter().any(|part| !part.needs.is_empty())
+        it.split.parts.iter().any(|part| !part.depends_on.is_empty())
     };
     assert_eq!((sends_keys("few-rows"), sends_keys("many-rows")), (false, true));
     // Both plans return the same rows.
@@ -197,13 +199,13 @@ fn claim_10_the_plan_changes_with_statistics_the_rows_do_not() {
 fn claim_11_prices_are_of_one_moment_or_the_result_says_they_are_not() {
     let of = |id: &str| results(link(id))[0].1.clone();
     let (latest, common) = (of("apart"), of("common-moment"));
-    assert_eq!(latest.moments, Moments::Apart(Span::ms(400)));
-    assert_eq!(common.moments, Moments::One);
-    assert_eq!(figure(&run_experiment("common-moment"), "one_moment"), 1.0);
+    assert_eq!(latest.moments, Consistency::Skewed(Span::ms(400)));
+    assert_eq!(common.moments, Consistency::Consistent);
+    assert_eq!(metric(&run_experiment("common-moment"), "one_moment"), 1.0);
     assert_ne!(latest.total, common.total);
     for id in ["apart", "common-moment"] {
-        holds(&run_experiment(id), MOMENT);
-        holds(&run_experiment(id), EQUAL);
+        assert_holds(&run_experiment(id), MOMENT);
+        assert_holds(&run_experiment(id), EQUAL);
     }
 }
 
@@ -225,6 +227,6 @@ fn large_tables_are_evaluated_in_slices() {
     let ((small, few), (large, many)) = (of(1_000), of(10_000));
     assert_eq!(large.records.len(), small.records.len(), "the same events");
     assert!(many > few + 50, "{many} slices instead of {few}");
-    holds(&large, EQUAL);
-    assert_eq!(figure(&large, "answered"), 3.0);
+    assert_holds(&large, EQUAL);
+    assert_eq!(metric(&large, "answered"), 3.0);
 }

@@ -28,7 +28,7 @@ fn run_experiment(id: &str) -> Trace {
 }
 
 #[track_caller]
-fn figure(trace: &Trace, name: &str) -> f64 {
+fn metric(trace: &Trace, name: &str) -> f64 {
     testing::metric(trace, name).unwrap_or_else(|| panic!("there is no {name}"))
 }
 
@@ -43,9 +43,9 @@ fn results(query: &str) -> Vec<(Time, Rc<Answer>)> {
 }
 
 /// Returns the nodes that emitted a note for which `predicate` holds.
-fn emitters(query: &str, is: fn(&Note) -> bool) -> Vec<NodeId> {
+fn emitters(query: &str, predicate: fn(&Note) -> bool) -> Vec<NodeId> {
     let all = notes::<Federation>(query).into_iter();
-    all.filter(|(.., note)| is(note)).map(|(_, who, _)| who).collect()
+    all.filter(|(.., note)| predicate(note)).map(|(_, who, _)| who).collect()
 }
 
 /// Returns the id and caption of each story part that occurred.

@@ -1,15 +1,15 @@
 //! Tests of the story, its questions, and the effects of switching off a rule.
 
-use super::{figure, narrated, part_event, run, run_experiment};
+use super::{metric, narrated, part_event, run, run_experiment};
 use crate::lesson::text::command_issued;
 use crate::lesson::{ArgKind, Lesson, Picture, Shows, Tone};
 use crate::patterns::federated_query::Federation;
-use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MOMENT, ONCE, SAID};
+use crate::patterns::federated_query::guarantees::{BOUND, EQUAL, MISSING_REPORTED, MOMENT, ONCE};
 use crate::patterns::federated_query::message::{Command, Note};
 use crate::patterns::federated_query::text::{self, broken};
 use crate::patterns::testing::wording::common_prefix;
-use crate::patterns::testing::{assert_no_violations, breaks, notes, standing};
-use crate::run::trace::{Standing, Trace};
+use crate::patterns::testing::{assert_no_violations, assert_violated, notes, standing};
+use crate::run::trace::{PropertyStatus, Trace};
 use crate::sim::NodeId;
 
 #[test]
@@ -33,7 +33,7 @@ fn the_default_story_is_the_scenario() {
     );
     let first = part_event(&trace, "query").expect("the part occurs");
     assert_eq!(trace.record(first).notes[0].fact, "asks", "the story begins with the query");
-    assert!(figure(&trace, "lost_dollars") > 2_000.0);
+    assert!(metric(&trace, "lost_dollars") > 2_000.0);
     assert_no_violations(&trace);
 }
 
@@ -136,14 +136,14 @@ fn a_replica_says_why_it_rejects_a_sub_query() {
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();
-    let mut check = |what: &str, text: &str, most: usize| {
+    let mut check = |kind: &str, text: &str, limit: usize| {
         let length = text.chars().count();
-        if length > most {
-            wrong.push(format!("{what} has {length} of {most}: {text}"));
+        if length > limit {
+            wrong.push(format!("{kind} has {length} of {limit}: {text}"));
         }
     };
     let phrases = Federation::phrases();
-    for (all, what, title, text) in [
+    for (all, kind, title, text) in [
         (phrases.guarantees, "guarantee", 75, 320),
         (phrases.parts, "part", 45, 110),
         (phrases.experiments, "experiment", 60, 240),
@@ -151,8 +151,8 @@ fn no_text_is_too_long() {
         (text::SETTINGS, "setting", 22, 95),
     ] {
         for phrase in all {
-            check(what, phrase.title, title);
-            check(what, phrase.text, text);
+            check(kind, phrase.title, title);
+            check(kind, phrase.text, text);
         }
     }
     let others = ["query=limits", "query=sectors&freshness=1s", "centralised=on&query=movers"];
@@ -171,9 +171,9 @@ fn no_text_is_too_long() {
 #[test]
 fn a_replica_is_counted_twice() {
     let trace = run_experiment("count-once");
-    breaks(&trace, ONCE);
-    breaks(&trace, EQUAL);
-    assert!(figure(&trace, "hedged") > 0.0);
+    assert_violated(&trace, ONCE);
+    assert_violated(&trace, EQUAL);
+    assert!(metric(&trace, "hedged") > 0.0);
 }
 
 /// The result summary above the plan tree names the missing sources, so that a partial total does
@@ -191,8 +191,8 @@ fn the_plan_names_what_its_result_lacks() {
 #[test]
 fn a_source_is_dropped_silently() {
     let trace = run_experiment("say-missing");
-    assert_eq!(breaks(&trace, SAID), broken::said(1, "Feed B"));
-    assert_eq!(figure(&trace, "partial"), 0.0);
+    assert_eq!(assert_violated(&trace, MISSING_REPORTED), broken::unreported_missing(1, "Feed B"));
+    assert_eq!(metric(&trace, "partial"), 0.0);
 }
 
 /// In a burst, one step of the engine can finish one query and start the next. The guarantee must
@@ -201,36 +201,39 @@ fn a_source_is_dropped_silently() {
 fn every_result_of_a_burst_is_judged() {
     let link = "workload=burst&latency=constant&join=hash&workers=1&mistake=silent&replicas=1&\
                 do=1.9s.crash.FB1";
-    assert_eq!(breaks(&run(link), SAID), broken::said(1, "Feed B"));
+    assert_eq!(
+        assert_violated(&run(link), MISSING_REPORTED),
+        broken::unreported_missing(1, "Feed B")
+    );
 }
 
 #[test]
 fn a_stale_catalog_leaves_rows_out() {
-    breaks(&run_experiment("prove-first"), EQUAL);
+    assert_violated(&run_experiment("prove-first"), EQUAL);
 }
 
 #[test]
 fn counting_age_from_arrival_breaks_the_bound() {
-    breaks(&run_experiment("age-of-data"), BOUND);
+    assert_violated(&run_experiment("age-of-data"), BOUND);
 }
 
 #[test]
 fn a_limit_is_applied_once() {
     assert_eq!(
-        breaks(&run_experiment("limit-again"), EQUAL),
+        assert_violated(&run_experiment("limit-again"), EQUAL),
         broken::equal(1, (10, None), (5, None))
     );
 }
 
 #[test]
 fn averages_are_averaged() {
-    breaks(&run_experiment("sum-and-count"), EQUAL);
+    assert_violated(&run_experiment("sum-and-count"), EQUAL);
 }
 
 #[test]
 fn a_false_snapshot_claim_is_detected() {
     // The first result really is a consistent snapshot, so the violation is in the second.
-    assert_eq!(breaks(&run_experiment("one-moment"), MOMENT), broken::moment(2));
+    assert_eq!(assert_violated(&run_experiment("one-moment"), MOMENT), broken::moment(2));
 }
 
 /// The story reports the event at which a disabled rule does harm, and never describes that rule as
@@ -243,7 +246,7 @@ fn the_story_says_when_a_missing_rule_does_harm() {
         let at =
             part_event(&trace, "rule-off").unwrap_or_else(|| panic!("{}: no such part", it.title));
         let breaks = trace.verdicts.iter().any(|verdict| match &verdict.standing {
-            Standing::Broken(event, _) => *event == at,
+            PropertyStatus::Broken(event, _) => *event == at,
             _ => false,
         });
         assert!(breaks, "{}: no guarantee breaks there", it.title);
@@ -280,7 +283,7 @@ fn updates_and_orders_may_come_late_and_twice() {
     for seed in 0..12 {
         let trace = run(&format!("dup=50%&loss=10%&latency=exponential&replicas=3&seed={seed}"));
         assert_no_violations(&trace);
-        let judged = |id| *standing(&trace, id) == Standing::Held;
+        let judged = |id| *standing(&trace, id) == PropertyStatus::Held;
         assert!(["tried", "forward", "order", "traced"].into_iter().all(judged), "seed {seed}");
     }
 }
@@ -294,14 +297,20 @@ fn text_of(trace: &Trace, event: u32) -> &str {
 fn command_captions_describe_their_effect() {
     let trace =
         run("skip=all&do=1s.tick.FB1.-8~1.1s.tick.FB2.5~1.2s.ask.M~1.3s.crash.M~1.4s.ask.M");
-    let said = |id: &str| {
+    let caption = |id: &str| {
         let of = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
         text_of(&trace, (0..=trace.last()).find(of).expect("the note is emitted"))
     };
-    assert_eq!(said("no-own-prices"), text::asked("Feed B replica", false, &Command::Tick(5)));
-    assert_eq!(said("asks"), text::asked("Portfolio manager", false, &Command::Ask));
+    assert_eq!(
+        caption("no-own-prices"),
+        text::command_caption("Feed B replica", false, &Command::Tick(5))
+    );
+    assert_eq!(caption("asks"), text::command_caption("Portfolio manager", false, &Command::Ask));
     let all: Vec<&str> = trace.records.iter().map(|record| record.text.as_str()).collect();
-    assert!(all.contains(&text::asked("Feed B", true, &Command::Tick(-8)).as_str()), "{all:?}");
+    assert!(
+        all.contains(&text::command_caption("Feed B", true, &Command::Tick(-8)).as_str()),
+        "{all:?}"
+    );
     let manager = trace.name(trace.node("M").expect("the manager"));
     let [one, other] = ["a", "b"].map(|why| command_issued(manager, &Command::Ask, Some(why)));
     let void = |text: &&&str| text.starts_with(common_prefix(&one, &other));

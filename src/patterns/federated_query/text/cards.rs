@@ -4,7 +4,7 @@ use super::{money, short};
 use crate::lesson::Picture;
 use crate::patterns::federated_query::answer::Answer;
 use crate::patterns::federated_query::message::SubId;
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::sim::Span;
 
 // The manager.
@@ -23,7 +23,7 @@ pub const NO_RESULT: &str = "no result yet";
 
 /// Returns the badge of a manager who has a result.
 pub fn badge(result: &Answer) -> String {
-    match result.is_whole() {
+    match result.is_complete() {
         true => result.total.map_or_else(|| "complete".to_string(), money),
         false if result.missing.is_empty() => "stale".to_string(),
         false => "partial".to_string(),
@@ -87,7 +87,7 @@ pub fn cached(count: usize) -> String {
     if count == 1 { "1 sub-query".to_string() } else { format!("{count} sub-queries") }
 }
 
-pub fn back(done: usize, all: usize) -> String {
+pub fn progress(done: usize, all: usize) -> String {
     format!("{done} of {all} sub-queries are back")
 }
 
@@ -97,16 +97,16 @@ pub const CACHED: &str = "cached";
 pub const NO_KEYS: &str = "no keys";
 
 pub fn rows(count: usize) -> String {
-    many(count as u64, "row")
+    pluralize(count as u64, "row")
 }
 
 // Sources.
 
 pub const TABLES: &str = "tables";
 pub const UPDATES: &str = "updates";
-pub const TRUE_AT: &str = "data of";
+pub const AS_OF: &str = "data of";
 pub const LAST_UPDATE: &str = "last update";
-pub const HERE: &str = "sub-queries here";
+pub const PENDING: &str = "sub-queries here";
 pub const SERVED: &str = "sub-queries finished";
 pub const SPEED: &str = "speed";
 pub const SLOW: &str = "slow";
@@ -133,10 +133,10 @@ pub fn tables(all: &[Table<'_>]) -> String {
 }
 
 pub fn serves(id: SubId) -> String {
-    if id.ask == 0 {
+    if id.query == 0 {
         return "works on a copy".to_string();
     }
-    format!("works on query {}", id.ask)
+    format!("works on query {}", id.query)
 }
 
 pub fn percent(speed: i32) -> String {
@@ -145,8 +145,8 @@ pub fn percent(speed: i32) -> String {
 
 /// Returns the picture of a source's data. `age_behind` is the data's age, or `None` if it is up to
 /// date.
-pub fn picture(value: String, old: Option<Span>) -> Picture {
-    let about = match old {
+pub fn picture(value: String, age_behind: Option<Span>) -> Picture {
+    let about = match age_behind {
         None => "up to date".to_string(),
         Some(age) => format!("{} old", short(age)),
     };

@@ -3,15 +3,15 @@
 use super::{are, bytes, money, short};
 use crate::lesson::Switch;
 use crate::patterns::federated_query::Federation;
-use crate::patterns::federated_query::answer::{Answer, Moments};
+use crate::patterns::federated_query::answer::{Answer, Consistency};
 use crate::patterns::federated_query::message::{Bound, Command, Message, Note, SubId, Timer, Why};
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::sim::Span;
 use std::fmt;
 
 impl fmt::Display for SubId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{}", self.ask, self.branch + 1)?;
+        write!(f, "{}.{}", self.query, self.sub_query + 1)?;
         if self.attempt > 1 { f.write_str(" again") } else { Ok(()) }
     }
 }
@@ -40,9 +40,9 @@ impl fmt::Display for Message {
 impl fmt::Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Timer::Again(number) => write!(f, "query {number} has no result yet"),
+            Timer::Retry(number) => write!(f, "query {number} has no result yet"),
             Timer::Begin => f.write_str("time to send a query"),
-            Timer::Patience(id) => write!(f, "sub-query {id} has timed out"),
+            Timer::Timeout(id) => write!(f, "sub-query {id} has timed out"),
             Timer::Hedge(id) => write!(f, "sub-query {id} takes longer than most"),
             Timer::Copy => f.write_str("time to copy all tables"),
             Timer::Served => f.write_str("a sub-query is finished"),
@@ -56,29 +56,29 @@ impl fmt::Display for Command {
         match self {
             Command::Ask => f.write_str("send the query"),
             Command::Sell(_) => f.write_str("trade on the result"),
-            Command::Tick(percent) => write!(f, "{}", moves("all prices", *percent)),
+            Command::Tick(percent) => write!(f, "{}", price_change("all prices", *percent)),
             Command::Speed(percent) => write!(f, "work at {percent}% of the speed"),
         }
     }
 }
 
 /// Describes a price change, such as "All prices fall by 8%".
-fn moves(what: &str, percent: i32) -> String {
+fn price_change(subject: &str, percent: i32) -> String {
     match percent {
-        0 => format!("{what} change"),
-        1.. => format!("{what} rise by {percent}%"),
-        _ => format!("{what} fall by {}%", percent.unsigned_abs()),
+        0 => format!("{subject} change"),
+        1.. => format!("{subject} rise by {percent}%"),
+        _ => format!("{subject} fall by {}%", percent.unsigned_abs()),
     }
 }
 
 /// Returns the caption for a user command that reached its node. `who` is that node's name, and
 /// `has_prices` is whether it is the primary of a feed.
-pub fn asked(who: &str, has_prices: bool, command: &Command) -> String {
+pub fn command_caption(who: &str, has_prices: bool, command: &Command) -> String {
     match command {
         Command::Ask => "The portfolio manager sends the query.".to_string(),
         Command::Sell(_) => "The portfolio manager trades on the result.".to_string(),
         Command::Tick(percent) if has_prices => {
-            format!("{}.", moves(&format!("All prices on {who}"), *percent))
+            format!("{}.", price_change(&format!("All prices on {who}"), *percent))
         }
         Command::Tick(_) => format!("{who} is asked for new prices."),
         Command::Speed(_) => format!("The speed of {who} changes."),
@@ -87,7 +87,7 @@ pub fn asked(who: &str, has_prices: bool, command: &Command) -> String {
 
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let rows = many(self.rows.rows().len() as u64, "row");
+        let rows = pluralize(self.rows.rows().len() as u64, "row");
         write!(f, "Result {} has {rows}", self.number)?;
         if let Some(total) = self.total {
             write!(f, ", {} in all", money(total))?;
@@ -95,17 +95,17 @@ impl fmt::Display for Answer {
         f.write_str(".")?;
         if !self.reads.is_empty() {
             write!(f, " Its data is up to {} old", short(self.age()))?;
-            if let Moments::Apart(span) = self.moments {
+            if let Consistency::Skewed(span) = self.moments {
                 write!(f, ", with prices {} apart at most", short(span.max(Span::ms(1))))?;
             }
             f.write_str(".")?;
         }
         if !self.missing.is_empty() {
-            let missing = listed(&self.named(&self.missing));
+            let missing = listed(&self.names_of(&self.missing));
             write!(f, " It is partial: {missing} {} missing.", are(&self.missing))?;
         }
         if !self.stale.is_empty() {
-            let stale = listed(&self.named(&self.stale));
+            let stale = listed(&self.names_of(&self.stale));
             write!(f, " It is stale: the data of {stale} is older than the bound.")?;
         }
         Ok(())
@@ -117,7 +117,7 @@ impl fmt::Display for Note {
         match self {
             Note::Asked { op } => write!(f, "This is query {}.", op.number),
             Note::Planned { number, asked, pruned } => {
-                let needs = many(asked.len() as u64, "source");
+                let needs = pluralize(asked.len() as u64, "source");
                 write!(f, "Query {number} needs {needs}.")?;
                 match pruned.len() {
                     0 => Ok(()),
@@ -128,11 +128,11 @@ impl fmt::Display for Note {
             Note::Sent { id, why, .. } => match why {
                 Why::First => write!(f, "It sends sub-query {id}."),
                 Why::Rejected => write!(f, "Sub-query {id} goes to another node for newer data."),
-                Why::Silent => write!(f, "Sub-query {id} goes to another node instead."),
+                Why::TimedOut => write!(f, "Sub-query {id} goes to another node instead."),
                 Why::Hedged => write!(f, "Sub-query {id} goes to another node as well."),
             },
-            Note::Got { id, age, rows, .. } => {
-                let rows = many(*rows, "row");
+            Note::RowsReceived { id, age, rows, .. } => {
+                let rows = pluralize(*rows, "row");
                 write!(f, "Sub-query {id} returns {rows}, {} old.", short(*age))
             }
             Note::Ignored { id, had: true, .. } => {
@@ -141,10 +141,10 @@ impl fmt::Display for Note {
             Note::Ignored { id, .. } => {
                 write!(f, "The engine has given up on sub-query {id}, so these rows are ignored.")
             }
-            Note::Doubled { id, .. } => {
+            Note::CountedTwice { id, .. } => {
                 write!(f, "Sub-query {id} already has its rows, but these are counted as well.")
             }
-            Note::Remembered { id, age, .. } => {
+            Note::CacheHit { id, age, .. } => {
                 write!(f, "Sub-query {id} finds its rows in the engine, {} old.", short(*age))
             }
             Note::Missing { id, .. } => write!(f, "No replica has sent rows for sub-query {id}."),
@@ -160,7 +160,7 @@ impl fmt::Display for Note {
             }
             Note::Ticked { version, .. } => write!(f, "It has new prices, update {version}."),
             Note::Sells { shares, symbol, seen } => {
-                let shares = many(shares.unsigned_abs(), "share");
+                let shares = pluralize(shares.unsigned_abs(), "share");
                 write!(f, "It sells {shares} of {symbol}, expecting {} each.", money(*seen))
             }
             Note::Sold { shares, symbol, seen, paid, .. } => {
@@ -183,11 +183,11 @@ impl fmt::Display for Note {
             Note::NoFeed => {
                 f.write_str("Only the primary of a feed has new prices, so nothing changes.")
             }
-            Note::Enough { most } => write!(
+            Note::QueryLimitReached { most } => write!(
                 f,
                 "With this many rows the limit for queries is {most}, so this one is not sent."
             ),
-            Note::LastCopy => f.write_str(
+            Note::CopyLimitReached => f.write_str(
                 "The limit for copied rows is reached, so this copy is not updated any more.",
             ),
             Note::Speed(percent) => write!(f, "From now on it works at {percent}% of its speed."),
@@ -195,13 +195,13 @@ impl fmt::Display for Note {
                 write!(f, "It has copied {}", bytes(*count))?;
                 match missing.len() as u64 {
                     0 => f.write_str(", all tables of all sources."),
-                    some => write!(f, ", but not all tables of {}.", many(some, "source")),
+                    some => write!(f, ", but not all tables of {}.", pluralize(some, "source")),
                 }
             }
-            Note::SentOld { age, .. } => {
+            Note::ServedStale { age, .. } => {
                 write!(f, "Its data is {} old, and it works on the sub-query anyway.", short(*age))
             }
-            Note::WentBack { from, to } => {
+            Note::Regressed { from, to } => {
                 write!(f, "It had the data of {from} and goes back to that of {to}.")
             }
             Note::SoldAgain { symbol, paid } => {
@@ -218,26 +218,26 @@ pub fn note(lesson: &Federation, note: &Note) -> String {
     match note {
         Note::Sent { source, why: Why::First, id, .. } => {
             // Query number 0 is the central copy, which fetches each table with its own sub-query.
-            let verb = if id.ask == 0 { "copies a table of" } else { "asks" };
+            let verb = if id.query == 0 { "copies a table of" } else { "asks" };
             format!("It {verb} {}.", lesson.source_name(*source))
         }
         Note::Sent { to, why: Why::Hedged, .. } => {
             format!("It asks {} as well.", lesson.node_in_sentence(*to))
         }
         Note::Sent { to, .. } => format!("It retries at {}.", lesson.node_in_sentence(*to)),
-        Note::Got { age, .. } => format!("The data is {} old.", short(*age)),
+        Note::RowsReceived { age, .. } => format!("The data is {} old.", short(*age)),
         Note::Ignored { had: true, .. } => {
             "The sub-query already has its rows, so these are ignored.".to_string()
         }
         Note::Ignored { .. } => {
             "The engine has given up on the sub-query, so these rows are ignored.".to_string()
         }
-        Note::Doubled { .. } => {
+        Note::CountedTwice { .. } => {
             "The sub-query already has its rows, but these are counted as well.".to_string()
         }
-        Note::Remembered { source, age, .. } => {
-            let place = if lesson.centralised == Switch::On { "copy" } else { "cache" };
-            format!("{}: from the {place}, {} old.", lesson.source_name(*source), short(*age))
+        Note::CacheHit { source, age, .. } => {
+            let store = if lesson.centralised == Switch::On { "copy" } else { "cache" };
+            format!("{}: from the {store}, {} old.", lesson.source_name(*source), short(*age))
         }
         Note::Missing { source, .. } => {
             format!("No node of {} has sent rows.", lesson.source_name(*source))
@@ -249,11 +249,11 @@ pub fn note(lesson: &Federation, note: &Note) -> String {
 /// Returns the sentence for a timer of a sub-query, with the name of its source.
 pub fn timer(lesson: &Federation, timer: &Timer) -> Option<String> {
     let (id, happens) = match timer {
-        Timer::Patience(id) => (id, "times out"),
+        Timer::Timeout(id) => (id, "times out"),
         Timer::Hedge(id) => (id, "takes longer than most"),
         _ => return None,
     };
-    let part = lesson.split.parts.get(usize::from(id.branch)).filter(|_| id.ask > 0)?;
+    let part = lesson.split.parts.get(usize::from(id.sub_query)).filter(|_| id.query > 0)?;
     Some(format!("The sub-query to {} {happens}.", lesson.source_name(part.query.source)))
 }
 
@@ -269,9 +269,9 @@ pub fn flag(note: &Note) -> Option<String> {
         Note::Ticked { jump: jump @ ..=-1, .. } => Some(format!("−{}%", jump.unsigned_abs())),
         Note::TooOld { .. } => Some("too old".to_string()),
         Note::Missing { .. } => Some("missing".to_string()),
-        Note::Doubled { .. } => Some("counted twice".to_string()),
+        Note::CountedTwice { .. } => Some("counted twice".to_string()),
         Note::Sold { shares, seen, paid, .. } => Some(money((paid - seen) * shares)),
-        Note::WentBack { .. } => Some("goes back".to_string()),
+        Note::Regressed { .. } => Some("goes back".to_string()),
         Note::SoldAgain { .. } => Some("sold twice".to_string()),
         _ => None,
     }

@@ -5,7 +5,7 @@ use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::message::Message;
 use crate::patterns::federated_query::queries::Question;
 use crate::patterns::federated_query::split::Request;
-use crate::patterns::kit::words::many;
+use crate::patterns::kit::words::pluralize;
 
 /// Returns a one-word description of a table's content.
 pub fn table(name: &str) -> &str {
@@ -17,11 +17,11 @@ pub fn table(name: &str) -> &str {
 }
 
 /// Returns the long and the short label for the rows that a sub-query requests.
-fn wanted(lesson: &Federation, query: &Request) -> (String, String) {
-    let both = |words: String| (words.clone(), words);
+fn request_labels(lesson: &Federation, query: &Request) -> (String, String) {
+    let both = |label: String| (label.clone(), label);
     let table = query.tables.last().map_or("rows", |name| table(name));
     match (query.keys, &lesson.question) {
-        (Some(keys), _) => both(many(keys, "key")),
+        (Some(keys), _) => both(pluralize(keys, "key")),
         (None, Question::Portfolio { client }) if query.text.contains("client_id = ") => {
             (format!("client {client} only"), format!("client {client}"))
         }
@@ -38,13 +38,13 @@ pub fn capsule(lesson: &Federation, message: &Message) -> (String, String) {
     let pair = |long: String, short: &str| (long, short.to_string());
     match message {
         Message::Ask { .. } => pair("Query".into(), "Query"),
-        Message::Query { id, query, .. } if id.ask == 0 => {
+        Message::Query { id, query, .. } if id.query == 0 => {
             let table = query.tables.last().map_or("rows", |name| table(name));
             pair(format!("Copy {table}"), "Copy")
         }
-        Message::Query { query, .. } => wanted(lesson, query),
+        Message::Query { query, .. } => request_labels(lesson, query),
         Message::Rows { rows, .. } => {
-            let rows = many(rows.rows().len() as u64, "row");
+            let rows = pluralize(rows.rows().len() as u64, "row");
             (rows.clone(), rows)
         }
         Message::TooOld { .. } => pair("too old".into(), "too old"),
@@ -63,7 +63,7 @@ pub fn message_title(lesson: &Federation, message: &Message) -> String {
         Message::Ask { number } => format!("{label} {number}"),
         Message::Answer(answer) => format!("{label} {}", answer.number),
         Message::Query { id, .. } if id.attempt > 1 => format!("Retry ({label})"),
-        Message::Query { id, .. } if id.ask > 0 => format!("Sub-query ({label})"),
+        Message::Query { id, .. } if id.query > 0 => format!("Sub-query ({label})"),
         Message::TooOld { .. } => format!("Rejection ({label})"),
         Message::Replicate { as_of, .. } => format!("Update (as of {as_of})"),
         _ => label,

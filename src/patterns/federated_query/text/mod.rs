@@ -13,12 +13,12 @@ mod messages;
 pub mod plan;
 mod story;
 
-pub use events::{asked, flag, note, timer};
+pub use events::{command_caption, flag, note, timer};
 pub use messages::{capsule, message_title, table};
 pub use plan::choice;
 pub use story::*;
 
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, Phrases, Switch, TradeOff, phrase};
 use crate::patterns::kit::tables::{bad, good};
 use crate::patterns::kit::words::dollars;
@@ -424,7 +424,7 @@ pub fn replica(source: &str, replica: u16, nodes: u16) -> String {
 }
 
 /// Returns the name of a source's node, worded for use in a sentence.
-pub fn replica_said(source: &str, replica: u16, nodes: u16) -> String {
+pub fn replica_in_sentence(source: &str, replica: u16, nodes: u16) -> String {
     match (replica, nodes) {
         (0, _) => format!("the primary of {source}"),
         (_, 2) => format!("the replica of {source}"),
@@ -574,14 +574,14 @@ pub mod unless {
 pub mod broken {
     use super::{money, short};
     use crate::patterns::federated_query::relation::{Error, Value};
-    use crate::patterns::kit::words::many;
+    use crate::patterns::kit::words::pluralize;
     use crate::sim::{LocalTime, Span};
 
     /// A row count and, if there is one, the total in cents.
     pub type Sum = (u64, Option<i64>);
 
     fn summed((rows, total): Sum) -> String {
-        let rows = many(rows, "row");
+        let rows = pluralize(rows, "row");
         total.map_or(rows.clone(), |cents| format!("{rows} worth {}", money(cents)))
     }
 
@@ -589,9 +589,9 @@ pub mod broken {
         format!("a single database cannot evaluate the query: {why}")
     }
 
-    pub fn equal(number: u32, got: Sum, should: Sum) -> String {
-        let (got, should) = (summed(got), summed(should));
-        format!("the result of query {number} has {got}, but a single database gives {should}")
+    pub fn equal(number: u32, got: Sum, expected: Sum) -> String {
+        let (got, expected) = (summed(got), summed(expected));
+        format!("the result of query {number} has {got}, but a single database gives {expected}")
     }
 
     pub fn rows(number: u32) -> String {
@@ -600,13 +600,13 @@ pub mod broken {
 
     /// Describes a wrong value in the result of query `number`. `of` holds the name of its column
     /// and the key of its row, if they are known.
-    pub fn value(number: u32, of: Option<(&str, &Value)>, got: &Value, should: &Value) -> String {
-        let what = match of {
+    pub fn value(number: u32, of: Option<(&str, &Value)>, got: &Value, expected: &Value) -> String {
+        let subject = match of {
             Some((column, key)) => format!("the {column} of {key}"),
             None => "a value".to_string(),
         };
         format!(
-            "in the result of query {number}, {what} is {got}, but a single database gives {should}"
+            "in the result of query {number}, {subject} is {got}, but a single database gives {expected}"
         )
     }
 
@@ -614,9 +614,9 @@ pub mod broken {
         format!("rows of {source} are from a version that it never had")
     }
 
-    pub fn other_time(source: &str, says: LocalTime, until: LocalTime) -> String {
+    pub fn other_time(source: &str, claimed: LocalTime, until: LocalTime) -> String {
         format!(
-            "the result says that the rows of {source} were current at {says}, but newer ones came \
+            "the result says that the rows of {source} were current at {claimed}, but newer ones came \
              at {until}"
         )
     }
@@ -625,15 +625,15 @@ pub mod broken {
         format!("row {row} of the result does not say where it is from")
     }
 
-    pub fn bound(source: &str, old: Span, bound: Span) -> String {
-        format!("rows of {source} are {} old, and the bound is {}", short(old), short(bound))
+    pub fn bound(source: &str, age: Span, bound: Span) -> String {
+        format!("rows of {source} are {} old, and the bound is {}", short(age), short(bound))
     }
 
     pub fn once(number: u32, rows: u64) -> String {
-        format!("query {number} also counts {} of a second replica", many(rows, "row"))
+        format!("query {number} also counts {} of a second replica", pluralize(rows, "row"))
     }
 
-    pub fn said(number: u32, source: &str) -> String {
+    pub fn unreported_missing(number: u32, source: &str) -> String {
         format!("the result of query {number} lacks the rows of {source} and does not say so")
     }
 
@@ -654,8 +654,8 @@ pub mod broken {
         format!("{source} counts as missing, but {node} was not asked")
     }
 
-    pub fn young(node: &str, old: Span) -> String {
-        format!("{node} reads data that is {} old", short(old))
+    pub fn served_stale(node: &str, age: Span) -> String {
+        format!("{node} reads data that is {} old", short(age))
     }
 
     pub fn forward(node: &str) -> String {
@@ -745,13 +745,13 @@ pub const CHECKS: &[Phrase] = &[
 
 /// Returns the title of the check with this id.
 pub const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }
 
 // Metrics.
 
 /// The metrics of a run: export name and label.
-pub const FIGURES: &[(&str, &str)] = &[
+pub const METRICS: &[(&str, &str)] = &[
     ("latency_ms", "Time of a result, ms"),
     ("latency_p99_ms", "99 of 100 results within, ms"),
     ("bytes", "Bytes of rows per result"),

@@ -6,7 +6,7 @@ use crate::lesson::Switch;
 use crate::patterns::federated_query::Join;
 use crate::patterns::federated_query::plan::{Estimate, Plan};
 use crate::patterns::federated_query::relation::{Expr, Name};
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{listed, pluralize};
 
 // The planner's decisions.
 
@@ -33,7 +33,7 @@ pub fn proves_nothing((version, newest): Layouts, table: &Name) -> String {
     )
 }
 
-pub fn left_out(source: &Name, table: &Name, range: &str, proof: &Expr) -> String {
+pub fn pruned(source: &Name, table: &Name, range: &str, proof: &Expr) -> String {
     format!("{source} is not asked for {table}: it has only {range}, and the query needs {proof}.")
 }
 
@@ -64,15 +64,15 @@ pub fn groups_whole(names: &[Name]) -> String {
 pub const DIFFERENT_VALUES: &str =
     "The engine counts the different values itself, because two sources may have the same one.";
 
-pub fn engine_groups(shares: u64, rows: u64) -> String {
+pub fn engine_groups(partials: u64, rows: u64) -> String {
     format!(
         "The engine groups the rows itself. The rows take {}, and partial groups would take {}.",
         size(rows),
-        size(shares)
+        size(partials)
     )
 }
 
-pub fn shares(names: &[Name]) -> String {
+pub fn partial_aggregates(names: &[Name]) -> String {
     let group = verb(names, "works out its", "work out their");
     format!("{} {group} share of every group, and the engine combines them.", listed(names))
 }
@@ -117,11 +117,11 @@ pub fn below_left_join(condition: &Expr) -> String {
     format!("{condition} is applied below the left join, because that rule is off.")
 }
 
-pub fn carried(one: &Name, other: &Name, condition: &Expr) -> String {
+pub fn inferred(one: &Name, other: &Name, condition: &Expr) -> String {
     format!("{one} = {other}, so {condition} is applied, too.")
 }
 
-pub fn joined_there(names: &[Name], [left, right]: [&Name; 2]) -> String {
+pub fn colocated_join(names: &[Name], [left, right]: [&Name; 2]) -> String {
     let join = verb(names, "joins", "join");
     format!(
         "{} {join} {left} and {right}, because matching rows are at the same source.",
@@ -150,18 +150,18 @@ pub fn hash_join([left, right]: &[Vec<Name>; 2], cost: &Estimate) -> String {
 
 /// Compares the estimated costs of three plans: full pushdown (`maximal`), fetching whole tables
 /// (`no_pushdown`), and the `chosen` plan.
-pub fn compared(all: &Estimate, whole: &Estimate, some: &Estimate) -> String {
+pub fn cost_comparison(maximal: &Estimate, no_pushdown: &Estimate, chosen: &Estimate) -> String {
     format!(
         "If sources did all that they can, the query would take about {}. Whole tables would take \
          {}, and this plan takes {}.",
-        cost_of(all),
-        cost_of(whole),
-        cost_of(some)
+        cost_of(maximal),
+        cost_of(no_pushdown),
+        cost_of(chosen)
     )
 }
 
 fn within(lag_us: Option<u64>) -> String {
-    lag_us.map_or_else(String::new, |most| format!(" at most {} behind", ms(most)))
+    lag_us.map_or_else(String::new, |max_lag| format!(" at most {} behind", ms(max_lag)))
 }
 
 pub fn no_replica(source: &Name, lag_us: Option<u64>) -> String {
@@ -173,15 +173,15 @@ pub fn one_replica(source: &Name) -> String {
 }
 
 /// Explains that `replica` was chosen because it is the fastest of the `eligible` replicas.
-pub fn soonest(
+pub fn fastest_replica(
     source: &Name,
     replica: u32,
-    fit: usize,
+    eligible: usize,
     latency_us: u64,
     lag_us: Option<u64>,
 ) -> String {
     format!(
-        "Replica {replica} of {source} is asked. Of {fit} replicas{} it is the fastest, with {}.",
+        "Replica {replica} of {source} is asked. Of {eligible} replicas{} it is the fastest, with {}.",
         within(lag_us),
         ms(latency_us)
     )
@@ -230,16 +230,16 @@ pub fn operator(plan: &Plan) -> String {
 }
 
 /// Returns the title of the plan tree. `number` is `None` if the query has not been sent.
-pub fn title(number: Option<u32>, asks: &str) -> String {
+pub fn title(number: Option<u32>, question: &str) -> String {
     match number {
-        Some(number) => format!("Query {number}: {asks}"),
-        None => format!("Not sent yet: {asks}"),
+        Some(number) => format!("Query {number}: {question}"),
+        None => format!("Not sent yet: {question}"),
     }
 }
 
 /// Summarizes a result: its row count, its total (given in cents) if any, and the missing sources.
 pub fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> String {
-    let mut text = many(rows as u64, "row");
+    let mut text = pluralize(rows as u64, "row");
     if let Some(total) = total {
         text += &format!(", {} in all", money(total));
     }
@@ -269,35 +269,39 @@ pub fn cached(source: &str) -> String {
 
 /// The status of a sub-query, for display.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Stands<'s> {
+pub enum SubQueryStatus<'s> {
     /// The query has not been sent yet.
     NotSent,
     /// The query has not been sent yet, and the engine will read its central copy.
     WillReadCopy,
     /// The sub-query waits for its bind join keys.
-    Waits,
+    WaitingForKeys,
     /// The sub-query has been sent to the source.
-    Asked,
+    Sent,
     /// No replica returned rows.
     Missing,
     /// The sub-query was skipped, because its bind join has no keys to look up.
-    Needless,
+    Skipped,
     /// The rows have arrived. Holds the name of their origin, and the formatted age of their data
     /// on arrival.
     Done(&'s str, &'s str),
 }
 
-pub fn stands(source: &str, stands: Stands<'_>) -> String {
+pub fn status_text(source: &str, stands: SubQueryStatus<'_>) -> String {
     match stands {
-        Stands::NotSent => format!("This sub-query will go to {source}."),
-        Stands::WillReadCopy => {
+        SubQueryStatus::NotSent => format!("This sub-query will go to {source}."),
+        SubQueryStatus::WillReadCopy => {
             format!("The engine will read it from its copy of the tables of {source}.")
         }
-        Stands::Waits => format!("{source} is queried when the keys for it are known."),
-        Stands::Asked => format!("{source} has the sub-query and has not sent its rows yet."),
-        Stands::Missing => format!("No replica of {source} has what is needed."),
-        Stands::Needless => format!("There is no key to ask {source} for."),
-        Stands::Done(from, age) => {
+        SubQueryStatus::WaitingForKeys => {
+            format!("{source} is queried when the keys for it are known.")
+        }
+        SubQueryStatus::Sent => {
+            format!("{source} has the sub-query and has not sent its rows yet.")
+        }
+        SubQueryStatus::Missing => format!("No replica of {source} has what is needed."),
+        SubQueryStatus::Skipped => format!("There is no key to ask {source} for."),
+        SubQueryStatus::Done(from, age) => {
             format!("The rows came from {from}. Their data was {age} old on arrival.")
         }
     }
@@ -308,7 +312,7 @@ pub fn attempts(count: u64) -> String {
 }
 
 pub fn keys(count: u32) -> String {
-    format!("It was sent with {}.", many(count, "key"))
+    format!("It was sent with {}.", pluralize(count, "key"))
 }
 
 pub const NO_ROWS_YET: &str = "There are no rows before the query is sent.";

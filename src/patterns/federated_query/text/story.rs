@@ -4,8 +4,8 @@
 use super::{are, bytes, money, short};
 use crate::lesson::{Phrase, phrase};
 use crate::patterns::federated_query::queries::Question;
-use crate::patterns::kit::story::Asked;
-use crate::patterns::kit::words::{capital, listed, many};
+use crate::patterns::kit::story::Question as StoryQuestion;
+use crate::patterns::kit::words::{capitalize, listed, pluralize};
 use crate::sim::Span;
 
 // The story parts: a title, and a hint on how to trigger the part if it did not occur. A part
@@ -51,7 +51,7 @@ pub const PARTS: &[Phrase] = &[
 // The query.
 
 /// Returns the portfolio manager's question, without a question mark.
-pub fn asks(question: &Question) -> String {
+pub fn question_text(question: &Question) -> String {
     match question {
         Question::Holdings { client } | Question::Portfolio { client } => {
             format!("what are the holdings of client {client} worth now")
@@ -91,39 +91,40 @@ pub fn content(table: &str) -> &'static str {
 
 /// How much of the query's data is in the engine's central copy before the query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Has {
+pub enum CopyCoverage {
     /// No data, because the engine keeps no central copy.
-    Nothing,
+    NoCopy,
     /// A copy of everything that the query needs.
-    All,
+    Complete,
     /// An incomplete copy.
-    Some,
+    Partial,
 }
 
 /// A pair of lists: descriptions of tables that the query needs, and the names of the sources that
 /// have those tables.
-pub type Place = (Vec<&'static str>, Vec<String>);
+pub type TableLocation = (Vec<&'static str>, Vec<String>);
 
-pub fn query(asks: &str, places: &[Place], has: Has) -> String {
-    let place = |(tables, sources): &Place| format!("{} from {}", listed(tables), listed(sources));
-    let places: Vec<String> = places.iter().map(place).collect();
-    let needs = match &places[..] {
+pub fn query(question: &str, locations: &[TableLocation], coverage: CopyCoverage) -> String {
+    let describe =
+        |(tables, sources): &TableLocation| format!("{} from {}", listed(tables), listed(sources));
+    let locations: Vec<String> = locations.iter().map(describe).collect();
+    let needs = match &locations[..] {
         [all @ .., last] if !all.is_empty() => format!("{}, and {last}", all.join(", ")),
-        _ => listed(&places),
+        _ => listed(&locations),
     };
-    let then = match has {
-        Has::Nothing => "It must fetch all this now",
-        Has::All => "It has a copy of all this",
-        Has::Some => "Its copy does not have all this yet",
+    let then = match coverage {
+        CopyCoverage::NoCopy => "It must fetch all this now",
+        CopyCoverage::Complete => "It has a copy of all this",
+        CopyCoverage::Partial => "Its copy does not have all this yet",
     };
-    format!("The portfolio manager asks: {asks}? The engine needs {needs}. {then}.")
+    format!("The portfolio manager asks: {question}? The engine needs {needs}. {then}.")
 }
 
 // Query execution.
 
 /// The state of the catalog, and whether the planner relied on it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Catalog {
+pub enum CatalogState {
     /// The catalog is up to date.
     Fresh,
     /// The catalog is stale, so it is not used for pruning.
@@ -133,20 +134,22 @@ pub enum Catalog {
 }
 
 /// The facts for the caption about splitting a query.
-pub struct Splits<'s> {
+pub struct SplitFacts<'s> {
     /// Number of sub-queries.
     pub count: usize,
     /// The sources that are queried.
     pub asked: &'s [String],
     /// The sources that are pruned.
-    pub left_out: &'s [String],
+    pub pruned: &'s [String],
     /// Whether pushdown is on.
-    pub pushes: bool,
+    pub has_pushdown: bool,
     /// The state of the catalog.
-    pub catalog: Catalog,
+    pub catalog: CatalogState,
 }
 
-pub fn split(Splits { count, asked, left_out, pushes, catalog }: &Splits<'_>) -> String {
+pub fn split(
+    SplitFacts { count, asked, pruned, has_pushdown: pushes, catalog }: &SplitFacts<'_>,
+) -> String {
     let count = match count {
         1 => "1 sub-query".to_string(),
         count => format!("{count} sub-queries"),
@@ -159,18 +162,18 @@ pub fn split(Splits { count, asked, left_out, pushes, catalog }: &Splits<'_>) ->
         text += " Without pushdown, sources send whole tables unless asked for certain keys.";
     }
     text += match catalog {
-        Catalog::Fresh => "",
-        Catalog::Stale => {
+        CatalogState::Fresh => "",
+        CatalogState::Stale => {
             " The catalog of what each source has is out of date, so no source is skipped."
         }
-        Catalog::Trusted => {
+        CatalogState::Trusted => {
             " The catalog of what each source has is out of date, but the engine trusts it."
         }
     };
-    if !left_out.is_empty() {
-        let is = if left_out.len() == 1 { "it is" } else { "they are" };
-        let left_out = listed(left_out);
-        text += &format!(" The catalog lists none of the rows at {left_out}, so {is} skipped.");
+    if !pruned.is_empty() {
+        let is = if pruned.len() == 1 { "it is" } else { "they are" };
+        let pruned = listed(pruned);
+        text += &format!(" The catalog lists none of the rows at {pruned}, so {is} skipped.");
     }
     text + " The Plan tab shows the SQL of each."
 }
@@ -194,7 +197,7 @@ pub fn queue(workers: u32, waiting: usize) -> String {
     let wait = if waiting == 1 { "1 query waits" } else { &format!("{waiting} queries wait") };
     format!(
         "The engine has {}, and a worker takes one query at a time. {wait} in the queue.",
-        many(workers, "worker")
+        pluralize(workers, "worker")
     )
 }
 
@@ -215,7 +218,7 @@ pub fn cache(sources: &[String], age: Span, by_data: bool) -> String {
 /// Describes a rejection. `bound` is the freshness bound, or `None` if the node has not caught up
 /// to the requested snapshot.
 pub fn rejects(who: &str, age: Span, bound: Option<Span>) -> String {
-    let who = capital(who);
+    let who = capitalize(who);
     match bound {
         Some(bound) => format!(
             "{who} has data that is {} old, but the freshness bound is {}. So it rejects the \
@@ -245,7 +248,7 @@ pub fn hedges(source: &str, next: &str) -> String {
 /// Describes a late reply from node `who`. `had` is true if the sub-query already had its rows, and
 /// false if the engine had given up on it.
 pub fn late(who: &str, had: bool) -> String {
-    let who = capital(who);
+    let who = capitalize(who);
     match had {
         true => format!(
             "{who} sends rows for a sub-query that already has its rows, so the engine ignores \
@@ -262,7 +265,7 @@ pub fn doubled(who: &str) -> String {
     format!(
         "{} sends rows, too, and they are added to those of another replica. The rule that counts \
          each source only once is off.",
-        capital(who)
+        capitalize(who)
     )
 }
 
@@ -284,57 +287,58 @@ pub fn missing(source: &str, says_so: bool) -> String {
 /// Whether a result's prices form a consistent snapshot, meaning that all of them were current at
 /// one moment.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Prices {
+pub enum PriceConsistency {
     /// The result has no prices, or prices from only one feed.
-    Few,
+    AtMostOneFeed,
     /// The prices form a consistent snapshot.
-    OneMoment,
+    Consistent,
     /// The result wrongly claims a consistent snapshot.
-    NotOneMoment,
+    FalselyConsistent,
     /// The prices come from different moments, up to this far apart.
-    Apart(Span),
+    Skewed(Span),
 }
 
 /// The caption's remark on how the sub-queries were scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Turns {
+pub enum Parallelism {
     /// No remark.
-    Unsaid,
+    NoRemark,
     /// The sub-queries ran sequentially.
-    Taken,
+    Sequential,
     /// The sub-queries ran in parallel. Holds the sum of their latencies, and the latency that the
     /// whole query would have had if they had run sequentially.
-    Spared(Span, Span),
+    Parallel(Span, Span),
 }
 
 /// The facts for the caption about a result that the manager has received.
-pub struct Arrives {
+pub struct ResultFacts {
     /// Number of rows.
     pub rows: u64,
     /// The total, in cents.
     pub total: Option<i64>,
     /// The query's latency.
-    pub took: Span,
+    pub latency: Span,
     /// The remark on how the sub-queries were scheduled.
-    pub turns: Turns,
+    pub parallelism: Parallelism,
     /// The age of the oldest input; `None` if nothing was read.
     pub age: Option<Span>,
     /// The snapshot consistency of the prices.
-    pub prices: Prices,
+    pub prices: PriceConsistency,
     /// Sources that the result reports as missing.
     pub missing: Vec<String>,
     /// Sources that the result reports as older than the bound.
     pub stale: Vec<String>,
 }
 
-pub fn result(it: &Arrives) -> String {
-    let rows = if it.rows == 0 { "no rows".to_string() } else { many(it.rows, "row") };
+pub fn result(it: &ResultFacts) -> String {
+    let rows = if it.rows == 0 { "no rows".to_string() } else { pluralize(it.rows, "row") };
     let total = it.total.map_or_else(String::new, |total| format!(", {} in all", money(total)));
-    let mut text = format!("The result arrives {} after the query: {rows}{total}.", short(it.took));
-    match it.turns {
-        Turns::Unsaid => {}
-        Turns::Taken => text += " The sources were asked one after another.",
-        Turns::Spared(parts, whole) => {
+    let mut text =
+        format!("The result arrives {} after the query: {rows}{total}.", short(it.latency));
+    match it.parallelism {
+        Parallelism::NoRemark => {}
+        Parallelism::Sequential => text += " The sources were asked one after another.",
+        Parallelism::Parallel(parts, whole) => {
             let (parts, whole) = (short(parts), short(whole));
             text +=
                 &format!(" One by one, the sub-queries would take {parts} and the result {whole}.");
@@ -343,12 +347,14 @@ pub fn result(it: &Arrives) -> String {
     if let Some(age) = it.age {
         text += &format!(" The data in it is up to {} old", short(age));
         text += &match it.prices {
-            Prices::Few => ".".to_string(),
-            Prices::OneMoment => ", and all its prices are from the same moment.".to_string(),
-            Prices::NotOneMoment => {
+            PriceConsistency::AtMostOneFeed => ".".to_string(),
+            PriceConsistency::Consistent => {
+                ", and all its prices are from the same moment.".to_string()
+            }
+            PriceConsistency::FalselyConsistent => {
                 ". The result claims prices from the same moment, which is false.".to_string()
             }
-            Prices::Apart(span) => {
+            PriceConsistency::Skewed(span) => {
                 let span = short(span.max(Span::ms(1)));
                 format!(", and its prices are from moments up to {span} apart.")
             }
@@ -367,15 +373,15 @@ pub fn result(it: &Arrives) -> String {
 }
 
 pub fn rule_off(why: &str) -> String {
-    format!("{}. A rule that prevents this is off.", capital(why))
+    format!("{}. A rule that prevents this is off.", capitalize(why))
 }
 
 /// Latency statistics of a measured workload.
-pub struct Took {
+pub struct LatencyStats {
     /// Number of answered queries.
     pub count: u64,
     /// Time from the first query to the last result.
-    pub whole: Span,
+    pub duration: Span,
     /// Results per second, for a burst.
     pub rate: Option<u64>,
     /// The mean latency.
@@ -384,11 +390,13 @@ pub struct Took {
     pub longest: Span,
 }
 
-pub fn all_results(Took { count, whole, rate, mean, longest }: &Took) -> String {
+pub fn all_results(
+    LatencyStats { count, duration: whole, rate, mean, longest }: &LatencyStats,
+) -> String {
     let rate = rate.map_or_else(String::new, |rate| format!(", {rate} in a second"));
     format!(
         "{} in {}{rate}. A result takes {} on average, and the slowest takes {}.",
-        many(*count, "result"),
+        pluralize(*count, "result"),
         short(*whole),
         short(*mean),
         short(*longest)
@@ -405,8 +413,8 @@ pub fn update_lost(feed: &str) -> String {
 }
 
 pub fn jump(feed: &str, percent: i32) -> String {
-    let way = if percent > 0 { "rise" } else { "fall" };
-    format!("All prices on {feed} {way} by {}% at once.", percent.unsigned_abs())
+    let direction = if percent > 0 { "rise" } else { "fall" };
+    format!("All prices on {feed} {direction} by {}% at once.", percent.unsigned_abs())
 }
 
 /// Describes prices of `feed` that predate a price jump. `total` holds the result's total and the
@@ -416,13 +424,13 @@ pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: boo
     let age = short(age);
     let mut text = format!("The prices from {feed} are {age} old, from before the sudden change.");
     text += &match total {
-        Some((says, is)) if says == is => {
+        Some((reported, current)) if reported == current => {
             " This time the total is the same with current prices.".to_string()
         }
-        Some((says, is)) => format!(
+        Some((reported, current)) => format!(
             " The engine computes {}, but with current prices the total would be {}.",
-            money(says),
-            money(is)
+            money(reported),
+            money(current)
         ),
         None => String::new(),
     };
@@ -437,7 +445,7 @@ pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
     format!(
         "The manager trusts the result and sells {} of {symbol}, expecting {} each. The order \
          goes to the exchange, which is {exchange}.",
-        many(shares.unsigned_abs(), "share"),
+        pluralize(shares.unsigned_abs(), "share"),
         money(price)
     )
 }
@@ -449,9 +457,9 @@ The manager has no result that shows a price for shares of this feed, so nothing
 /// one, in cents. `bound` is a freshness bound that would have prevented the sale at a stale price,
 /// if there is one.
 pub fn pays(shares: i64, seen: i64, paid: i64, bound: Option<Span>) -> String {
-    let off = (seen - paid) * shares;
+    let loss = (seen - paid) * shares;
     let (seen, paid) = (money(seen), money(paid));
-    match off {
+    match loss {
         0 => format!("The exchange pays {paid} per share, as the result said."),
         1.. => {
             let hint = bound.map_or_else(String::new, |age| {
@@ -461,13 +469,13 @@ pub fn pays(shares: i64, seen: i64, paid: i64, bound: Option<Span>) -> String {
             format!(
                 "The exchange pays {paid} per share, not {seen}. Trusting the old price has cost \
                  {}.{hint}",
-                money(off)
+                money(loss)
             )
         }
         _ => format!(
             "The exchange pays {paid} per share, not {seen}. The old price was too low, so the \
              sale brings {} more.",
-            money(-off)
+            money(-loss)
         ),
     }
 }
@@ -482,10 +490,10 @@ pub fn catches_up(feed: &str) -> String {
 // Questions. The order of the options matters, because `story.rs` identifies the correct one by its
 // index.
 
-pub const IS_IT_FASTER: Asked =
+pub const IS_IT_FASTER: StoryQuestion =
     ("Will this be faster than asking one source after another?", &["Yes", "No"]);
 
-pub const WHAT_WILL_IT_BE: Asked = (
+pub const WHAT_WILL_IT_BE: StoryQuestion = (
     "Prices keep changing, and the engine asks replicas before the primary. What will the next \
      result be?",
     &[
@@ -495,10 +503,10 @@ pub const WHAT_WILL_IT_BE: Asked = (
     ],
 );
 
-pub const WHAT_WILL_IT_PAY: Asked =
+pub const WHAT_WILL_IT_PAY: StoryQuestion =
     ("What will the manager be paid for each share?", &["The expected price", "Less", "More"]);
 
-pub const WHOSE_ROWS: Asked = (
+pub const WHOSE_ROWS: StoryQuestion = (
     "Two replicas work on the same sub-query. Whose rows will the result include?",
     &["Those of the faster one", "Those of both", "Those of neither"],
 );

@@ -1,21 +1,21 @@
 //! Builds the detail view of one operator in the query plan. It shows the operator's SQL, its
 //! status and its output rows. Each row comes with its sources and the age of its data.
 
-use super::{Place, View, memo};
+use super::{FlatOperator, View, memo};
 use crate::lesson::Switch;
 use crate::lesson::tree::{Detail, Table};
 use crate::patterns::federated_query::Federation;
-use crate::patterns::federated_query::engine::{Branch, Stage};
+use crate::patterns::federated_query::engine::{Stage, SubQueryRun};
 use crate::patterns::federated_query::plan::{Lineage, Site};
 use crate::patterns::federated_query::relation::{Row, Schema, Value};
 use crate::patterns::federated_query::sql::sql;
-use crate::patterns::federated_query::text::plan::{self as words, Stands};
+use crate::patterns::federated_query::text::plan::{self as words, SubQueryStatus};
 use crate::patterns::federated_query::text::{NO_NAME, short};
 use crate::patterns::kit::words::listed;
 use crate::sim::{Time, World};
 
 /// Maximum number of rows shown for an operator.
-const SHOWN: usize = 12;
+const ROWS_MAX: usize = 12;
 
 pub(in super::super) fn operator(
     protocol: &Federation,
@@ -24,25 +24,25 @@ pub(in super::super) fn operator(
     now: Time,
 ) -> Detail {
     let view = View::new(protocol, world, now);
-    let drawn = memo::drawn(protocol);
-    let Some(place) = drawn.places.get(at) else { return Detail::default() };
-    let (schema, rows) = (place.node.plan.schema(), view.rows(place));
-    let rows = rows.as_ref().and_then(|all| all.get(place.node.operator as usize));
+    let layout = memo::tree_layout(protocol);
+    let Some(op) = layout.operators.get(at) else { return Detail::default() };
+    let (schema, rows) = (op.node.plan.schema(), view.rows(op));
+    let rows = rows.as_ref().and_then(|all| all.get(op.node.operator as usize));
     let unknown = rows.is_none();
     let rows = rows.map_or(&[][..], |rows| &rows.all);
     Detail {
-        code: view.code(place, at),
-        remarks: [view.remarks(place, unknown), vec![place.node.plan.to_string()]].concat(),
-        table: schema.map(|schema| view.table(place, &schema, rows)).unwrap_or_default(),
+        code: view.code(op, at),
+        remarks: [view.remarks(op, unknown), vec![op.node.plan.to_string()]].concat(),
+        table: schema.map(|schema| view.table(op, &schema, rows)).unwrap_or_default(),
     }
 }
 
 impl View<'_> {
     /// Returns the first rows, each with its sources and the age of its oldest input.
-    fn table(&self, place: &Place, schema: &Schema, rows: &[Row]) -> Table {
+    fn table(&self, op: &FlatOperator, schema: &Schema, rows: &[Row]) -> Table {
         let mut head: Vec<String> =
             schema.columns().iter().map(|column| column.bare().to_string()).collect();
-        let origins = self.origins(place);
+        let origins = self.origins(op);
         if !rows.is_empty() && !origins.is_empty() {
             head.extend([words::FROM.to_string(), words::AGE.to_string()]);
         }
@@ -52,21 +52,24 @@ impl View<'_> {
             let origin = origins.get(at.min(origins.len().saturating_sub(1)));
             cells.chain(origin.into_iter().flat_map(|parts| self.origin_cells(*parts))).collect()
         };
-        let rows_shown = rows.iter().take(SHOWN).enumerate().map(row).collect();
-        Table { head, rows: rows_shown, more: rows.len().saturating_sub(SHOWN) as u64 }
+        let rows_shown = rows.iter().take(ROWS_MAX).enumerate().map(row).collect();
+        Table { head, rows: rows_shown, more: rows.len().saturating_sub(ROWS_MAX) as u64 }
     }
 
     /// Returns each row's bit mask of contributing sub-queries. An operator within a sub-query has
     /// a single mask for all rows.
-    fn origins(&self, place: &Place) -> Vec<u32> {
+    fn origins(&self, op: &FlatOperator) -> Vec<u32> {
         let split = &self.protocol.split;
-        match place.node.site {
+        match op.node.site {
             Site::Part(part) => vec![1_u32.checked_shl(part).unwrap_or(0)],
             Site::Engine => {
-                let rows = |it: &Branch| it.all().map(|got| got.rows.clone()).collect();
-                let inputs: Vec<Vec<_>> = self.branches.iter().map(rows).collect();
-                let traced = Lineage::of(&place.node.plan).ok();
-                let traced = traced.and_then(|it| split.traced(&it, &split.answers(&inputs)));
+                let rows = |it: &SubQueryRun| {
+                    it.counted_replies().map(|reply| reply.rows.clone()).collect()
+                };
+                let inputs: Vec<Vec<_>> = self.sub_queries.iter().map(rows).collect();
+                let traced = Lineage::of(&op.node.plan).ok();
+                let traced =
+                    traced.and_then(|it| split.evaluate_lineage(&it, &split.input_tables(&inputs)));
                 traced.map_or(Vec::new(), |(_, origins)| origins.to_vec())
             }
         }
@@ -76,55 +79,55 @@ impl View<'_> {
     /// oldest data.
     fn origin_cells(&self, parts: u32) -> [String; 2] {
         let (mut sources, mut oldest) = (Vec::new(), None);
-        for (at, branch) in (0..).zip(self.branches).filter(|(at, _)| parts >> at & 1 == 1) {
+        for (at, sub) in (0..).zip(self.sub_queries).filter(|(at, _)| parts >> at & 1 == 1) {
             let name = self.protocol.source_name(self.source(at));
             if !sources.contains(&name) {
                 sources.push(name);
             }
-            let as_of = branch.got().map(|got| got.as_of);
+            let as_of = sub.reply().map(|reply| reply.as_of);
             oldest = oldest.into_iter().chain(as_of).min();
         }
         let age = oldest.map(|as_of| short(self.now.since(as_of)));
         [listed(&sources), age.unwrap_or_else(|| NO_NAME.to_string())]
     }
 
-    fn code(&self, place: &Place, at: usize) -> String {
-        match place.node.site {
+    fn code(&self, op: &FlatOperator, at: usize) -> String {
+        match op.node.site {
             _ if at == 0 => sql(&self.protocol.split.plan.query),
-            Site::Part(part) if place.node.operator == 0 => {
-                let sent = self.branch(part).map(|branch| &branch.query);
+            Site::Part(part) if op.node.operator == 0 => {
+                let sent = self.sub_query(part).map(|sub| &sub.query);
                 let sent = sent.unwrap_or(&self.protocol.split.parts[part as usize].query);
                 sent.text.to_string()
             }
-            _ => sql(&place.node.plan),
+            _ => sql(&op.node.plan),
         }
     }
 
-    fn remarks(&self, place: &Place, unknown: bool) -> Vec<String> {
+    fn remarks(&self, op: &FlatOperator, unknown: bool) -> Vec<String> {
         let mut all = Vec::new();
-        if let Site::Part(part) = place.node.site {
+        if let Site::Part(part) = op.node.site {
             let name = self.protocol.source_name(self.source(part));
-            let branch = self.branch(part);
-            let (from, old);
-            let stands = match branch.map(|branch| &branch.stage) {
-                None if self.protocol.centralised == Switch::On => Stands::WillReadCopy,
-                None => Stands::NotSent,
-                Some(Stage::Waiting) => Stands::Waits,
-                Some(Stage::Asked) => Stands::Asked,
-                Some(Stage::Missing) => Stands::Missing,
-                Some(Stage::Needless) => Stands::Needless,
-                Some(Stage::Done(got)) => {
-                    from = self.origin_label(part, Some(got));
-                    old = short(got.came.since(got.as_of));
-                    Stands::Done(&from, &old)
+            let sub = self.sub_query(part);
+            let (from, age);
+            let status = match sub.map(|sub| &sub.stage) {
+                None if self.protocol.centralised == Switch::On => SubQueryStatus::WillReadCopy,
+                None => SubQueryStatus::NotSent,
+                Some(Stage::Waiting) => SubQueryStatus::WaitingForKeys,
+                Some(Stage::Sent) => SubQueryStatus::Sent,
+                Some(Stage::Missing) => SubQueryStatus::Missing,
+                Some(Stage::Skipped) => SubQueryStatus::Skipped,
+                Some(Stage::Done(reply)) => {
+                    from = self.origin_label(part, Some(reply));
+                    age = short(reply.received_at.since(reply.as_of));
+                    SubQueryStatus::Done(&from, &age)
                 }
             };
-            all.push(words::stands(&name, stands));
-            let attempts = branch.map(|it| it.attempts.len() as u64).filter(|it| *it > 1);
+            all.push(words::status_text(&name, status));
+            let attempts = sub.map(|it| it.attempts.len() as u64).filter(|it| *it > 1);
             all.extend(attempts.map(words::attempts));
-            all.extend(branch.and_then(|branch| branch.query.keys).map(words::keys));
+            all.extend(sub.and_then(|sub| sub.query.keys).map(words::keys));
         }
-        if unknown && self.branches.is_empty() {
+        if unknown && self.sub_queries.is_empty() {
             all.push(words::NO_ROWS_YET.to_string());
         }
         all

@@ -1,26 +1,26 @@
 //! Memoizes the tree view of the query plan. The page redraws the tree at every event, and most of
 //! it is unchanged. Each cached value depends only on its key, so the cache never changes a result.
 
-use super::{Place, place};
-use crate::lesson::figure;
+use super::{FlatOperator, flatten};
+use crate::lesson::format_number;
 use crate::lesson::tree::{Alternative, Reading};
 use crate::patterns::federated_query::Federation;
 use crate::patterns::federated_query::relation::{Relation, Row, Value};
-use crate::patterns::federated_query::split::Split;
+use crate::patterns::federated_query::split::SplitQuery;
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The plan tree's operators and alternative plans. They depend only on how the query is split, so
 /// they do not change during a run.
 pub(super) struct TreeLayout {
-    split: Rc<Split>,
-    pub(super) places: Vec<Place>,
+    split: Rc<SplitQuery>,
+    pub(super) operators: Vec<FlatOperator>,
     pub(super) alternatives: Vec<Alternative>,
 }
 
 /// The output of the engine's operators, and the sub-query results that it was computed from.
 struct EngineOutputs {
-    split: Rc<Split>,
+    split: Rc<SplitQuery>,
     inputs: Vec<Vec<Relation>>,
     rows: Operators,
 }
@@ -47,21 +47,21 @@ thread_local! {
 }
 
 /// Returns the flattened operators and the alternative plans for the pattern's query.
-pub(super) fn drawn(protocol: &Federation) -> Rc<TreeLayout> {
+pub(super) fn tree_layout(protocol: &Federation) -> Rc<TreeLayout> {
     let known = DRAWN.with_borrow(|last| last.clone());
     if let Some(known) = known.filter(|known| Rc::ptr_eq(&known.split, &protocol.split)) {
         return known;
     }
-    let mut places = Vec::new();
+    let mut operators = Vec::new();
     if let Ok(root) = protocol.split.plan.tree(&protocol.known)
         && !protocol.split.parts.is_empty()
     {
-        place(root, 0, &mut places);
+        flatten(root, 0, &mut operators);
     }
     let split = protocol.split.clone();
-    let drawn = Rc::new(TreeLayout { split, places, alternatives: alternatives(protocol) });
-    DRAWN.set(Some(drawn.clone()));
-    drawn
+    let layout = Rc::new(TreeLayout { split, operators, alternatives: alternatives(protocol) });
+    DRAWN.set(Some(layout.clone()));
+    layout
 }
 
 fn alternatives(protocol: &Federation) -> Vec<Alternative> {
@@ -69,15 +69,15 @@ fn alternatives(protocol: &Federation) -> Vec<Alternative> {
         let plan = protocol.federated(&options)?;
         // Add the round trip between the manager and the engine, so that the estimate is comparable
         // to the measured latency.
-        let whole = plan.estimate.time_us + 2 * protocol.delay.0;
-        let time = figure(Some((whole / 100) as f64 / 10.0));
-        let bytes = figure(Some(plan.estimate.bytes as f64));
+        let total_us = plan.estimate.time_us + 2 * protocol.delay.0;
+        let time = format_number(Some((total_us / 100) as f64 / 10.0));
+        let bytes = format_number(Some(plan.estimate.bytes as f64));
         let chosen = plan == *protocol.split.plan;
         let estimates = vec![Reading::new(time), Reading::new(bytes)];
         Some(Alternative { label, estimates, chosen, params })
     };
     let mut all: Vec<Alternative> =
-        protocol.choices().into_iter().filter_map(alternative).collect();
+        protocol.alternative_plans().into_iter().filter_map(alternative).collect();
     // If two choices yield the same plan, mark only the first as chosen.
     let mut seen = false;
     for one in &mut all {
@@ -88,9 +88,9 @@ fn alternatives(protocol: &Federation) -> Vec<Alternative> {
 }
 
 /// Returns the output of each of the engine's operators for these sub-query results.
-pub(super) fn handed_on(split: &Rc<Split>, inputs: Vec<Vec<Relation>>) -> Operators {
+pub(super) fn engine_outputs(split: &Rc<SplitQuery>, inputs: Vec<Vec<Relation>>) -> Operators {
     let same = |a: &Vec<Relation>, b: &Vec<Relation>| {
-        a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.is(b))
+        a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.shares_rows_with(b))
     };
     let known = ENGINE_OUTPUTS.with_borrow(|last| {
         let last = last.as_ref().filter(|last| Rc::ptr_eq(&last.split, split))?;
@@ -99,7 +99,7 @@ pub(super) fn handed_on(split: &Rc<Split>, inputs: Vec<Vec<Relation>>) -> Operat
         all.then(|| last.rows.clone())
     });
     known.unwrap_or_else(|| {
-        let rows = counted(split.handed_on(&inputs));
+        let rows = with_sizes(split.operator_outputs(&inputs));
         ENGINE_OUTPUTS.set(Some(EngineOutputs {
             split: split.clone(),
             inputs,
@@ -111,15 +111,19 @@ pub(super) fn handed_on(split: &Rc<Split>, inputs: Vec<Vec<Relation>>) -> Operat
 
 /// Returns the output of the operators that produced a source's reply. On a cache miss, it calls
 /// `compute`.
-pub(super) fn source_outputs(answer: &Relation, work: impl FnOnce() -> Vec<Vec<Row>>) -> Operators {
-    let find =
-        |all: &Vec<SourceOutputs>| all.iter().find(|it| it.0.is(answer)).map(|it| it.1.clone());
+pub(super) fn source_outputs(
+    answer: &Relation,
+    compute: impl FnOnce() -> Vec<Vec<Row>>,
+) -> Operators {
+    let find = |all: &Vec<SourceOutputs>| {
+        all.iter().find(|it| it.0.shares_rows_with(answer)).map(|it| it.1.clone())
+    };
     SOURCE_OUTPUTS.with_borrow(find).unwrap_or_else(|| {
-        let mut rows = work();
+        let mut rows = compute();
         if let Some(last) = rows.first_mut() {
             *last = answer.rows().to_vec();
         }
-        let rows = counted(rows);
+        let rows = with_sizes(rows);
         SOURCE_OUTPUTS.with_borrow_mut(|all| {
             all.truncate(SOURCE_OUTPUTS_MAX - 1);
             all.insert(0, (answer.clone(), rows.clone()));
@@ -128,7 +132,7 @@ pub(super) fn source_outputs(answer: &Relation, work: impl FnOnce() -> Vec<Vec<R
     })
 }
 
-fn counted(rows: Vec<Vec<Row>>) -> Operators {
+fn with_sizes(rows: Vec<Vec<Row>>) -> Operators {
     let bytes = |all: &[Row]| all.iter().flat_map(|row| row.iter()).map(Value::bytes).sum();
     rows.into_iter().map(|all| Rows { bytes: bytes(&all), all }).collect()
 }

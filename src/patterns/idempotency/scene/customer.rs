@@ -1,7 +1,7 @@
 //! Draws the customers: the main customer, Ana, with her phone and payment card, and the crowd of
 //! other customers.
 
-use super::props::{self, Entry, Icon};
+use super::icons::{self, Entry, Icon};
 use super::{ANA_COLOR, View};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
@@ -27,11 +27,11 @@ pub(super) fn poster(view: &View<'_>) -> Vec<Item> {
 }
 
 fn speaker(view: &View<'_>, feet: Point, slot: Rect) -> [Item; 2] {
-    let (words, mood) = speech(view);
+    let (text, mood) = speech(view);
     let color = if mood == Mood::Sad { Color::Bad } else { Color::Ink };
     [
         things::person("ana", feet, "Ana", (ANA_COLOR, Outfit::Casual), mood),
-        things::bubble("speech", slot, &words, color, Tail::Left),
+        things::bubble("speech", slot, &text, color, Tail::Left),
     ]
 }
 
@@ -40,15 +40,15 @@ pub(super) fn speech(view: &View<'_>) -> (String, Mood) {
         return ("I’d like those\nheadphones.".to_string(), Mood::Plain);
     };
     let charges = view.charges().len() as u32;
-    let (words, mood) = match purchase.phase {
+    let (text, mood) = match purchase.phase {
         _ if charges > 1 => return (format!("I paid once.\nWhy ${}?", charges * PRICE), Mood::Sad),
-        Phase::Paid if view.misses_parcel() => ("I paid. Where are\nmy headphones?", Mood::Sad),
+        Phase::Paid if view.is_parcel_missing() => ("I paid. Where are\nmy headphones?", Mood::Sad),
         Phase::Paid => ("It went through.", Mood::Glad),
         Phase::Unknown => ("Have I paid\nor not?", Mood::Sad),
         Phase::Waiting if purchase.request.attempt == 1 => ("I’m paying $40.", Mood::Plain),
         Phase::Waiting | Phase::Sleeping => ("Did it go through?", Mood::Plain),
     };
-    (words.to_string(), mood)
+    (text.to_string(), mood)
 }
 
 /// Returns the outline of a node, dashed and colored while the node is not running.
@@ -72,7 +72,7 @@ fn phone(view: &View<'_>) -> Item {
         let rule = [-0.5, 0.5].map(|side| at(166.0).offset(side * screen.width, 0.0));
         Item::new(format!("key-{key}"), Rect::around(center, screen.width, 20.0))
             .shape(Shape::line(&rule).stroke(Color::Edge, 1.0))
-            .shapes(props::key(center.offset(-18.0, 0.0), 1.0))
+            .shapes(icons::key(center.offset(-18.0, 0.0), 1.0))
             .shape(Shape::label(center, key.to_string(), 14.0).anchor(Anchor::Start))
     });
     Item::new("phone", frame)
@@ -97,7 +97,7 @@ fn status_entry(view: &View<'_>) -> Entry {
         return Entry::new(Icon::Sign(sign), &[word], color);
     }
     let countdown = view.shot.trace.wait(ANA, view.shot.event);
-    let dial = Icon::Dial(countdown.map_or(0.0, |wait| wait.left(view.shot.now())));
+    let dial = Icon::Countdown(countdown.map_or(0.0, |wait| wait.left(view.shot.now())));
     match view.purchase.map(|purchase| purchase.phase) {
         None => Entry::new(Icon::Blank, &["Pay"], Color::Request),
         Some(Phase::Waiting) => Entry::new(Icon::Sign(Sign::Wait), &["Paying"], Color::Warn),
@@ -131,22 +131,22 @@ fn card(view: &View<'_>, frame: Rect) -> Item {
 }
 
 pub(super) fn crowd_progress(view: &View<'_>) -> String {
-    let paid = protocol::phone(view.shot.world, CROWD).paid();
+    let paid = protocol::phone(view.shot.world, CROWD).paid_count();
     format!("{paid} of {} paid", view.settings.customers - 1)
 }
 
 /// Draws one small figure for each other customer, colored by the state of the purchase.
 fn crowd(view: &View<'_>) -> Item {
     let (frame, count) = (view.layout.card, view.settings.customers - 1);
-    let (words, ink) = match things::outage(view.shot.status(CROWD)) {
+    let (label, ink) = match things::outage(view.shot.status(CROWD)) {
         Some((word, color, _)) => (word.to_string(), color),
         None => (crowd_progress(view), Color::Ink),
     };
-    let wordings = [format!("Crowd: {words}"), words.clone(), words.replace(" of ", "/")];
-    let words = text::first_fitting(&wordings, MIN_SIZE, frame.width - 6.0);
+    let candidates = [format!("Crowd: {label}"), label.clone(), label.replace(" of ", "/")];
+    let label = text::first_fitting(&candidates, MIN_SIZE, frame.width - 6.0);
     let item = Item::new("crowd", frame).node(CROWD).shapes([
         casing(view, CROWD, Shape::rect(frame, 10.0)),
-        Shape::label(frame.at(frame.width / 2.0, 14.0), words, MIN_SIZE).fill(ink),
+        Shape::label(frame.at(frame.width / 2.0, 14.0), label, MIN_SIZE).fill(ink),
     ]);
     if view.layout.is_narrow() {
         return item;

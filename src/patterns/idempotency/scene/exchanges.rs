@@ -23,12 +23,12 @@ pub(super) struct Exchange {
 
 impl Exchange {
     /// Returns whether the message with this index is the request or a reply to it.
-    pub fn has(&self, id: u32) -> bool {
+    pub fn contains(&self, id: u32) -> bool {
         self.id == id || self.replies.contains(&id)
     }
 
     /// Returns whether the service received the request and crashed before it could reply.
-    pub fn was_cut_short(&self, view: &View<'_>) -> bool {
+    pub fn was_interrupted(&self, view: &View<'_>) -> bool {
         let has_crashed_since = |arrival| has_crashed(view, arrival, view.shot.event + 1);
         self.replies.is_empty() && self.arrival.is_some_and(has_crashed_since)
     }
@@ -44,23 +44,23 @@ fn has_crashed(view: &View<'_>, start: u32, end: u32) -> bool {
 pub(super) fn all(view: &View<'_>) -> Vec<Exchange> {
     let purchase = view.purchase.map(|purchase| purchase.id());
     let mut all: Vec<Exchange> = Vec::new();
-    for (id, letter, message) in view.sent() {
+    for (id, sent, message) in view.sent() {
         match *message {
             Message::Charge(request) if Some(request.key.purchase) == purchase => {
-                let arrival = match letter.ending {
+                let arrival = match sent.ending {
                     Ending::Arrived(event) if event <= view.shot.event => Some(event),
                     _ => None,
                 };
-                let is_copy = letter.copy_of.is_some();
+                let is_copy = sent.copy_of.is_some();
                 all.push(Exchange { id, request, is_copy, arrival, replies: Vec::new() });
             }
             Message::Reply(request, answer) => {
-                let is_answered = |it: &&mut Exchange| match (letter.copy_of, it.arrival) {
-                    (Some(original), _) => it.has(original),
+                let is_answered = |it: &&mut Exchange| match (sent.copy_of, it.arrival) {
+                    (Some(original), _) => it.contains(original),
                     (None, Some(arrival)) if matches!(answer, Answer::Paid(_)) => {
-                        it.replies.is_empty() && !has_crashed(view, arrival, letter.sent_by)
+                        it.replies.is_empty() && !has_crashed(view, arrival, sent.sent_by)
                     }
-                    (None, arrival) => arrival == Some(letter.sent_by),
+                    (None, arrival) => arrival == Some(sent.sent_by),
                 };
                 // Every charge takes equally long, so “Paid” answers the oldest running request.
                 let same = all.iter_mut().filter(|it| it.request == request);

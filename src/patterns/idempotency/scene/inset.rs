@@ -3,7 +3,7 @@
 //! customers, it shows a chart of all requests over time instead. A chapter can replace either with
 //! a table.
 
-use super::{View, comparison, props};
+use super::{View, icons, tables};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
 use crate::patterns::idempotency::message::Message;
@@ -11,7 +11,7 @@ use crate::patterns::idempotency::phone::Phase;
 use crate::sim::Span;
 
 pub(super) fn item(view: &View<'_>) -> Item {
-    if let Some(comparison) = comparison::item(view) {
+    if let Some(comparison) = tables::item(view) {
         comparison
     } else if view.settings.has_crowd() {
         load_chart(view)
@@ -33,7 +33,7 @@ struct Count {
     name: &'static str,
     value: u32,
     /// Whether the value is correct, or `None` if it is not judged at this moment.
-    is_right: Option<bool>,
+    is_correct: Option<bool>,
     draw: fn(Point, Color) -> Vec<Shape>,
 }
 
@@ -45,7 +45,7 @@ fn counts(view: &View<'_>) -> [Count; 3] {
         Count {
             name: "Requests",
             value: view.exchanges.len() as u32,
-            is_right: None,
+            is_correct: None,
             draw: |at, _| {
                 vec![Shape::rect(Rect::around(at, 38.0, 18.0), 9.0).solid(Color::Request)]
             },
@@ -53,14 +53,14 @@ fn counts(view: &View<'_>) -> [Count; 3] {
         Count {
             name: "Charges",
             value: charges.len() as u32,
-            is_right: (!charges.is_empty() || has_given_up).then_some(charges.len() == 1),
-            draw: |at, color| props::bill(at, color).to_vec(),
+            is_correct: (!charges.is_empty() || has_given_up).then_some(charges.len() == 1),
+            draw: |at, color| icons::bill(at, color).to_vec(),
         },
         Count {
             name: "Parcels",
             value: parcels,
-            is_right: (parcels > 0 || view.misses_parcel()).then_some(parcels == 1),
-            draw: |at, color| props::parcel(at, 1.0, color).to_vec(),
+            is_correct: (parcels > 0 || view.is_parcel_missing()).then_some(parcels == 1),
+            draw: |at, color| icons::parcel(at, 1.0, color).to_vec(),
         },
     ]
 }
@@ -72,7 +72,7 @@ fn tally(view: &View<'_>) -> Item {
         Some(number) => format!("Totals for purchase {number}"),
     };
     let counts = counts(view);
-    let is_wrong = counts.iter().any(|count| count.is_right == Some(false));
+    let is_wrong = counts.iter().any(|count| count.is_correct == Some(false));
     let (panel, body) = panel(view, &title, if is_wrong { Color::Bad } else { Color::Edge });
     panel.children((0..).zip(&counts).map(|(index, count)| {
         let index = f64::from(index);
@@ -88,10 +88,10 @@ fn tally(view: &View<'_>) -> Item {
 impl Count {
     /// Draws the value centered on `at`. If the value is judged, also draws a check mark or a cross
     /// `gap` units to the right.
-    fn figure(&self, frame: Rect, at: Point, size: f64, gap: f64) -> Item {
+    fn value_item(&self, frame: Rect, at: Point, size: f64, gap: f64) -> Item {
         let color =
-            self.is_right.map_or(Color::Ink, |it| if it { Color::Answer } else { Color::Bad });
-        let mark = self.is_right.map(|is_right| {
+            self.is_correct.map_or(Color::Ink, |it| if it { Color::Answer } else { Color::Bad });
+        let mark = self.is_correct.map(|is_right| {
             let (sign, center) =
                 (if is_right { Sign::Check } else { Sign::Cross }, at.offset(gap, 0.0));
             Item::new(format!("{sign:?}"), Rect::around(center, 12.0, 12.0))
@@ -103,28 +103,28 @@ impl Count {
 
     fn column(&self, frame: Rect) -> Item {
         let name = Shape::text(frame.at(frame.width / 2.0, 15.0), self.name, MIN_SIZE);
-        self.figure(frame, frame.at(frame.width / 2.0, 32.0), 19.0, 20.0)
+        self.value_item(frame, frame.at(frame.width / 2.0, 32.0), 19.0, 20.0)
             .shape(name.anchor(Anchor::Middle))
     }
 
     fn row(&self, frame: Rect) -> Item {
         let at = |x: f64| frame.at(x, frame.height / 2.0);
-        let room = ((frame.width - 128.0) / 44.0) as u32;
-        let thing = |index: u32| {
+        let capacity = ((frame.width - 128.0) / 44.0) as u32;
+        let icon = |index: u32| {
             let center = at(92.0 + 44.0 * f64::from(index));
             Item::new(format!("thing-{index}"), Rect::around(center, 38.0, 24.0)).shapes((self
                 .draw)(
                 center,
-                props::excess(index, 1),
+                icons::outline_color(index, 1),
             ))
         };
-        let missing = (self.value == 0 && self.is_right.is_some()).then(|| {
-            let outline = props::missing_parcel(at(92.0), 1.0);
+        let missing = (self.value == 0 && self.is_correct.is_some()).then(|| {
+            let outline = icons::missing_parcel(at(92.0), 1.0);
             Item::new("missing", Rect::around(at(92.0), 30.0, 24.0)).shapes(outline)
         });
-        self.figure(frame, at(frame.width - 38.0), 24.0, 28.0)
+        self.value_item(frame, at(frame.width - 38.0), 24.0, 28.0)
             .shape(Shape::text(at(0.0).offset(0.0, 5.0), self.name, 14.0))
-            .children((0..self.value.min(room)).map(thing))
+            .children((0..self.value.min(capacity)).map(icon))
             .children(missing)
     }
 }
@@ -138,24 +138,24 @@ fn load_chart(view: &View<'_>) -> Item {
         bin = bin.times(2);
     }
     let mut bins = [0_u32; BINS];
-    for (_, letter, message) in view.sent() {
-        if matches!(message, Message::Charge(_)) && letter.copy_of.is_none() {
-            bins[(letter.sent.0 / bin.0) as usize] += 1;
+    for (_, sent, message) in view.sent() {
+        if matches!(message, Message::Charge(_)) && sent.copy_of.is_none() {
+            bins[(sent.sent.0 / bin.0) as usize] += 1;
         }
     }
     let (panel, body) = panel(view, &format!("Requests in each {bin}"), Color::Edge);
     let plot = body.part(0.0, 2.0, body.width, body.height - 20.0);
-    let most = bins.iter().copied().fold(view.settings.customers, u32::max);
+    let max_count = bins.iter().copied().fold(view.settings.customers, u32::max);
     let bar = |(index, count): (u32, u32)| {
         let (pitch, height) =
-            (plot.width / BINS as f64, plot.height * f64::from(count) / f64::from(most));
+            (plot.width / BINS as f64, plot.height * f64::from(count) / f64::from(max_count));
         let bar = plot.part(pitch * f64::from(index), plot.height - height, pitch - 1.0, height);
         Shape::rect(bar, 1.0).solid(Color::Request)
     };
     let axis = [plot.at(0.0, plot.height), plot.at(plot.width, plot.height)];
     let total = format!("{} in all", bins.iter().sum::<u32>());
-    let below = |x: f64, words: String, anchor| {
-        Shape::text(plot.at(x, plot.height + 15.0), words, MIN_SIZE).anchor(anchor)
+    let below = |x: f64, text: String, anchor| {
+        Shape::text(plot.at(x, plot.height + 15.0), text, MIN_SIZE).anchor(anchor)
     };
     panel.child(Item::new("chart", body).shapes((0..).zip(bins).map(bar)).shapes([
         Shape::line(&axis).stroke(Color::Soft, 1.0),

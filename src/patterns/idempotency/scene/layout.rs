@@ -4,7 +4,7 @@ use crate::draw::{Point, Rect, Room, Track};
 use crate::patterns::idempotency::Idempotency;
 
 /// The track of a request and the track of its reply, each from sender to receiver.
-pub(super) type Pair = [Track; 2];
+pub(super) type TrackPair = [Track; 2];
 
 pub(super) struct Layout {
     pub room: Room,
@@ -69,16 +69,16 @@ impl Layout {
         self.room == Room::Narrow
     }
 
-    pub fn lane(&self, index: usize) -> Pair {
+    pub fn lane(&self, index: usize) -> TrackPair {
         let (request, reply) = self.lanes[index];
-        across(self.phone.right(), self.service.x, [request, reply])
+        horizontal_tracks(self.phone.right(), self.service.x, [request, reply])
     }
 
-    pub fn crowd_tracks(&self) -> Pair {
+    pub fn crowd_tracks(&self) -> TrackPair {
         let Layout { card, service, .. } = self;
         if !self.is_narrow() {
             let middle = card.center().y;
-            return across(card.right(), service.x, [middle - 17.0, middle + 17.0]);
+            return horizontal_tracks(card.right(), service.x, [middle - 17.0, middle + 17.0]);
         }
         let track = |from: f64, to: f64| {
             let (start, end) = (Point::new(card.right(), from), Point::new(service.x, to));
@@ -87,11 +87,11 @@ impl Layout {
         [track(220.0, 164.0), track(234.0, 196.0).reversed()]
     }
 
-    pub fn order_tracks(&self) -> Pair {
+    pub fn order_tracks(&self) -> TrackPair {
         let Layout { service, warehouse, .. } = self;
         if !self.is_narrow() {
             let heights = [warehouse.bottom() - 76.0, warehouse.bottom() - 36.0];
-            return across(service.right(), warehouse.x + 8.0, heights);
+            return horizontal_tracks(service.right(), warehouse.x + 8.0, heights);
         }
         let down = |x: f64| {
             Track::from(Point::new(x, service.bottom())).line_to(Point::new(x, warehouse.y + 14.0))
@@ -100,7 +100,7 @@ impl Layout {
     }
 }
 
-fn across(left: f64, right: f64, [request, reply]: [f64; 2]) -> Pair {
+fn horizontal_tracks(left: f64, right: f64, [request, reply]: [f64; 2]) -> TrackPair {
     let track = |y: f64| Track::from(Point::new(left, y)).line_to(Point::new(right, y));
     [track(request), track(reply).reversed()]
 }

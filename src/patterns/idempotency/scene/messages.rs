@@ -5,10 +5,12 @@
 //! they have arrived or been lost, so that the picture shows the whole exchange.
 
 use super::exchanges::Exchange;
-use super::layout::Pair;
+use super::layout::TrackPair;
 use super::{ONLY_CHARGES, View};
 use crate::draw::text::{self, MIN_SIZE};
-use crate::draw::{Cargo, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things};
+use crate::draw::{
+    CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
+};
 use crate::patterns::idempotency::message::{Answer, Message, PRICE, Request};
 use crate::patterns::idempotency::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
 use crate::run::trace::{self, Ending};
@@ -19,7 +21,7 @@ impl<'s> View<'s> {
     pub(super) fn sent(&self) -> impl Iterator<Item = (u32, &'s trace::Message, &'s Message)> {
         let (shot, event) = (self.shot, self.shot.event);
         let all = (0..).zip(&shot.trace.letters).zip(shot.payloads);
-        all.map(|((id, letter), message)| (id, letter, message))
+        all.map(|((id, traced), message)| (id, traced, message))
             .take_while(move |it| it.1.sent_by <= event)
     }
 }
@@ -30,7 +32,7 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
         add_traffic(view, scene, view.layout.crowd_tracks(), [CROWD, SERVICE]);
     }
     let orders = view.layout.order_tracks();
-    if view.misses_parcel() {
+    if view.is_parcel_missing() {
         let (service, warehouse) = (view.layout.service, view.layout.warehouse);
         let center = if view.layout.is_narrow() {
             Point::new(service.center().x, (service.bottom() + warehouse.y) / 2.0)
@@ -52,7 +54,7 @@ fn add_track(view: &View<'_>, scene: &mut Scene, key: String, track: &Track, end
 
 /// Draws the messages in flight between two nodes. Messages with the same title share one capsule,
 /// which shows their number.
-fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: Pair, [a, b]: [NodeId; 2]) {
+fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [NodeId; 2]) {
     let flights = view.shot.flights();
     for (track, [from, to]) in pair.into_iter().zip([[a, b], [b, a]]) {
         if from == WAREHOUSE && view.shot.has_cue(ONLY_CHARGES) {
@@ -83,7 +85,7 @@ fn is_grouped(flight: &Flight) -> bool {
     matches!(flight.progress, Progress::Moving(_) | Progress::Waiting)
 }
 
-fn cargo(message: &Message) -> Cargo {
+fn cargo(message: &Message) -> CapsuleContent {
     let short = match message {
         Message::Charge(_) => "Charge",
         Message::Reply(_, Answer::InProgress) => "Running",
@@ -91,10 +93,13 @@ fn cargo(message: &Message) -> Cargo {
         _ => message.title(),
     };
     let is_rejection = matches!(message, Message::Reply(_, Answer::InProgress | Answer::Busy));
-    Cargo { color: is_rejection.then_some(Color::Warn), ..Cargo::new(message.title(), short) }
+    CapsuleContent {
+        color: is_rejection.then_some(Color::Warn),
+        ..CapsuleContent::new(message.title(), short)
+    }
 }
 
-fn is_anas(message: &Message) -> bool {
+fn belongs_to_ana(message: &Message) -> bool {
     matches!(message, Message::Charge(it) | Message::Reply(it, _) if it.key.purchase.at == ANA)
 }
 
@@ -111,10 +116,10 @@ fn add_exchanges(view: &View<'_>, scene: &mut Scene) {
         add_track(view, scene, format!("reply-{lane}"), &reply, [SERVICE, ANA]);
     }
     // A late message of an exchange that is no longer shown travels on the last pair of tracks.
-    let lane_of = |id: u32| shown.iter().position(|it| it.has(id)).unwrap_or(last_lane);
+    let lane_of = |id: u32| shown.iter().position(|it| it.contains(id)).unwrap_or(last_lane);
     let mut groups: Vec<(usize, Flight, &Message, usize)> = Vec::new();
     for (flight, sent) in view.shot.flights() {
-        if !flight.is_under_way() || !is_anas(sent.message) {
+        if !flight.is_in_transit() || !belongs_to_ana(sent.message) {
             continue;
         }
         let lane = lane_of(flight.id);
@@ -127,7 +132,7 @@ fn add_exchanges(view: &View<'_>, scene: &mut Scene) {
         }
     }
     for (lane, flight, message, count) in groups {
-        put(view, scene, lane, flight, (message, count));
+        add_capsule(view, scene, lane, flight, (message, count));
     }
     for (lane, exchange) in shown.into_iter().enumerate() {
         scene.add(heading(view, lane, exchange));
@@ -147,16 +152,16 @@ fn heading(view: &View<'_>, lane: usize, exchange: &Exchange) -> Item {
         1 => ", same key",
         _ => ", new key",
     };
-    let wordings = match view.late_retry.filter(|_| attempt > 1) {
+    let candidates = match view.late_retry.filter(|_| attempt > 1) {
         _ if exchange.is_copy => ["Duplicated by the network", "Duplicate"].map(String::from),
         Some(delay) => [format!("Example: retry after {delay}"), format!("Retry after {delay}")],
         None => [format!("{name}{key}"), name],
     };
     let track = &view.layout.lane(lane)[0];
     let (indent, lift) = if view.layout.is_narrow() { (9.0, 20.0) } else { (14.0, 22.0) };
-    let words = text::first_fitting(&wordings, MIN_SIZE, track.length() - indent - 2.0);
-    let text = Shape::text(track.at(0.0).offset(indent, -lift), words, MIN_SIZE);
-    Item::of_text(format!("lane-{lane}: {words}"), text.bold().fill(Color::Soft))
+    let label = text::first_fitting(&candidates, MIN_SIZE, track.length() - indent - 2.0);
+    let text = Shape::text(track.at(0.0).offset(indent, -lift), label, MIN_SIZE);
+    Item::of_text(format!("lane-{lane}: {label}"), text.bold().fill(Color::Soft))
 }
 
 /// Draws the outcome of a request and of its reply, on the tracks that have nothing in flight.
@@ -180,18 +185,18 @@ fn add_outcome(view: &View<'_>, scene: &mut Scene, lane: usize, exchange: &Excha
         // An arrived request gets the outline style of a reply, so that it stands out less.
         let is_reply = progress == Progress::Arrived || matches!(message, Message::Reply(..));
         let count = ended.iter().filter(|it| it.1 == progress).count();
-        put(view, scene, lane, Flight { id, is_reply, progress }, (&message, count));
+        add_capsule(view, scene, lane, Flight { id, is_reply, progress }, (&message, count));
     }
-    if exchange.was_cut_short(view) {
-        let words = if view.layout.is_narrow() { "no reply" } else { "crash, no reply" };
+    if exchange.was_interrupted(view) {
+        let label = if view.layout.is_narrow() { "no reply" } else { "crash, no reply" };
         let (key, center) =
             (format!("no-reply-{}", exchange.id), view.layout.lane(lane)[1].at(0.5));
-        scene.add(things::chip(&key, center, words, Color::Bad, Some(Sign::Bolt)));
+        scene.add(things::chip(&key, center, label, Color::Bad, Some(Sign::Bolt)));
     }
 }
 
 /// Puts one capsule for `count` copies of one of Ana's messages on its track.
-fn put(
+fn add_capsule(
     view: &View<'_>,
     scene: &mut Scene,
     lane: usize,

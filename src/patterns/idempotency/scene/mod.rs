@@ -5,13 +5,13 @@
 //! Messages move along paths called tracks. Ana's first request and her latest request each have a
 //! pair of tracks, for the request and its reply.
 
-mod comparison;
+mod tables;
 mod customer;
 mod exchanges;
 mod inset;
 mod layout;
 mod messages;
-mod props;
+mod icons;
 mod service;
 mod warehouse;
 
@@ -21,7 +21,7 @@ use super::protocol::{self, ANA, SERVICE, WAREHOUSE};
 use super::service::Service;
 use super::{Idempotency, Line};
 use crate::draw::{Color, Item, Room, Scene, things};
-use crate::lesson::{Shot, many};
+use crate::lesson::{Shot, pluralize};
 use crate::sim::{NodeId, Span, Status};
 use exchanges::Exchange;
 use layout::Layout;
@@ -89,7 +89,7 @@ pub(super) fn poster(settings: &Idempotency, shot: &Shot<'_, Idempotency>) -> Ve
 fn verdict(view: &View<'_>) -> (String, Color) {
     let settings = view.settings;
     let key_rules = [Line::SameKey, Line::Replay, Line::InProgress, Line::Atomic];
-    let (words, color) = if view.late_retry.is_some() {
+    let (text, color) = if view.late_retry.is_some() {
         ("Example: a late retry charges again", Color::Bad)
     } else if settings.attempts == 1 || !settings.is_on(Line::Retry) {
         ("A lost request is never charged", Color::Warn)
@@ -107,7 +107,7 @@ fn verdict(view: &View<'_>) -> (String, Color) {
     } else {
         ("Exactly one charge, despite retries", Color::Answer)
     };
-    (words.to_string(), color)
+    (text.to_string(), color)
 }
 
 impl<'s> View<'s> {
@@ -129,7 +129,7 @@ impl<'s> View<'s> {
         } else if !settings.is_on(Line::Outbox) {
             let flights = shot.flights();
             let is_under_way = |charge: ChargeId| {
-                let mut all = flights.iter().filter(|(flight, _)| flight.is_under_way());
+                let mut all = flights.iter().filter(|(flight, _)| flight.is_in_transit());
                 all.any(|(_, sent)| *sent.message == Message::OrderPaid(charge))
             };
             let is_kept = |charge| !view.is_down(SERVICE) && view.service.outbox.contains(&charge);
@@ -157,7 +157,7 @@ impl<'s> View<'s> {
     }
 
     fn is_overcharged(&self) -> bool {
-        self.late_retry.is_some() || self.shot.world.history().twice.is_some()
+        self.late_retry.is_some() || self.shot.world.history().charged_twice.is_some()
     }
 
     /// Returns the charges for Ana's latest purchase.
@@ -167,7 +167,7 @@ impl<'s> View<'s> {
     }
 
     /// Returns whether Ana has been told “Paid” for a parcel that will never come.
-    fn misses_parcel(&self) -> bool {
+    fn is_parcel_missing(&self) -> bool {
         let charges = self.charges();
         self.purchase.is_some_and(|purchase| purchase.phase == Phase::Paid)
             && charges.iter().all(|charge| self.lost_orders.contains(charge))
@@ -179,12 +179,13 @@ impl<'s> View<'s> {
             "Ana says: {} Her phone has sent {} for this purchase. The service has made {}, and \
              the warehouse has shipped {}.",
             customer::speech(self).0.replace('\n', " "),
-            many(attempts, "request"),
-            many(self.service.charges.len() as u64, "charge"),
-            many(self.shipped(), "parcel"),
+            pluralize(attempts, "request"),
+            pluralize(self.service.charges.len() as u64, "charge"),
+            pluralize(self.shipped(), "parcel"),
         );
         if let copies @ 1.. = self.exchanges.iter().filter(|it| it.is_copy).count() {
-            summary += &format!(" The network has added {}.", many(copies as u64, "duplicate"));
+            summary +=
+                &format!(" The network has added {}.", pluralize(copies as u64, "duplicate"));
         }
         if let Some(delay) = self.late_retry {
             summary = format!("An example in which the retry comes after {delay}. {summary}");

@@ -1,6 +1,6 @@
 //! Draws the payment service: the rows of its database, and its memory below them.
 
-use super::props::{Entry, Icon};
+use super::icons::{Entry, Icon};
 use super::{ONLY_CHARGES, REMEDY, TRANSACTION, View};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
@@ -8,7 +8,7 @@ use crate::patterns::idempotency::Line;
 use crate::patterns::idempotency::message::{Key, Note};
 use crate::patterns::idempotency::protocol::SERVICE;
 use crate::patterns::idempotency::service::WORKERS;
-use crate::patterns::kit::words::{capital, many};
+use crate::patterns::kit::words::{capitalize, pluralize};
 
 /// The geometry of the service's interior.
 struct Rows {
@@ -44,7 +44,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
     let name = match things::outage(view.shot.status(SERVICE)) {
         _ if !is_narrow => "Payment service".to_string(),
         // The narrow title bar has room for either the name or the status.
-        Some((word, ..)) => capital(word),
+        Some((word, ..)) => capitalize(word),
         None => "Service".to_string(),
     };
     let is_atomic = view.shot.has_cue(TRANSACTION);
@@ -137,7 +137,7 @@ fn keys(view: &View<'_>) -> Entry {
             Entry::new(Icon::Key, &["expired"], Color::Warn).dashed()
         }
         (None, []) => Entry::empty(&["no key yet"]),
-        (None, all) => Entry::new(Icon::Key, &[&many(all.len() as u64, "key")], Color::Ink),
+        (None, all) => Entry::new(Icon::Key, &[&pluralize(all.len() as u64, "key")], Color::Ink),
     }
 }
 
@@ -157,8 +157,8 @@ fn outbox(view: &View<'_>) -> Option<Entry> {
     Some(match view.service.outbox.len() {
         0 => Entry::empty(&["OrderPaid\ndelivered", "Outbox: empty"]),
         count if view.layout.is_narrow() => {
-            let wordings =
-                [many(count as u64, "order"), count.to_string()].map(|it| format!("Outbox: {it}"));
+            let wordings = [pluralize(count as u64, "order"), count.to_string()]
+                .map(|it| format!("Outbox: {it}"));
             Entry::new(Icon::Blank, &[&wordings[0], &wordings[1]], Color::Ink)
         }
         count => Entry::new(Icon::Sign(Sign::Wait), &[&orders(count)], Color::Ink),
@@ -167,8 +167,8 @@ fn outbox(view: &View<'_>) -> Option<Entry> {
 
 /// Returns the content of the memory, or `None` if it is drawn as one slot for each worker.
 fn memory(view: &View<'_>) -> Option<Entry> {
-    let noted = |icon, what: &str, wordings: [&str; 2], color| {
-        let [long, short] = wordings.map(|words| words.replace("{}", what));
+    let dashed_entry = |icon, subject: &str, wordings: [&str; 2], color| {
+        let [long, short] = wordings.map(|template| template.replace("{}", subject));
         Entry::new(icon, &[&long, &short], color).dashed()
     };
     let is_down = view.is_down(SERVICE);
@@ -178,21 +178,29 @@ fn memory(view: &View<'_>) -> Option<Entry> {
     Some(match jobs[..] {
         [] if !view.lost_orders.is_empty() => {
             let wordings = ["{}\nlost in the crash", "{} lost"];
-            noted(Icon::Sign(Sign::Bolt), &orders(view.lost_orders.len()), wordings, Color::Bad)
+            dashed_entry(
+                Icon::Sign(Sign::Bolt),
+                &orders(view.lost_orders.len()),
+                wordings,
+                Color::Bad,
+            )
         }
         [] if is_down => {
-            noted(Icon::Sign(Sign::Bolt), "", ["erased by\nthe crash", "erased"], Color::Bad)
+            dashed_entry(Icon::Sign(Sign::Bolt), "", ["erased by\nthe crash", "erased"], Color::Bad)
         }
-        [] if unsaved > 0 => {
-            noted(Icon::Sign(Sign::Wait), &orders(unsaved), ["{}\nnot saved", "{}"], Color::Warn)
-        }
+        [] if unsaved > 0 => dashed_entry(
+            Icon::Sign(Sign::Wait),
+            &orders(unsaved),
+            ["{}\nnot saved", "{}"],
+            Color::Warn,
+        ),
         _ if view.settings.has_crowd() => return None,
         [] => Entry::empty(&["nothing running"]),
         [job] if view.settings.keys => {
             let saved = ["{}\nnot saved yet", "not saved"];
             let wordings =
                 if job.charge.is_some() { saved } else { ["{}\ncharge running", "{} running"] };
-            noted(Icon::Key, &job.request.key.to_string(), wordings, Color::Warn)
+            dashed_entry(Icon::Key, &job.request.key.to_string(), wordings, Color::Warn)
         }
         _ => Entry::new(Icon::Sign(Sign::Wait), &[&format!("{} running", jobs.len())], Color::Warn)
             .dashed(),

@@ -1,9 +1,9 @@
 //! Draws the warehouse, with the parcels that it has shipped.
 
-use super::{View, props};
+use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Shape, things};
-use crate::lesson::many;
+use crate::lesson::pluralize;
 use crate::patterns::idempotency::message::Note;
 use crate::patterns::idempotency::protocol::{self, WAREHOUSE};
 
@@ -17,7 +17,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
         Some((_, color, _)) => shape.tinted(color).dash(Dash::Dashed),
         None => shape.fill(fill),
     };
-    let edge = if view.misses_parcel() { Color::Bad } else { Color::Ink };
+    let edge = if view.is_parcel_missing() { Color::Bad } else { Color::Ink };
     let (roof, base) = if is_narrow { (22.0, 0.0) } else { (44.0, 8.0) };
     let walls = frame.part(8.0, roof, frame.width - 16.0, frame.height - roof - base);
     let [width, rise] = [frame.width, 2.0 * roof].map(|length| length as i32);
@@ -29,10 +29,10 @@ pub(super) fn item(view: &View<'_>) -> Item {
         Shape::label(name, "Warehouse", if is_narrow { MIN_SIZE } else { 15.0 }),
     ]);
     let (wordings, color) = caption(view);
-    let words = text::first_fitting(&wordings, MIN_SIZE, walls.width - 4.0);
+    let status = text::first_fitting(&wordings, MIN_SIZE, walls.width - 4.0);
     let caption = |y: f64| {
-        let label = Shape::label(walls.at(walls.width / 2.0, y), words, MIN_SIZE);
-        Item::of_text(words, label.fill(color))
+        let label = Shape::label(walls.at(walls.width / 2.0, y), status, MIN_SIZE);
+        Item::of_text(status, label.fill(color))
     };
     let shipped = view.shipped();
     if !is_narrow {
@@ -54,42 +54,43 @@ fn caption(view: &View<'_>) -> (Vec<String>, Color) {
     let is_repeat = |(event, _, note): &(u32, _, Note)| {
         *event == view.shot.event && matches!(note, Note::Skips(_))
     };
-    let (words, color) = match things::outage(view.shot.status(WAREHOUSE)) {
+    let (label, color) = match things::outage(view.shot.status(WAREHOUSE)) {
         Some((word, color, _)) => (word, color),
         None if view.shot.notes().last().is_some_and(is_repeat) => {
             ("Already shipped", Color::Answer)
         }
-        None if shipped == 0 && view.misses_parcel() => ("Nothing shipped", Color::Bad),
+        None if shipped == 0 && view.is_parcel_missing() => ("Nothing shipped", Color::Bad),
         None if shipped == 0 => ("No order yet", Color::Soft),
         None if shipped <= PARCELS_MAX && !view.settings.has_crowd() => {
             ("Shipped to Ana", Color::Soft)
         }
         None => {
-            let count = many(shipped, "parcel");
+            let count = pluralize(shipped, "parcel");
             return (vec![format!("{count} shipped"), count], Color::Soft);
         }
     };
-    (vec![words.to_string()], color)
+    (vec![label.to_string()], color)
 }
 
 fn parcels(view: &View<'_>, shelf: Rect, shipped: u32) -> Vec<Item> {
     let count = shipped.clamp(1, PARCELS_MAX);
     let scale = (shelf.height / 24.0).min(shelf.width / (36.0 * f64::from(count.max(2)))).min(2.1);
-    let place = |index: u32| {
+    let slot = |index: u32| {
         let shift = f64::from(index) - f64::from(count - 1) / 2.0;
         Rect::around(shelf.center().offset(36.0 * scale * shift, 0.0), 30.0 * scale, 24.0 * scale)
     };
     if shipped == 0 {
-        let outline = props::missing_parcel(shelf.center(), scale);
+        let outline = icons::missing_parcel(shelf.center(), scale);
         return Vec::from_iter(
-            view.misses_parcel().then(|| Item::new("missing", place(0)).shapes(outline)),
+            view.is_parcel_missing().then(|| Item::new("missing", slot(0)).shapes(outline)),
         );
     }
     let purchases =
         protocol::phones(view.shot.world).map(|(_, it)| it.purchases.len() as u32).sum();
     let parcel = |index: u32| {
-        let shapes = props::parcel(place(index).center(), scale, props::excess(index, purchases));
-        Item::new(format!("parcel-{index}"), place(index)).shapes(shapes)
+        let shapes =
+            icons::parcel(slot(index).center(), scale, icons::outline_color(index, purchases));
+        Item::new(format!("parcel-{index}"), slot(index)).shapes(shapes)
     };
     (0..count).map(parcel).collect()
 }

@@ -37,7 +37,7 @@ fn every_part_shows_what_it_says_and_nothing_ahead() {
     assert_eq!(parts.len(), SHOWN.len());
     for ((part, scene), (present, absent)) in parts.iter().zip(SHOWN) {
         let texts = scenes::texts(scene);
-        let is_shown = |words: &&str| texts.iter().any(|text| text == words);
+        let is_shown = |expected: &&str| texts.iter().any(|text| text == expected);
         assert!(present.iter().all(is_shown), "{part}: {texts:?}");
         assert!(!absent.iter().any(is_shown), "{part}: {texts:?}");
     }

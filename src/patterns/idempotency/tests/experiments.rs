@@ -3,7 +3,7 @@
 use super::{Idempotency, run, tally};
 use crate::lesson::Lesson;
 use crate::patterns::testing::{experiment, metric, times_of};
-use crate::run::trace::{Standing, Trace};
+use crate::run::trace::{PropertyStatus, Trace};
 
 fn open(id: &str) -> Trace {
     run(experiment::<Idempotency>(id))
@@ -31,7 +31,8 @@ fn every_experiment_ends_with_its_tally_and_breaks_only_its_guarantee() {
     assert_eq!(all.len(), Idempotency::presets().len());
     for (id, expected, guarantees) in all {
         let trace = open(id);
-        let broken = trace.verdicts.iter().filter(|it| matches!(it.standing, Standing::Broken(..)));
+        let broken =
+            trace.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
         let broken: Vec<&str> = broken.map(|verdict| verdict.name).collect();
         assert_eq!((tally(&trace), &broken[..]), (expected, guarantees), "{id}");
     }
@@ -68,6 +69,7 @@ fn every_button_of_a_part_opens_an_experiment() {
 #[test]
 fn the_saved_order_is_narrated_between_the_crash_and_the_retry() {
     let trace = open("outbox-crash");
-    let told: Vec<_> = trace.beats.iter().filter(|it| it.at.is_some()).map(|it| it.name).collect();
-    assert!(told.windows(3).any(|names| names == ["crash", "relay", "retry"]), "{told:?}");
+    let narrated: Vec<_> =
+        trace.beats.iter().filter(|it| it.at.is_some()).map(|it| it.name).collect();
+    assert!(narrated.windows(3).any(|names| names == ["crash", "relay", "retry"]), "{narrated:?}");
 }

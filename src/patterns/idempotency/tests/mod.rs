@@ -10,9 +10,10 @@ use super::Idempotency;
 use super::algorithm::RULES;
 use super::guarantees::{ONCE, ONE_PARCEL, PAID, SHIPPED};
 use crate::lesson::{AnyLesson, Entry};
-use crate::patterns::testing::support::{Rules, chance, disturbed, drawn};
+use crate::patterns::testing::support::{Rules, random_link, seeded_rng, with_random_acts};
 use crate::patterns::testing::{
-    self, assert_no_violations, breaks, holds, is_upheld, keeps_promises, promised, rules, times_of,
+    self, assert_holds, assert_no_violations, assert_violated, is_upheld, measure_and_check,
+    promised, rules, times_of,
 };
 use crate::run::trace::Trace;
 use crate::sim::Time;
@@ -51,13 +52,13 @@ fn every_line_of_the_pseudocode_runs() {
 
 #[test]
 fn the_pseudocode_lists_only_what_the_settings_use() {
-    rules::lists::<Idempotency>(
+    rules::assert_lines::<Idempotency>(
         "off=retry~same-key~replay~in-progress~atomic~outbox~ship-once",
         "on-pay new-key send-charge on-timeout give-up backoff jitter same-key retry on-paid \
          on-charge replay in-progress shed-load start on-done charge atomic outbox reply relay \
          on-ack expire on-order ship-once ship send-ack",
     );
-    rules::lists::<Idempotency>(
+    rules::assert_lines::<Idempotency>(
         "keys=off&backoff=none",
         "on-pay send-charge on-timeout give-up retry on-paid on-charge shed-load start on-done \
          charge outbox reply relay on-ack on-order ship-once ship send-ack",
@@ -69,14 +70,14 @@ fn two_thousand_runs_with_random_faults_keep_every_promise() {
     let lesson = Entry::<Idempotency>::new();
     let mut held = [0; 4];
     for number in 0..2_000 {
-        let mut rng = chance(0x1de3, number);
-        let mut base = drawn(&lesson, Rules::Kept, &mut rng);
+        let mut rng = seeded_rng(0x1de3, number);
+        let mut base = random_link(&lesson, Rules::AllOn, &mut rng);
         // A crowd multiplies the events, so only every tenth run has one.
         if number % 10 != 0 {
             base = base.with_param("customers", None);
         }
-        let link = disturbed(&lesson, &base, &lesson.run_within(&base, 60), 12, &mut rng);
-        let run = keeps_promises::<Idempotency>(&link);
+        let link = with_random_acts(&lesson, &base, &lesson.run_within(&base, 60), 12, &mut rng);
+        let run = measure_and_check::<Idempotency>(&link);
         for (guarantee, held) in [ONCE, PAID, SHIPPED, ONE_PARCEL].into_iter().zip(&mut held) {
             *held += u32::from(is_upheld(&run, guarantee));
         }
@@ -105,14 +106,14 @@ fn a_restart_does_not_extend_the_life_of_a_key() {
 fn a_phone_that_restarts_retries_with_its_saved_key() {
     let trace = run("workload=probe&do=200ms.crash.Ana~5s.restart.Ana");
     assert_eq!(tally(&trace), [2, 1, 1]);
-    holds(&trace, PAID);
+    assert_holds(&trace, PAID);
 }
 
 #[test]
 fn a_late_reply_counts_after_the_phone_has_given_up() {
     let trace = run("attempts=2&backoff=none&work=5s&workload=probe");
     assert_eq!(times_of(&trace, "gives-up").len(), 1);
-    holds(&trace, PAID);
+    assert_holds(&trace, PAID);
 }
 
 #[test]
@@ -128,7 +129,7 @@ fn the_relay_outlasts_a_long_outage_and_only_a_lasting_one_excuses_it() {
     assert_eq!(tally(&back), [1, 1, 1]);
     for fault in ["crash.W", "pause.W", "cut.S-W"] {
         let trace = run(&format!("workload=probe&do=1ms.{fault}"));
-        breaks(&trace, SHIPPED);
+        assert_violated(&trace, SHIPPED);
         assert!(promised(&trace, SHIPPED).is_err(), "{fault}");
     }
 }

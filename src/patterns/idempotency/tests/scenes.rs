@@ -59,7 +59,7 @@ fn the_verdict_names_the_lifetime_of_keys_and_turns_when_one_expires() {
 #[test]
 fn the_narrow_room_names_the_memory_and_the_amount_of_a_request() {
     let texts = scenes::texts(&scene("", 1, Room::Narrow));
-    for words in ["Memory", "$40 key 7f3a"] {
-        assert!(texts.iter().any(|text| text == words), "{texts:?}");
+    for expected in ["Memory", "$40 key 7f3a"] {
+        assert!(texts.iter().any(|text| text == expected), "{texts:?}");
     }
 }

@@ -18,9 +18,9 @@ fn every_mean_with_a_closed_form_is_within_its_interval() {
             // The test compares dozens of means, so it allows twice the 95% confidence interval. If
             // an outcome never occurred in n runs, that interval has no width. The test then uses
             // the bound 3 / n, from the statistical rule of three.
-            let room = seen.margin().max(3.0 / f64::from(sweep.seeds));
+            let tolerance = seen.margin().max(3.0 / f64::from(sweep.seeds));
             assert!(
-                seen.holds(theory.mean, room),
+                seen.holds(theory.mean, tolerance),
                 "{} {}: {seen:?}, {theory:?}",
                 sweep.name,
                 row.value

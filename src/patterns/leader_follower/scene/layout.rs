@@ -17,7 +17,7 @@ pub(super) struct Layout {
 }
 
 /// The places of a user's items.
-pub(super) struct UserPlaces {
+pub(super) struct UserLayout {
     pub(super) feet: Point,
     /// The speech bubble. `None` in the narrow layout, which has no space for it.
     pub(super) bubble: Option<Rect>,
@@ -33,7 +33,7 @@ impl Layout {
         self.room == Room::Narrow
     }
 
-    pub(super) fn user(&self, id: NodeId) -> UserPlaces {
+    pub(super) fn user(&self, id: NodeId) -> UserLayout {
         let rank = f64::from(id.0);
         let phone = match self.room {
             Room::Wide => Rect::new(72.0, 46.0 + 218.0 * rank, 150.0, 170.0),
@@ -41,10 +41,10 @@ impl Layout {
             Room::Narrow => Rect::new(50.0 + 180.0 * rank, 2.0, 128.0, 94.0),
         };
         if self.is_narrow() {
-            return UserPlaces { feet: phone.at(-26.0, 66.0), bubble: None, phone };
+            return UserLayout { feet: phone.at(-26.0, 66.0), bubble: None, phone };
         }
         let bubble = Some(phone.part(0.0, -40.0, 210.0, 34.0));
-        UserPlaces { feet: phone.at(-36.0, 18.0), bubble, phone }
+        UserLayout { feet: phone.at(-36.0, 18.0), bubble, phone }
     }
 
     pub(super) fn replica(&self, id: NodeId) -> Rect {
@@ -146,7 +146,7 @@ impl Layout {
     }
 
     /// Continues `track` with an S-curve that leads away from the users.
-    fn swerve(&self, track: Track, end: Point) -> Track {
+    fn s_curve(&self, track: Track, end: Point) -> Track {
         let start = track.at(1.0);
         let bend = 0.55 * if self.is_narrow() { end.y - start.y } else { end.x - start.x };
         track.curve_to(self.behind(start, bend), self.behind(end, -bend), end)
@@ -156,24 +156,26 @@ impl Layout {
         let fan = (f64::from(index(id)) - f64::from(self.replicas - 1) / 2.0) * 18.0;
         let start = self.back(self.user(user).phone, fan);
         let end = self.front(self.replica(id), 24.0 * f64::from(user.0) - 12.0);
-        self.swerve(Track::from(start), end)
+        self.s_curve(Track::from(start), end)
     }
 
     /// Returns a path through the gap between the first two replicas.
     fn user_to_manager(&self, user: NodeId) -> Track {
         let gap = self.replica(replica(0)).toward(self.replica(replica(1)), 0.5);
         let start = Track::from(self.back(self.user(user).phone, 0.0));
-        self.on_to_manager(self.swerve(start, self.front(gap, 0.0)).line_to(self.back(gap, 0.0)))
+        self.extend_to_manager(
+            self.s_curve(start, self.front(gap, 0.0)).line_to(self.back(gap, 0.0)),
+        )
     }
 
     fn replica_to_manager(&self, id: NodeId) -> Track {
-        self.on_to_manager(Track::from(self.back(self.replica(id), -24.0)))
+        self.extend_to_manager(Track::from(self.back(self.replica(id), -24.0)))
     }
 
-    fn on_to_manager(&self, track: Track) -> Track {
+    fn extend_to_manager(&self, track: Track) -> Track {
         let frame = self.manager();
         if !self.is_narrow() {
-            return self.swerve(track, self.front(frame, 0.0));
+            return self.s_curve(track, self.front(frame, 0.0));
         }
         // A straight path would be too short to carry a labeled message, so this one loops around
         // to the side.

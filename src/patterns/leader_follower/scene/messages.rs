@@ -1,8 +1,8 @@
 //! Draws the connections between nodes, and the messages that travel along them.
 
-use super::{CAP_CHOICE, FENCING, View, figures};
-use crate::draw::{Cargo, Color, Flight, Progress, Scene};
-use crate::lesson::Sent;
+use super::{CAP_CHOICE, FENCING, View, icons};
+use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene};
+use crate::lesson::SentMessage;
 use crate::patterns::leader_follower::LeaderFollower;
 use crate::patterns::leader_follower::cast::{ANA, USERS, letter};
 use crate::patterns::leader_follower::message::Message;
@@ -56,7 +56,7 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
         }
         let track = match sent.message {
             Message::Read { .. } | Message::Value { .. }
-                if has_held_read && flight.is_under_way() =>
+                if has_held_read && flight.is_in_transit() =>
             {
                 view.layout.passing_track(sent.from, sent.to)
             }
@@ -74,7 +74,7 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
 }
 
 /// Returns the reads that replicas cannot answer yet, as messages that wait at their receivers.
-fn held_reads<'s>(view: &View<'s>) -> Vec<(Flight, Sent<'s, LeaderFollower>)> {
+fn held_reads<'s>(view: &View<'s>) -> Vec<(Flight, SentMessage<'s, LeaderFollower>)> {
     let shot = view.shot;
     let find = |replica: NodeId, user: NodeId, number: u32| {
         let (event, sent) = shot.deliveries().rfind(|(_, sent)| {
@@ -103,46 +103,53 @@ fn has_loaded_stale_page(view: &View<'_>) -> bool {
     page.is_some_and(|page| page.missed.is_some() || page.went_back_from.is_some())
 }
 
-fn cargo(view: &View<'_>, flight: Flight, sent: &Sent<'_, LeaderFollower>) -> Cargo {
-    let street = |address| figures::label(address, 52.0);
-    let plain = |label: &str| Cargo::new(label, label);
-    let with_position = |cargo: Cargo, position: &Position| {
+fn cargo(
+    view: &View<'_>,
+    flight: Flight,
+    sent: &SentMessage<'_, LeaderFollower>,
+) -> CapsuleContent {
+    let street = |address| icons::label(address, 52.0);
+    let plain = |label: &str| CapsuleContent::new(label, label);
+    let with_position = |cargo: CapsuleContent, position: &Position| {
         let cell = view.shows_positions().then(|| (position.length.to_string(), Color::Warn));
-        Cargo { cells: cell.into_iter().collect(), ..cargo }
+        CapsuleContent { cells: cell.into_iter().collect(), ..cargo }
     };
     match sent.message {
         Message::Write { address, .. } => {
-            Cargo::new(format!("Save {}", street(address)), street(address))
+            CapsuleContent::new(format!("Save {}", street(address)), street(address))
         }
         Message::Saved { position, .. } => with_position(plain("Saved"), position),
         Message::Read { .. } if view.config.reads == Reads::Any => plain("Read"),
-        Message::Read { session, .. } => {
-            with_position(Cargo::new("Read, needs", format!("Needs {}", session.length)), session)
-        }
+        Message::Read { session, .. } => with_position(
+            CapsuleContent::new("Read, needs", format!("Needs {}", session.length)),
+            session,
+        ),
         // Replies are usually green, but that would make an outdated address look like a success.
         Message::Value { address, .. } => {
             let is_stale = flight.progress == Progress::Arrived && has_loaded_stale_page(view);
-            let color = if is_stale { Color::Bad } else { figures::color(address) };
+            let color = if is_stale { Color::Bad } else { icons::color(address) };
             plain(&street(address)).colored(color)
         }
         // In the narrow layout, the label names the receiver, because the tracks run too close
         // together to show where the log is going.
         Message::Replicate { log, .. } if view.layout.is_narrow() => {
-            let (newest, to) = (figures::label(&log[log.len() - 1], 40.0), letter(sent.to));
-            Cargo::new(format!("{newest} to {to}"), format!("to {to}"))
+            let (newest, to) = (icons::label(&log[log.len() - 1], 40.0), letter(sent.to));
+            CapsuleContent::new(format!("{newest} to {to}"), format!("to {to}"))
         }
         Message::Replicate { end, log, .. } => {
             let newest = &log[log.len() - 1];
-            with_position(Cargo::new(street(newest), figures::label(newest, 40.0)), end)
+            with_position(CapsuleContent::new(street(newest), icons::label(newest, 40.0)), end)
         }
         // With asynchronous replication, no user waits for an ACK, so it is drawn as an unlabeled
         // dot.
-        Message::Ack { .. } if view.config.replication == Replication::Async => Cargo::default(),
+        Message::Ack { .. } if view.config.replication == Replication::Async => {
+            CapsuleContent::default()
+        }
         Message::Ack { end } => with_position(plain("ACK"), end),
         Message::Fenced { .. } => plain("Old epoch").colored(Color::Bad),
         Message::NewEpoch { epoch } => plain(&format!("Epoch {epoch}")),
         Message::Report { end, .. } => {
-            with_position(Cargo::new("I have", format!("At {}", end.length)), end)
+            with_position(CapsuleContent::new("I have", format!("At {}", end.length)), end)
         }
         Message::Promote { .. } => plain("You lead"),
         Message::NewLeader { leader, .. } => plain(&format!("{} leads", letter(*leader))),

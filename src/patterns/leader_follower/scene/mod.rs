@@ -1,12 +1,12 @@
 //! Draws the scene: two users with their phones, the replicas with their logs, and the failover
 //! manager. A detail panel (the inset) shows which delivery address each replica held over time.
 
-mod choice;
-mod figures;
-mod finding;
+mod cap_choice;
+mod icons;
+mod inset;
 mod layout;
 mod messages;
-mod modes;
+mod replication_modes;
 mod nodes;
 mod timeline;
 mod users;
@@ -21,9 +21,9 @@ use super::replica::Replica;
 use super::settings::Reads;
 use crate::draw::{Color, Room, Scene, things};
 use crate::lesson::Shot;
-use crate::patterns::kit::words::many;
+use crate::patterns::kit::words::pluralize;
 use crate::sim::NodeId;
-pub(super) use figures::{ELM, OAK};
+pub(super) use icons::{ELM, OAK};
 use layout::Layout;
 pub(super) use users::{color as user_color, poster};
 
@@ -59,11 +59,11 @@ pub(super) fn draw(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, roo
     }
     scene.items.extend(what_if::items(&view));
     if shot.has_cue(CAP_CHOICE) {
-        scene.add(choice::callout(view.layout.callout()));
+        scene.add(cap_choice::callout(view.layout.callout()));
     } else if shot.has_cue(SECOND_COPY) && !view.layout.is_narrow() {
-        scene.add(modes::inset(view.layout.inset()));
+        scene.add(replication_modes::inset(view.layout.inset()));
     } else {
-        scene.add(finding::inset(&view));
+        scene.add(inset::inset(&view));
     }
     scene.summary = view.summary();
     scene.verdict = view.shows_positions().then(|| verdict(config));
@@ -80,7 +80,7 @@ fn verdict(config: &LeaderFollower) -> (String, Color) {
         _ if is_off(Line::WaitForPosition) => "reads never wait",
         _ => "reads may wait",
     };
-    (format!("Saves need {}; {reads}", many(acks + 1, "node")), Color::Ink)
+    (format!("Saves need {}; {reads}", pluralize(acks + 1, "node")), Color::Ink)
 }
 
 impl<'s> View<'s> {
@@ -118,11 +118,11 @@ impl<'s> View<'s> {
         let sentences = replicas(self.shot.world).map(node);
         let sentences = sentences.chain(USERS.map(|id| users::summary(self, id)));
         let inset = if self.shot.has_cue(CAP_CHOICE) {
-            choice::summary()
+            cap_choice::summary()
         } else if self.shot.has_cue(SECOND_COPY) {
-            modes::summary()
+            replication_modes::summary()
         } else {
-            finding::summary(self)
+            inset::summary(self)
         };
         sentences.chain(what_if::question(self)).chain([inset]).collect::<Vec<_>>().join(" ")
     }

@@ -1,6 +1,6 @@
 //! Draws the servers: each replica with the last entries of its log, and the failover manager.
 
-use super::figures::{self, BUILDING_HEIGHT};
+use super::icons::{self, BUILDING_HEIGHT};
 use super::{SECOND_COPY, View};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
@@ -27,9 +27,7 @@ pub(super) fn replica(view: &View<'_>, id: NodeId, replica: &Replica) -> Item {
         } else {
             frame.at(27.0 + text::width(&title, TITLE_SIZE), TITLE_HEIGHT / 2.0)
         };
-        Item::new("crown", Rect::around(center, 22.0, 16.0))
-            .shape(figures::crown(center))
-            .backdrop()
+        Item::new("crown", Rect::around(center, 22.0, 16.0)).shape(icons::crown(center)).backdrop()
     });
     let mut server =
         things::server(&format!("node-{}", letter(id)), frame, &title, Color::Ink, status);
@@ -59,8 +57,8 @@ fn title(view: &View<'_>, id: NodeId, replica: &Replica) -> String {
     // the status needs the space.
     let has_epochs = status == Status::Up && replica.epoch.max(view.leader().1.epoch) > 1;
     let full = if has_epochs { format!("{name}, epoch {}", replica.epoch) } else { name.clone() };
-    let room = view.layout.replica(id).width - 40.0;
-    text::first_fitting(&[full, name, letter.to_string()], MIN_SIZE, room).to_string()
+    let max_width = view.layout.replica(id).width - 40.0;
+    text::first_fitting(&[full, name, letter.to_string()], MIN_SIZE, max_width).to_string()
 }
 
 /// Returns the last entries of the log, and a placeholder if the replica lacks the next one.
@@ -105,12 +103,12 @@ fn entry(view: &View<'_>, replica: &Replica, index: usize, slot: Rect) -> Item {
     let is_kept = view.shot.world.history().includes(view.leader().1.end, position);
     let is_lost = !is_kept && view.shows_losses();
     let is_tentative = is_lost || length > replica.visible.length;
-    let border = if is_lost { Color::Bad } else { figures::color(address) };
+    let border = if is_lost { Color::Bad } else { icons::color(address) };
     let dash = if is_tentative { Dash::Dashed } else { Dash::Solid };
     let coin_at = if slot.height < TALL_SLOT { slot.height / 2.0 } else { 13.0 };
-    let coin = view.shows_positions().then(|| figures::coin(slot.at(2.0, coin_at), length));
+    let coin = view.shows_positions().then(|| icons::coin(slot.at(2.0, coin_at), length));
     let cross = Sign::Cross.shape(slot.at(slot.width - 9.0, 9.0), Color::Bad, 0.8);
-    card(&format!("entry-{length}-{}", figures::label(address, 40.0)), slot, address, border, dash)
+    card(&format!("entry-{length}-{}", icons::label(address, 40.0)), slot, address, border, dash)
         .shapes(coin.into_iter().flatten())
         .shapes(is_lost.then_some(cross))
 }
@@ -118,11 +116,11 @@ fn entry(view: &View<'_>, replica: &Replica, index: usize, slot: Rect) -> Item {
 /// Returns a card with the building and name of an address. Its top left corner is left free.
 fn card(key: &str, slot: Rect, address: &Address, border: Color, dash: Dash) -> Item {
     let (ground, scale, name) = if slot.height < TALL_SLOT {
-        let name = figures::label(address, slot.width - 52.0);
+        let name = icons::label(address, slot.width - 52.0);
         let name = Shape::label(slot.at(49.0, slot.height / 2.0), name, MIN_SIZE);
         (slot.at(36.0, slot.height / 2.0 + 9.0), 0.42, name.anchor(Anchor::Start))
     } else {
-        let name = figures::label(address, slot.width - 12.0);
+        let name = icons::label(address, slot.width - 12.0);
         let name = Shape::label(slot.at(slot.width / 2.0, slot.height - 11.0), name, MIN_SIZE);
         let scale = ((slot.height - 29.0) / BUILDING_HEIGHT).min(slot.width / 100.0);
         (slot.at((slot.width / 2.0).max(36.0), slot.height - 23.0), scale, name)
@@ -130,8 +128,8 @@ fn card(key: &str, slot: Rect, address: &Address, border: Color, dash: Dash) -> 
     let frame = Shape::rect(slot, 8.0).stroke(border, 1.5).dash(dash);
     Item::new(key, slot)
         .shape(if dash == Dash::Dashed { frame.fill(border.tint()) } else { frame })
-        .shapes(figures::building(address, ground, scale))
-        .shape(name.fill(figures::color(address)))
+        .shapes(icons::building(address, ground, scale))
+        .shape(name.fill(icons::color(address)))
 }
 
 /// Returns the empty slot of an entry that has not arrived. It stands out while a read waits.
@@ -172,9 +170,9 @@ pub(super) fn manager(view: &View<'_>, id: NodeId, manager: &Manager) -> Item {
             .shape(Shape::label(frame.center(), title, 14.0))
             .node(id);
     }
-    let words = outage.map_or_else(|| manager_status(view.config, manager), str::to_string);
+    let status_text = outage.map_or_else(|| manager_status(view.config, manager), str::to_string);
     let center = frame.center().offset(0.0, TITLE_HEIGHT / 2.0);
     things::server("manager", frame, "Failover manager", color, status)
-        .child(Item::of_text("progress", Shape::label(center, words, MIN_SIZE).fill(color)))
+        .child(Item::of_text("progress", Shape::label(center, status_text, MIN_SIZE).fill(color)))
         .node(id)
 }

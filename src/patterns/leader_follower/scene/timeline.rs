@@ -1,7 +1,7 @@
 //! Draws the timeline in the scene's detail panel (the inset). Each replica has a bar that shows
 //! which delivery address it held over time. Marks show the latest save, failover and page reload.
 
-use super::{View, figures};
+use super::{View, icons};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use crate::patterns::leader_follower::address::Address;
@@ -42,10 +42,8 @@ pub(super) fn timeline(view: &View<'_>, frame: Rect) -> Item {
     }
     let area = frame.part(22.0, 30.0, frame.width - 24.0, frame.height - 52.0);
     let chart = Chart { view, area, horizon };
-    let tick = |x: f64, words: String, anchor| {
-        Shape::text(area.at(x, area.height + 17.0), words, MIN_SIZE)
-            .anchor(anchor)
-            .fill(Color::Soft)
+    let tick = |x: f64, text: String, anchor| {
+        Shape::text(area.at(x, area.height + 17.0), text, MIN_SIZE).anchor(anchor).fill(Color::Soft)
     };
     let axis = [area.at(0.0, area.height), area.at(area.width, area.height)];
     let name = |id| {
@@ -176,7 +174,7 @@ impl Chart<'_> {
 
 fn segment(key: String, frame: Rect, address: Option<&Address>) -> Item {
     let (name, color, dash) = match address {
-        Some(address) => (figures::label(address, 40.0), figures::color(address), Dash::Solid),
+        Some(address) => (icons::label(address, 40.0), icons::color(address), Dash::Solid),
         None => ("crashed".to_string(), Color::Bad, Dash::Dashed),
     };
     let fits = text::width(&name, MIN_SIZE) + 2.0 <= frame.width;

@@ -1,6 +1,6 @@
 //! Draws the users, their reactions to their latest requests, and the app on their phones.
 
-use super::figures::{self, coin_width};
+use super::icons::{self, coin_width};
 use super::{CAP_CHOICE, SECOND_COPY, View};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
@@ -9,7 +9,7 @@ use crate::lesson::Shot;
 use crate::patterns::leader_follower::LeaderFollower;
 use crate::patterns::leader_follower::address::Address;
 use crate::patterns::leader_follower::cast::{ANA, name};
-use crate::patterns::leader_follower::history::Page;
+use crate::patterns::leader_follower::history::PageLoad;
 use crate::patterns::leader_follower::note::Note;
 use crate::patterns::leader_follower::position::Position;
 use crate::patterns::leader_follower::protocol::Node;
@@ -53,13 +53,13 @@ fn notes<'s>(view: &View<'s>, id: NodeId) -> impl Iterator<Item = &'s Note> {
 }
 
 /// Returns the page that the user has just loaded, unless they have done something else since.
-fn page<'s>(view: &View<'s>, id: NodeId) -> Option<&'s Page> {
+fn page<'s>(view: &View<'s>, id: NodeId) -> Option<&'s PageLoad> {
     let is_showing = matches!(notes(view, id).next(), Some(Note::Shown { .. }));
     // The sketch of a partition is about a future save, so hide the last reload while it is shown.
     view.shot.world.history().last_page(id).filter(|_| is_showing && !view.shot.has_cue(CAP_CHOICE))
 }
 
-fn is_wrong(page: &Page) -> bool {
+fn is_wrong(page: &PageLoad) -> bool {
     page.missed_own.is_some() || page.went_back_from.is_some()
 }
 
@@ -96,12 +96,12 @@ fn previous_page(view: &View<'_>, id: NodeId, user: &User) -> Option<(String, Co
     });
     let address =
         pages.nth(usize::from(went_back)).filter(|_| went_back || user.reload.is_some())?;
-    let words = format!("Before: {}", figures::label(address, NAME_WIDTH));
-    Some((words, figures::color(address)))
+    let text = format!("Before: {}", icons::label(address, NAME_WIDTH));
+    Some((text, icons::color(address)))
 }
 
 fn latest_save(view: &View<'_>, id: NodeId, user: &User) -> Option<(String, Color)> {
-    let street = |address| figures::label(address, NAME_WIDTH);
+    let street = |address| icons::label(address, NAME_WIDTH);
     if let Some((_, address)) = user.saves.last_key_value() {
         return Some((format!("Saving {}", street(address)), Color::Request));
     }
@@ -114,7 +114,7 @@ fn latest_save(view: &View<'_>, id: NodeId, user: &User) -> Option<(String, Colo
 
 /// Returns the user's reaction to their latest request.
 fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
-    let street = |address| figures::label(address, NAME_WIDTH);
+    let street = |address| icons::label(address, NAME_WIDTH);
     Some(match notes(view, id).next()? {
         _ if view.shot.has_cue(SECOND_COPY) => ("I needed a second copy!".to_string(), Mood::Sad),
         _ if view.shot.has_cue(CAP_CHOICE) => ("Can I still save?".to_string(), Mood::Plain),
@@ -126,16 +126,16 @@ fn speech(view: &View<'_>, id: NodeId) -> Option<(String, Mood)> {
         Note::Reloading { .. } => ("Show my address.".to_string(), Mood::Plain),
         Note::SaveTimedOut { .. } => ("Was it saved or not?".to_string(), Mood::Sad),
         Note::Shown { .. } => match page(view, id)? {
-            Page { missed_own: Some(save), .. } if view.lost_save() == Some(save) => {
+            PageLoad { missed_own: Some(save), .. } if view.lost_save() == Some(save) => {
                 ("But you said it was saved!".to_string(), Mood::Sad)
             }
-            Page { missed_own: Some(save), .. } => {
+            PageLoad { missed_own: Some(save), .. } => {
                 (format!("But I changed it to {}!", street(&save.address)), Mood::Sad)
             }
-            Page { went_back_from: Some(newer), .. } => {
+            PageLoad { went_back_from: Some(newer), .. } => {
                 (format!("It just said {}!", street(newer)), Mood::Sad)
             }
-            Page { reply, missed, .. } => {
+            PageLoad { reply, missed, .. } => {
                 let mood = if missed.is_none() { Mood::Glad } else { Mood::Plain };
                 (format!("Loaded in {}.", reply.latency), mood)
             }
@@ -148,9 +148,9 @@ pub(super) fn items(view: &View<'_>, id: NodeId, user: &User) -> Vec<Item> {
     let (places, name, speech) = (view.layout.user(id), name(id), speech(view, id));
     let mood = speech.as_ref().map_or(Mood::Plain, |(_, mood)| *mood);
     let person = things::person(&name, places.feet, &name, (color(id), Outfit::Casual), mood);
-    let bubble = places.bubble.zip(speech).map(|(slot, (words, mood))| {
+    let bubble = places.bubble.zip(speech).map(|(slot, (text, mood))| {
         let color = if mood == Mood::Sad { Color::Bad } else { Color::Ink };
-        things::bubble(&format!("speech-{name}"), slot, &words, color, Tail::Left)
+        things::bubble(&format!("speech-{name}"), slot, &text, color, Tail::Left)
     });
     let has_session = view.shows_positions() && view.config.reads != Reads::Any;
     let Position { epoch, length } = user.session;
@@ -170,8 +170,9 @@ fn phone(
     session: Option<SessionRow>,
 ) -> Item {
     // A small phone has a thin bezel and no speaker.
-    let (bezel, forehead) = if frame.height > 120.0 { (6.0, 7.0) } else { (3.0, 0.0) };
-    let glass = frame.part(0.0, forehead, frame.width, frame.height - forehead).grown(-bezel);
+    let (bezel, speaker_height) = if frame.height > 120.0 { (6.0, 7.0) } else { (3.0, 0.0) };
+    let glass =
+        frame.part(0.0, speaker_height, frame.width, frame.height - speaker_height).grown(-bezel);
     let speaker = Shape::path(frame.at(frame.width / 2.0, 7.0), "M-12 0h24");
     let (top, bottom) = (26.0 + bezel, session.map_or(bezel, |row| row.height(bezel)));
     let main = glass.part(0.0, top, glass.width, glass.height - top - bottom);
@@ -181,13 +182,13 @@ fn phone(
     };
     let heading = glass.at(glass.width / 2.0, top - 13.0);
     let heading = match banner {
-        Some((words, color)) => things::chip(&words, heading, &words, color, None),
+        Some((text, color)) => things::chip(&text, heading, &text, color, None),
         None => Item::of_text("title", Shape::label(heading, "Deliver to", 14.0).fill(Color::Soft)),
     };
     let footer = glass.part(0.0, glass.height - bottom, glass.width, bottom);
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 16.0).fill(Color::METAL), pane])
-        .shapes((forehead > 0.0).then(|| speaker.stroke(Color::Soft, 2.5)))
+        .shapes((speaker_height > 0.0).then(|| speaker.stroke(Color::Soft, 2.5)))
         .children([heading, main_area(main, screen)])
         .children(session.map(|session| session_row(footer, session)))
 }
@@ -195,32 +196,32 @@ fn phone(
 /// Returns a picture with its caption. The caption is below the picture if there is room, and
 /// otherwise beside it.
 fn main_area(area: Rect, screen: &Screen<'_>) -> Item {
-    let (words, color) = match screen {
-        Screen::Address(address) => (figures::label(address, NAME_WIDTH), figures::color(address)),
-        Screen::WrongAddress(address) => (figures::label(address, NAME_WIDTH), Color::Bad),
-        Screen::Notice(words, color, _) => ((*words).to_string(), *color),
+    let (text, color) = match screen {
+        Screen::Address(address) => (icons::label(address, NAME_WIDTH), icons::color(address)),
+        Screen::WrongAddress(address) => (icons::label(address, NAME_WIDTH), Color::Bad),
+        Screen::Notice(text, color, _) => ((*text).to_string(), *color),
     };
     let (center, scale, caption) = if area.height > 80.0 {
-        let caption = Shape::label(area.at(area.width / 2.0, area.height - 14.5), &words, 19.0);
+        let caption = Shape::label(area.at(area.width / 2.0, area.height - 14.5), &text, 19.0);
         (area.center().offset(0.0, -12.0), ((area.height - 34.0) / 47.0).min(1.25), caption)
     } else {
-        let caption = Shape::label(area.at(48.0, area.height / 2.0), &words, 17.0);
+        let caption = Shape::label(area.at(48.0, area.height / 2.0), &text, 17.0);
         let scale = (area.height / 52.0).min(0.85);
         let caption = caption.anchor(Anchor::Start).fit(area.width - 50.0);
         (area.at(25.0, area.height / 2.0), scale, caption)
     };
-    let item = Item::new(format!("shows-{words}"), area).shape(caption.fill(color));
+    let item = Item::new(format!("shows-{text}"), area).shape(caption.fill(color));
     match screen {
         Screen::Address(address) | Screen::WrongAddress(address) => {
-            item.shapes(figures::building(address, center.offset(0.0, 21.0 * scale), scale))
+            item.shapes(icons::building(address, center.offset(0.0, 21.0 * scale), scale))
         }
         Screen::Notice(.., sign) => item.shape(sign.shape(center, color, 1.7 * scale)),
     }
 }
 
 fn session_row(row: Rect, SessionRow { length, epoch }: SessionRow) -> Item {
-    let label = |words: String, shift: f64| {
-        let label = Shape::label(row.at(12.0, row.height / 2.0 + shift), words, MIN_SIZE);
+    let label = |text: String, shift: f64| {
+        let label = Shape::label(row.at(12.0, row.height / 2.0 + shift), text, MIN_SIZE);
         label.anchor(Anchor::Start)
     };
     let title = label("Session".to_string(), if epoch.is_some() { -8.0 } else { 0.0 });
@@ -228,7 +229,7 @@ fn session_row(row: Rect, SessionRow { length, epoch }: SessionRow) -> Item {
     // Give the item a different key in each epoch. Otherwise, when the session moves to a lower
     // number in a newer epoch, the coin's number would be animated as counting down.
     let position = Item::new(format!("position-in-{}", epoch.unwrap_or(1)), row)
-        .shapes(figures::coin(left, length))
+        .shapes(icons::coin(left, length))
         .children(epoch.map(|it| Item::of_text("epoch", label(format!("epoch {it}"), 7.0))));
     Item::new("session", row)
         .shape(Shape::line(&[row.at(0.0, 0.0), row.at(row.width, 0.0)]).stroke(Color::Edge, 1.0))
@@ -242,32 +243,26 @@ pub(super) fn summary(view: &View<'_>, id: NodeId) -> String {
     let shown = match screen(view, id, user) {
         Screen::Address(address) => address.to_string(),
         Screen::WrongAddress(address) => format!("the outdated {address}"),
-        Screen::Notice(words, ..) => format!("“{words}”"),
+        Screen::Notice(text, ..) => format!("“{text}”"),
     };
-    let banner = banner(view, id, user).map(|(words, _)| format!("“{words}” and "));
+    let banner = banner(view, id, user).map(|(text, _)| format!("“{text}” and "));
     format!("{}’s phone shows {}{shown}.", name(id), banner.unwrap_or_default())
 }
 
 /// Draws the card on the home page: Ana with a phone that says "saved" above the old address.
 pub(crate) fn poster(shot: &Shot<'_, LeaderFollower>) -> Vec<Item> {
-    let Some(Page { reply, missed_own: Some(save), .. }) = shot.world.history().last_page(ANA)
+    let Some(PageLoad { reply, missed_own: Some(save), .. }) = shot.world.history().last_page(ANA)
     else {
         return Vec::new();
     };
-    let look = (color(ANA), Outfit::Casual);
-    let words = format!("But I changed\nit to {}!", save.address);
+    let appearance = (color(ANA), Outfit::Casual);
+    let text = format!("But I changed\nit to {}!", save.address);
     let banner = (format!("{} saved", save.address), Color::Answer);
     let (frame, screen) =
         (Rect::new(184.0, 20.0, 122.0, 96.0), Screen::WrongAddress(&reply.address));
     vec![
-        things::person("person", Point::new(28.0, 104.0), "Ana", look, Mood::Sad),
-        things::bubble(
-            "speech",
-            Rect::new(60.0, 40.0, 114.0, 52.0),
-            &words,
-            Color::Bad,
-            Tail::Left,
-        ),
+        things::person("person", Point::new(28.0, 104.0), "Ana", appearance, Mood::Sad),
+        things::bubble("speech", Rect::new(60.0, 40.0, 114.0, 52.0), &text, Color::Bad, Tail::Left),
         phone("phone", frame, &screen, Some(banner), None),
     ]
 }

@@ -8,7 +8,7 @@ use crate::sim::NodeId;
 
 /// Returns the node that the current sketch is about, and the words that complete its "What if"
 /// question.
-fn supposition(view: &View<'_>) -> Option<(NodeId, &'static str)> {
+fn hypothesis(view: &View<'_>) -> Option<(NodeId, &'static str)> {
     if view.shot.has_cue(CAP_CHOICE) {
         Some((view.leader().0, "is cut off"))
     } else {
@@ -18,16 +18,16 @@ fn supposition(view: &View<'_>) -> Option<(NodeId, &'static str)> {
 
 /// Returns the question that the current sketch answers.
 pub(super) fn question(view: &View<'_>) -> Option<String> {
-    supposition(view).map(|(id, words)| format!("What if {} {words}?", letter(id)))
+    hypothesis(view).map(|(id, text)| format!("What if {} {text}?", letter(id)))
 }
 
 /// Returns a dashed outline around the node, and a label that touches the outline.
 pub(super) fn items(view: &View<'_>) -> Vec<Item> {
-    let Some(((id, _), question)) = supposition(view).zip(question(view)) else {
+    let Some(((id, _), question)) = hypothesis(view).zip(question(view)) else {
         return Vec::new();
     };
     let frame = view.layout.replica(id).grown(3.0);
-    let (words, center) = if view.layout.is_narrow() {
+    let (text, center) = if view.layout.is_narrow() {
         ("What if?", frame.at(frame.width / 2.0, frame.height + things::CHIP_HEIGHT / 2.0))
     } else {
         let width = things::chip_width(&question, None);
@@ -37,6 +37,6 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let key = format!("what-if-{}", letter(id));
     vec![
         Item::new(format!("{key}-outline"), frame).shape(outline).backdrop(),
-        things::chip(&key, center, words, Color::Warn, None),
+        things::chip(&key, center, text, Color::Warn, None),
     ]
 }

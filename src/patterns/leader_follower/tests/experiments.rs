@@ -3,7 +3,7 @@
 use super::{replies, run};
 use crate::patterns::leader_follower::LeaderFollower;
 use crate::patterns::leader_follower::guarantees::{CONVERGED, DURABLE, FRESH, OWN_WRITES};
-use crate::patterns::testing::{self, badges, breaks, holds, metric};
+use crate::patterns::testing::{self, assert_holds, assert_violated, badges, metric};
 
 fn link(id: &str) -> &'static str {
     testing::experiment::<LeaderFollower>(id)
@@ -18,8 +18,8 @@ fn addresses(query: &str) -> Vec<String> {
 fn a_session_protects_only_its_own_user() {
     assert_eq!(replies(link("other-user")), ["Ana saved Elm", "Ben saw Oak", "Ana saw Elm"]);
     let trace = run(link("other-user"));
-    holds(&trace, OWN_WRITES);
-    breaks(&trace, FRESH);
+    assert_holds(&trace, OWN_WRITES);
+    assert_violated(&trace, FRESH);
 }
 
 #[test]
@@ -47,13 +47,13 @@ fn a_crashed_follower_stops_only_synchronous_saves() {
 #[test]
 fn a_second_copy_does_not_make_reads_fresh() {
     assert_eq!(replies(link("safe-but-stale")), ["Ana saved Elm", "Ben saw Oak"]);
-    holds(&run(link("safe-but-stale")), DURABLE);
+    assert_holds(&run(link("safe-but-stale")), DURABLE);
 }
 
 #[test]
 fn a_failover_finds_the_second_copy_only_by_comparing_positions() {
     assert_eq!(replies(link("safe-failover")), ["Ana saved Elm", "Ana saw Elm"]);
-    holds(&run(link("safe-failover")), DURABLE);
+    assert_holds(&run(link("safe-failover")), DURABLE);
     assert_eq!(replies(link("first-reply")), ["Ana saved Elm", "Ana saw Oak"]);
     assert_eq!(addresses(link("first-reply"))[2], "Oak St");
 }
@@ -62,12 +62,12 @@ fn a_failover_finds_the_second_copy_only_by_comparing_positions() {
 fn an_isolated_leader_either_loses_a_change_or_stops_confirming() {
     let (available, consistent) = (link("stay-available"), link("stay-consistent"));
     assert_eq!(replies(available), ["Ana saved Elm", "Ben saved Pine"]);
-    breaks(&run(available), DURABLE);
+    assert_violated(&run(available), DURABLE);
     assert_eq!(replies(consistent), ["Ben saved Pine", "Ana gave up"]);
-    holds(&run(consistent), DURABLE);
+    assert_holds(&run(consistent), DURABLE);
     for query in [available, consistent] {
         assert_eq!(addresses(query), ["Pine St"; 3]);
-        holds(&run(query), CONVERGED);
+        assert_holds(&run(query), CONVERGED);
     }
 }
 
@@ -75,6 +75,6 @@ fn an_isolated_leader_either_loses_a_change_or_stops_confirming() {
 fn only_fencing_keeps_the_old_leader_from_confirming() {
     let query = link("no-fencing");
     assert_eq!(replies(query), ["Ana saved Elm", "Ben saved Pine"]);
-    breaks(&run(query), DURABLE);
+    assert_violated(&run(query), DURABLE);
     assert_eq!(replies(&query.replace("&off=fence", "")), ["Ben saved Pine", "Ana gave up"]);
 }

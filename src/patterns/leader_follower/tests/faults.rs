@@ -5,15 +5,15 @@ use super::replies;
 use crate::link::Link;
 use crate::patterns::leader_follower::LeaderFollower;
 use crate::patterns::leader_follower::protocol::replicas;
-use crate::patterns::testing::support::{chance, pick};
-use crate::patterns::testing::{figure, keeps_promises, moments};
+use crate::patterns::testing::support::{pick, seeded_rng};
+use crate::patterns::testing::{measure_and_check, metric_value, moments};
 use crate::sim::End;
 use crate::sim::random::below;
 use rand_pcg::Pcg32;
 
 /// Returns the query of random run `number`. Every save in it has an address of its own.
 fn random_run(number: u64) -> String {
-    let rng = &mut chance(0x1ead, number);
+    let rng = &mut seeded_rng(0x1ead, number);
     let nodes = &["A", "B", "C", "D", "E"][..2 + below(rng, 4) as usize];
     let settings = [
         ("replication", ["async", "semi", "sync"]),
@@ -25,12 +25,12 @@ fn random_run(number: u64) -> String {
         ("dup", ["0", "0", "25"]),
     ];
     let settings = settings.map(|(name, values)| format!("{name}={}", pick(rng, &values)));
-    let acts: Vec<String> = (0..20).map(|index| random_act(rng, nodes, index)).collect();
+    let acts: Vec<String> = (0..20).map(|index| random_intervention(rng, nodes, index)).collect();
     let (settings, count) = (settings.join("&"), nodes.len());
     format!("{settings}&nodes={count}&seed={number}&skip=all&do={}", acts.join("~"))
 }
 
-fn random_act(rng: &mut Pcg32, nodes: &[&str], index: u32) -> String {
+fn random_intervention(rng: &mut Pcg32, nodes: &[&str], index: u32) -> String {
     let everyone = [nodes, &["Ana", "Ben", "M"]].concat();
     let (user, node) = (pick(rng, &["Ana", "Ben"]), pick(rng, nodes));
     let (one, other) = (pick(rng, &everyone), pick(rng, &everyone));
@@ -56,10 +56,10 @@ fn two_thousand_random_runs_break_no_promised_guarantee() {
     let (mut saves, mut losses) = (0.0, 0.0);
     for query in (0..2_000).map(random_run) {
         let run =
-            keeps_promises::<LeaderFollower>(&Link::parse(&format!("leader-follower?{query}")));
+            measure_and_check::<LeaderFollower>(&Link::parse(&format!("leader-follower?{query}")));
         assert!(matches!(run.end, End::Quiet | End::Settled | End::Waiting), "{query}");
-        saves += figure(&run.metrics, "saved").unwrap_or_default();
-        losses += figure(&run.metrics, "lost_writes").unwrap_or_default();
+        saves += metric_value(&run.metrics, "saved").unwrap_or_default();
+        losses += metric_value(&run.metrics, "lost_writes").unwrap_or_default();
     }
     // The runs make progress, and are harsh enough to lose asynchronous writes.
     assert!(saves > 3_000.0 && losses > 50.0, "{saves} saves, {losses} lost");

@@ -24,13 +24,14 @@ fn every_line_runs_in_some_experiment() {
 #[test]
 fn every_line_is_listed_and_fits_its_column() {
     for query in ["", "replication=sync&reads=leader", "off=promote-newest"] {
-        rules::lists_every_line::<LeaderFollower, Line>(query);
+        rules::assert_every_line_listed::<LeaderFollower, Line>(query);
     }
 }
 
 #[test]
 fn settings_switch_their_rules() {
-    let is_on = |query, rule| Listing::of::<LeaderFollower>(query).switch(rule) == Some(true);
+    let is_on =
+        |query, rule| Listing::of::<LeaderFollower>(query).is_switched_on(rule) == Some(true);
     assert!(is_on("replication=semi", "wait-for-acks") && !is_on("", "wait-for-acks"));
     for rule in ["remember-write", "remember-read", "wait-for-position"] {
         assert!(is_on("", rule) && !is_on("reads=any", rule), "{rule}");

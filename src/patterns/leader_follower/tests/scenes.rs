@@ -22,8 +22,8 @@ fn the_verdict_follows_the_settings_and_rules_and_never_looks_like_a_failure() {
         ("replication=sync&off=wait-for-acks", "1 node", "may wait"),
         ("off=wait-for-position", "1 node", "never wait"),
     ] {
-        let (words, color) = scene(query, 0, Room::Wide).verdict.expect("a verdict");
-        assert!(words.contains(saves) && words.contains(reads), "{query}: {words}");
+        let (text, color) = scene(query, 0, Room::Wide).verdict.expect("a verdict");
+        assert!(text.contains(saves) && text.contains(reads), "{query}: {text}");
         assert_eq!(color, Color::Ink);
     }
 }

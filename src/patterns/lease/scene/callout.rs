@@ -20,13 +20,13 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
         let center = above.at(above.width / 2.0, above.height + 16.0);
         return Some(things::chip("callout", center, &callout.line, Color::Ink, None));
     }
-    Some(panel(callout, ctx.layout.bill?))
+    Some(panel(callout, ctx.layout.panel?))
 }
 
 fn cued(ctx: &SceneContext<'_>) -> Option<Callout> {
-    let yes = |words: &str| (Sign::Check, Color::Answer, words.to_string());
-    let no = |words: &str| (Sign::Cross, Color::Bad, words.to_string());
-    let timed = |words: String| (Sign::Wait, Color::Ink, words);
+    let yes = |label: &str| (Sign::Check, Color::Answer, label.to_string());
+    let no = |label: &str| (Sign::Cross, Color::Bad, label.to_string());
+    let timed = |label: String| (Sign::Wait, Color::Ink, label);
     let length = || seconds(ctx.lease.lease);
     Some(if ctx.shot.has_cue(cue::DEFINITION) {
         Callout {
@@ -100,12 +100,12 @@ fn panel(callout: Callout, slot: Rect) -> Item {
     let lines = callout.rows.len() + usize::from(callout.conclusion.is_some());
     let frame = Rect { height: 36.0 + PITCH * lines as f64, ..slot };
     let start = |row: usize| frame.at(12.0, 47.0 + PITCH * row as f64);
-    let text = |at: Point, words: &str, color| {
-        Shape::text(at, words, 15.0).bold().fill(color).fit(frame.right() - at.x - 8.0)
+    let text = |at: Point, label: &str, color| {
+        Shape::text(at, label, 15.0).bold().fill(color).fit(frame.right() - at.x - 8.0)
     };
-    let rows = callout.rows.iter().enumerate().flat_map(|(row, (sign, color, words))| {
+    let rows = callout.rows.iter().enumerate().flat_map(|(row, (sign, color, label))| {
         let sign = sign.shape(start(row).offset(8.0, -5.0), *color, 0.9);
-        [sign, text(start(row).offset(24.0, 0.0), words, *color)]
+        [sign, text(start(row).offset(24.0, 0.0), label, *color)]
     });
     let conclusion = callout.conclusion.map(|it| text(start(lines - 1), it, Color::Ink));
     things::inset("callout", frame, callout.title, Color::Request).shapes(rows).shapes(conclusion)

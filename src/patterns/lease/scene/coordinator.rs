@@ -7,7 +7,7 @@ use super::{SceneContext, color};
 use crate::draw::text::{MIN_SIZE, width};
 use crate::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
 use crate::patterns::lease::Keeping;
-use crate::patterns::lease::coordinator::{Coordinator, Table};
+use crate::patterns::lease::coordinator::{Coordinator, LeaseRecord};
 use crate::patterns::lease::text::node;
 use crate::sim::{NodeId, Span, Status};
 
@@ -29,7 +29,7 @@ pub(super) fn record(ctx: &SceneContext<'_>, id: NodeId) -> Record {
     };
     match slot.node.coordinator().map(|it| &it.table) {
         _ if slot.status == Status::Down => plain("Grants nothing", "No grants", Color::Bad, None),
-        Some(Table::Kept(kept)) => {
+        Some(LeaseRecord::Kept(kept)) => {
             let holder = node(kept.holder);
             let long = match kept.token {
                 Some(token) => format!("{holder} has token {token}"),
@@ -37,10 +37,12 @@ pub(super) fn record(ctx: &SceneContext<'_>, id: NodeId) -> Record {
             };
             plain(&long, &holder, color(kept.holder), Some(kept.window.left(now)))
         }
-        Some(Table::Waiting(window)) => {
+        Some(LeaseRecord::Waiting(window)) => {
             plain("Waits out old leases", "Waits", Color::Warn, Some(window.left(now)))
         }
-        Some(Table::Free) | None => plain("The lease is free", "Lease is free", Color::Soft, None),
+        Some(LeaseRecord::Free) | None => {
+            plain("The lease is free", "Lease is free", Color::Soft, None)
+        }
     }
 }
 
@@ -55,10 +57,10 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> impl Iterator<Item = 
     } else {
         small(Item::new(key.clone(), frame), (name, slot.status), &record, share)
     };
-    let is_free = slot.node.coordinator().is_some_and(|it| matches!(it.table, Table::Free));
+    let is_free = slot.node.coordinator().is_some_and(|it| matches!(it.table, LeaseRecord::Free));
     let has_key = is_free && slot.status == Status::Up && ctx.lease.coordinators() == 1;
     let item = if has_key { with_key(item, ctx.lease.lease) } else { item };
-    let disk = slot.node.coordinator().and_then(|it| disk(ctx, it, slot.status));
+    let disk = slot.node.coordinator().and_then(|it| disk_remark(ctx, it, slot.status));
     let remark = Remark::of_clock(&slot.clock).or(disk);
     let below = frame.at(frame.width / 2.0, frame.height + 16.0);
     let chip = remark.and_then(|it| it.chip(&format!("{key}-remark"), below, frame.width));
@@ -74,12 +76,16 @@ fn with_key(item: Item, length: Span) -> Item {
     }
     let bow = frame.at(23.0, frame.height / 2.0 + 27.0);
     let wordings = [format!("It lasts {}", seconds(length)), seconds(length)];
-    let words = fitting(&wordings, frame.width - 60.0);
-    let offer = bold(bow.offset(30.0, 5.0), words, Color::Ink, Anchor::Start);
+    let label = fitting(&wordings, frame.width - 60.0);
+    let offer = bold(bow.offset(30.0, 5.0), label, Color::Ink, Anchor::Start);
     item.child(Key::Free.item(bow, 0.45, Color::Ink)).child(Item::of_text("offer", offer))
 }
 
-fn disk(ctx: &SceneContext<'_>, coordinator: &Coordinator, status: Status) -> Option<Remark> {
+fn disk_remark(
+    ctx: &SceneContext<'_>,
+    coordinator: &Coordinator,
+    status: Status,
+) -> Option<Remark> {
     if !coordinator.forcing.is_empty() && status != Status::Down {
         return Some(Remark::new(&["Writing to disk"], Color::Warn, Sign::Disk));
     }
@@ -96,8 +102,8 @@ fn countdown(rail: Rect, share: f64, color: Color) -> [Shape; 2] {
 fn large(server: Item, record: &Record, share: f64) -> Item {
     let frame = server.bounds;
     let top = frame.height / 2.0 + 14.0;
-    let words = fitting(&record.wordings, frame.width - 24.0);
-    let line = bold(frame.at(14.0, top - 2.0), words, record.color, Anchor::Start);
+    let label = fitting(&record.wordings, frame.width - 24.0);
+    let line = bold(frame.at(14.0, top - 2.0), label, record.color, Anchor::Start);
     let timer = record.left.map(|left| {
         let row = frame.part(14.0, top + 4.0, frame.width - 24.0, 18.0);
         let left = format!("{} left", seconds(left));
@@ -105,12 +111,12 @@ fn large(server: Item, record: &Record, share: f64) -> Item {
             .shapes(countdown(row.part(0.0, 4.0, row.width - 78.0, 10.0), share, record.color))
             .shape(bold(row.at(row.width, 14.0), &left, record.color, Anchor::End))
     });
-    server.child(Item::of_text(words, line)).children(timer)
+    server.child(Item::of_text(label, line)).children(timer)
 }
 
 fn small(item: Item, (name, status): (&str, Status), record: &Record, share: f64) -> Item {
     let (frame, outage) = (item.bounds, things::outage(status));
-    let hull = match outage {
+    let outline = match outage {
         Some((_, color, _)) => Shape::rect(frame, 10.0).tinted(color).dash(Dash::Dashed),
         None => Shape::rect(frame, 10.0),
     };
@@ -124,11 +130,11 @@ fn small(item: Item, (name, status): (&str, Status), record: &Record, share: f64
     let (upper, lower) = (frame.height * 0.38, frame.height * 0.74);
     let (y, rest) =
         if width(name, MIN_SIZE) + needed <= room { (upper, room) } else { (lower, room - needed) };
-    let words = fitting(&record.wordings, rest);
+    let label = fitting(&record.wordings, rest);
     let rail = frame.part(8.0, frame.height - 8.0, room, 4.0);
-    item.shape(hull).shapes(countdown(rail, share, record.color)).shapes([
+    item.shape(outline).shapes(countdown(rail, share, record.color)).shapes([
         bold(frame.at(8.0, upper), name, Color::Ink, Anchor::Start),
         bold(frame.at(frame.width - 8.0, y), &note, ink, Anchor::End),
-        bold(frame.at(8.0, lower), words, record.color, Anchor::Start),
+        bold(frame.at(8.0, lower), label, record.color, Anchor::Start),
     ])
 }

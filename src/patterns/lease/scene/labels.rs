@@ -18,24 +18,28 @@ pub(super) fn seconds(span: Span) -> String {
 }
 
 /// Formats an amount of dollars. Rounds it to thousands or millions if the exact text is wider than
-/// `room`.
-pub(super) fn amount(dollars: i64, room: f64) -> String {
+/// `max_width`.
+pub(super) fn amount(dollars: i64, max_width: f64) -> String {
     let rounded = match dollars {
         ..1_000 => price(dollars),
         1_000..999_500 => format!("${}k", (dollars + 500) / 1_000),
         _ => format!("${}M", (dollars + 500_000) / 1_000_000),
     };
-    first_fitting(&[price(dollars), rounded], MIN_SIZE, room).to_string()
+    first_fitting(&[price(dollars), rounded], MIN_SIZE, max_width).to_string()
 }
 
 /// Returns bold text in the smallest allowed font size, with its baseline at `at`.
-pub(super) fn bold(at: Point, words: &str, color: Color, anchor: Anchor) -> Shape {
-    Shape::text(at, words, MIN_SIZE).bold().fill(color).anchor(anchor)
+pub(super) fn bold(at: Point, label: &str, color: Color, anchor: Anchor) -> Shape {
+    Shape::text(at, label, MIN_SIZE).bold().fill(color).anchor(anchor)
 }
 
-/// Returns the first of `wordings` that fits into `room`, or an empty string.
-pub(super) fn fitting<S: AsRef<str>>(wordings: &[S], room: f64) -> &str {
-    wordings.iter().map(AsRef::as_ref).find(|it| width(it, MIN_SIZE) <= room).unwrap_or_default()
+/// Returns the first of `wordings` that fits into `max_width`, or an empty string.
+pub(super) fn fitting<S: AsRef<str>>(wordings: &[S], max_width: f64) -> &str {
+    wordings
+        .iter()
+        .map(AsRef::as_ref)
+        .find(|it| width(it, MIN_SIZE) <= max_width)
+        .unwrap_or_default()
 }
 
 /// A short statement, shown as a chip (a small rounded label).
@@ -43,7 +47,7 @@ pub(super) struct Remark {
     /// Alternative texts, longest first. The first one that fits is drawn.
     pub(super) wordings: Vec<String>,
     pub(super) color: Color,
-    pub(super) sign: Option<Sign>,
+    pub(super) icon: Option<Sign>,
 }
 
 impl Remark {
@@ -51,7 +55,7 @@ impl Remark {
         Remark {
             wordings: wordings.iter().map(|it| it.to_string()).collect(),
             color,
-            sign: Some(sign),
+            icon: Some(sign),
         }
     }
 
@@ -72,11 +76,12 @@ impl Remark {
         Some(Remark::new(&[&long, &format!("Clock {short}"), &short], Color::Warn, Sign::Wait))
     }
 
-    /// Returns the chip with the longest wording that fits into the width `room`, or `None` if none
+    /// Returns the chip with the longest wording that fits into the width `max_width`, or `None` if none
     /// fits. Tries each wording first with the icon (`sign`), then without it.
-    pub(super) fn chip(&self, key: &str, center: Point, room: f64) -> Option<Item> {
-        let mut forms = self.wordings.iter().flat_map(|it| [(it, self.sign), (it, None)]);
-        let (words, sign) = forms.find(|(words, sign)| things::chip_width(words, *sign) <= room)?;
-        Some(things::chip(key, center, words, self.color, sign))
+    pub(super) fn chip(&self, key: &str, center: Point, max_width: f64) -> Option<Item> {
+        let mut forms = self.wordings.iter().flat_map(|it| [(it, self.icon), (it, None)]);
+        let (label, sign) =
+            forms.find(|(label, sign)| things::chip_width(label, *sign) <= max_width)?;
+        Some(things::chip(key, center, label, self.color, sign))
     }
 }

@@ -18,9 +18,9 @@ pub(super) struct Layout {
     /// The center of the chip (a small label) that says whether the store accepted or rejected a
     /// write. `None` if there is no room for it.
     pub(super) decision: Option<Point>,
-    pub(super) desks: [Desk; 2],
+    pub(super) traders: [TraderLayout; 2],
     pub(super) timeline: Option<Rect>,
-    pub(super) bill: Option<Rect>,
+    pub(super) panel: Option<Rect>,
 }
 
 #[derive(Copy, Clone)]
@@ -31,7 +31,7 @@ enum Arrangement {
 
 /// The layout of one trader.
 #[derive(Copy, Clone)]
-pub(super) struct Desk {
+pub(super) struct TraderLayout {
     pub(super) feet: Point,
     pub(super) bubble: Rect,
     /// The area for the chip that says how much the trader overpaid or underpaid because of an
@@ -64,8 +64,8 @@ impl Layout {
             (Room::Presenting, 1) => Some(Rect::new(4.0, 2.0, 296.0, 132.0)),
             _ => None,
         };
-        let left = desk(room, if is_pair { Arrangement::Pair } else { Arrangement::Row });
-        let right = Desk {
+        let left = left_trader(room, if is_pair { Arrangement::Pair } else { Arrangement::Row });
+        let right = TraderLayout {
             feet: Point::new(area.width - left.feet.x, left.feet.y),
             bubble: mirrored(left.bubble, area),
             harm: left.harm.map(|slot| mirrored(slot, area)),
@@ -82,9 +82,9 @@ impl Layout {
                 Room::Presenting => Some(Point::new(248.0, 304.0)),
                 Room::Narrow => None,
             },
-            desks: [left, right],
+            traders: [left, right],
             timeline: timeline.filter(|_| lease.is_leased()),
-            bill,
+            panel: bill,
         }
     }
 
@@ -98,7 +98,7 @@ impl Layout {
         match other.checked_sub(self.coordinators.len()) {
             None => self.to_coordinator(node, self.coordinators[other]),
             Some(0) => self.to_store(node),
-            Some(trader) => self.to_trader(node, self.desks[trader - 1]),
+            Some(trader) => self.to_trader(node, self.traders[trader - 1]),
         }
     }
 
@@ -136,13 +136,13 @@ impl Layout {
         }
     }
 
-    fn to_trader(&self, node: Rect, desk: Desk) -> Track {
-        let side = self.side(desk.feet);
+    fn to_trader(&self, node: Rect, trader: TraderLayout) -> Track {
+        let side = self.side(trader.feet);
         let below = node.at(node.width / 2.0, node.height);
         if !self.is_pair || self.room == Room::Narrow {
-            return self.bend(below, desk.feet.offset(0.0, -56.0));
+            return self.bend(below, trader.feet.offset(0.0, -56.0));
         }
-        let hand = desk.feet.offset(-side * 22.0, -22.0);
+        let hand = trader.feet.offset(-side * 22.0, -22.0);
         if side == self.side(below) {
             let edge = Point::new(below.x + side * node.width / 2.0, hand.y);
             return Track::from(edge).line_to(hand);
@@ -232,7 +232,7 @@ fn coordinators(room: Room, count: u16) -> Vec<Rect> {
 }
 
 /// Returns the layout of the left trader: beside a pair of nodes, or below a row.
-fn desk(room: Room, arrangement: Arrangement) -> Desk {
+fn left_trader(room: Room, arrangement: Arrangement) -> TraderLayout {
     let ((x, y), bubble, harm) = match (room, arrangement) {
         (Room::Wide, Arrangement::Pair) => {
             ((56.0, 300.0), (8.0, 176.0, 96.0, 56.0), Some((4.0, 330.0)))
@@ -249,7 +249,7 @@ fn desk(room: Room, arrangement: Arrangement) -> Desk {
         (Room::Narrow, Arrangement::Pair) => ((29.0, 243.0), (59.0, 212.0, 60.0, 42.0), None),
         (Room::Narrow, Arrangement::Row) => ((29.0, 297.0), (59.0, 268.0, 60.0, 42.0), None),
     };
-    Desk {
+    TraderLayout {
         feet: Point::new(x, y),
         bubble: Rect::new(bubble.0, bubble.1, bubble.2, bubble.3),
         harm: harm.map(|(x, y)| Rect::new(x, y, 158.0, 26.0)),

@@ -1,7 +1,7 @@
 //! Draws the messages, and the paths (tracks) along which they travel between participants.
 
 use super::{SceneContext, cue};
-use crate::draw::{Cargo, Color, Progress, Room, Scene};
+use crate::draw::{CapsuleContent, Color, Progress, Room, Scene};
 use crate::patterns::lease::message::{Message, Note};
 use crate::patterns::lease::names;
 use crate::patterns::lease::text::price;
@@ -16,7 +16,9 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
 
     let is_rejected = ctx.current_notes().any(|(.., note)| matches!(note, Note::Rejected { .. }));
     let is_late = |message: &Message| match message {
-        Message::Write { token, .. } => ctx.shot.world.history().holders.after(*token).is_some(),
+        Message::Write { token, .. } => {
+            ctx.shot.world.history().holders.newer_than(*token).is_some()
+        }
         _ => false,
     };
     let has_late_write = flights.iter().any(|(_, sent)| is_late(sent.message));
@@ -34,14 +36,14 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if is_decision && sent.sent_by == ctx.shot.event {
             continue;
         }
-        let is_aside = has_late_write && sent.from.max(sent.to) < ctx.lease.store();
-        if is_aside && ctx.shot.has_cue(cue::ONLY_WRITE) {
+        let is_distraction = has_late_write && sent.from.max(sent.to) < ctx.lease.store();
+        if is_distraction && ctx.shot.has_cue(cue::ONLY_WRITE) {
             continue;
         }
         let label = (sent.from.min(sent.to), cargo.label.clone());
         if matches!(flight.progress, Progress::Moving(_)) {
-            if is_aside || labels.contains(&label) {
-                cargo = Cargo::default();
+            if is_distraction || labels.contains(&label) {
+                cargo = CapsuleContent::default();
             }
             labels.push(label);
         }
@@ -125,22 +127,24 @@ fn add_source(ctx: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: 
     }
 }
 
-fn cargo(message: &Message, room: Room) -> Cargo {
+fn cargo(message: &Message, room: Room) -> CapsuleContent {
     let name = names::name(message);
     let mut cargo = match message {
-        Message::Reject { .. } => Cargo::new(names::title(message), name).colored(Color::Bad),
-        Message::Refuse { .. } => Cargo::new(&name, &name).colored(Color::Warn),
-        Message::Load { .. } => Cargo::new(format!("{name} price"), name),
-        Message::Ask { .. } => Cargo::new(name, "Price?"),
+        Message::Reject { .. } => {
+            CapsuleContent::new(names::title(message), name).colored(Color::Bad)
+        }
+        Message::Refuse { .. } => CapsuleContent::new(&name, &name).colored(Color::Warn),
+        Message::Load { .. } => CapsuleContent::new(format!("{name} price"), name),
+        Message::Ask { .. } => CapsuleContent::new(name, "Price?"),
         Message::Write { price: it, .. }
         | Message::Loaded { price: it, .. }
         | Message::Fetched { price: it, .. }
-        | Message::Price { price: it, .. } => Cargo::new(name, price(*it)),
-        _ => Cargo::new(&name, &name),
+        | Message::Price { price: it, .. } => CapsuleContent::new(name, price(*it)),
+        _ => CapsuleContent::new(&name, &name),
     };
     if let Some(token) = names::token(message) {
-        let words = if room == Room::Wide { format!("token {token}") } else { token.to_string() };
-        cargo.cells.push((words, Color::Warn));
+        let text = if room == Room::Wide { format!("token {token}") } else { token.to_string() };
+        cargo.cells.push((text, Color::Warn));
         if room == Room::Narrow {
             cargo.label = cargo.short.clone();
         }

@@ -12,7 +12,7 @@ use crate::patterns::lease::text;
 use crate::sim::{NodeId, Status};
 
 /// The content of a node's box.
-struct Face {
+struct NodeContent {
     key: Key,
     /// The state of the lease: a long wording, a short wording, and their color.
     state: (String, String, Color),
@@ -39,13 +39,13 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     item.node(id)
 }
 
-fn face(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
+fn face(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeContent {
     let now = ctx.shot.world.slot(id).clock.stopwatch(ctx.last_awake(id));
     let word = |word: &str, color| (word.to_string(), word.to_string(), color);
     let phrase = |long: &str, short: &str, color| (long.to_string(), short.to_string(), color);
     let expired = |token| (Key::Expired { token }, word("expired", Color::Bad));
     let unanswered = client.writing.values().find(|it| it.stage == Stage::Sent && it.token > 0);
-    let (key, state) = match (ctx.lease.valid(client, now), client.holding, unanswered) {
+    let (key, state) = match (ctx.lease.valid_lease(client, now), client.holding, unanswered) {
         (Some(held), ..) => {
             let left = held.window.left(now);
             let share = left.0 as f64 / held.window.span.0.max(1) as f64;
@@ -75,18 +75,18 @@ fn face(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> Face {
     // late write overwrote the current holder's price, that holder is not at fault, so its price
     // gets only the warning color.
     let holders = &ctx.shot.world.history().holders;
-    let is_superseded = client.holding.is_some_and(|held| holders.after(held.token).is_some());
-    let copy = ctx.lease.shown(client, now).map(|own| match own == ctx.price() {
+    let is_superseded = client.holding.is_some_and(|held| holders.newer_than(held.token).is_some());
+    let copy = ctx.lease.servable_price(client, now).map(|own| match own == ctx.price() {
         true => ("own copy", own, Color::Ink),
         false if is_superseded => ("outdated", own, Color::Bad),
         false if ctx.lease.is_leased() => ("outdated", own, Color::Warn),
         false if ctx.has_misled(id) => ("own copy", own, Color::Bad),
         false => ("own copy", own, Color::Ink),
     });
-    Face { key, state, price: copy.or(writing.map(|it| ("writing", it.price, Color::Ink))) }
+    NodeContent { key, state, price: copy.or(writing.map(|it| ("writing", it.price, Color::Ink))) }
 }
 
-fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, face: &Face) -> Item {
+fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, face: &NodeContent) -> Item {
     let frame = server.bounds;
     let body = frame.part(0.0, 32.0, frame.width, frame.height - 32.0);
     if ctx.shot.status(id) == Status::Down {
@@ -109,7 +109,7 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, face: &Face) -> Item 
         .child(price(face, body.part(body.width - 90.0, 0.0, 86.0, body.height - 16.0), 24.0))
 }
 
-fn price(face: &Face, slot: Rect, size: f64) -> Item {
+fn price(face: &NodeContent, slot: Rect, size: f64) -> Item {
     let line = |dy: f64, words: &str, color| {
         let at = slot.center().offset(0.0, dy);
         Shape::text(at, words, MIN_SIZE).anchor(Anchor::Middle).fill(color)
@@ -126,7 +126,7 @@ fn price(face: &Face, slot: Rect, size: f64) -> Item {
         .shapes([line(3.0 - size / 2.0, caption, pale), value.fill(color).counting()])
 }
 
-fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, face: &Face) -> Item {
+fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, face: &NodeContent) -> Item {
     let (frame, status) = (item.bounds, ctx.shot.status(id));
     let outage = things::outage(status);
     let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));

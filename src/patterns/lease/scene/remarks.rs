@@ -16,41 +16,43 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
         // Shift the chip outward, so that it does not overlap the store's gate.
         center.x += layout.side(center) * 12.0;
     }
-    if let Some(untold) = never_told(ctx, id) {
+    if let Some(stale) = stale_copy_remark(ctx, id) {
         if !layout.is_pair {
-            return untold.chip(&key, center, frame.width);
+            return stale.chip(&key, center, frame.width);
         }
         let (left, right) = (layout.nodes[0], layout.nodes[1]);
         let gap = right.x - left.right();
         // If only one node's copy is outdated, its chip goes between the two nodes. Both copies can
         // briefly be outdated at once, and then each chip goes below its own node.
-        let is_alone = ctx.lease.clients().filter(|it| never_told(ctx, *it).is_some()).count() == 1;
+        let is_alone =
+            ctx.lease.clients().filter(|it| stale_copy_remark(ctx, *it).is_some()).count() == 1;
         let between = left.at(left.width + gap / 2.0, left.height * 0.25);
         if !is_alone {
-            return untold.chip(&key, center, frame.width);
+            return stale.chip(&key, center, frame.width);
         }
-        let mut chip = untold.chip(&format!("untold-{}", id.0), between, gap - 6.0)?;
+        let mut chip = stale.chip(&format!("untold-{}", id.0), between, gap - 6.0)?;
         let line = Shape::line(&[-gap, gap].map(|dx| between.offset(dx / 2.0, 0.0)));
         chip.shapes.insert(0, line.stroke(Color::Edge, 2.0).dash(Dash::Dotted));
         return Some(chip);
     }
     let is_up = ctx.shot.status(id) != Status::Down;
-    let remark = blame(ctx, id).or_else(|| is_up.then(|| activity(ctx, id)).flatten())?;
+    let remark =
+        late_write_remark(ctx, id).or_else(|| is_up.then(|| activity(ctx, id)).flatten())?;
     remark.chip(&key, center, frame.width)
 }
 
-fn never_told(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
+fn stale_copy_remark(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
     let copy = ctx.client(id).copied.filter(|_| !ctx.lease.is_leased())?;
     let long = format!("{} is never told", node(id));
     let wordings = [&long, "Never told", "Stale"];
     (copy.price != ctx.price()).then(|| Remark::new(&wordings, Color::Bad, Sign::Cross))
 }
 
-fn blame(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
+fn late_write_remark(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
     let late = ctx.late_write.filter(|late| late.by == id)?;
-    let what = if late.token == 0 { "Write" } else { "Late write" };
-    let long = format!("{what} replaced {}", price(late.replaced));
-    Some(Remark::new(&[&long, what, "Late"], Color::Bad, Sign::Alert))
+    let label = if late.token == 0 { "Write" } else { "Late write" };
+    let long = format!("{label} replaced {}", price(late.replaced));
+    Some(Remark::new(&[&long, label, "Late"], Color::Bad, Sign::Alert))
 }
 
 /// Returns the highest-priority remark about a node that is not down.
@@ -63,10 +65,10 @@ fn activity(ctx: &SceneContext<'_>, id: NodeId) -> Option<Remark> {
     {
         let long = format!("Resumed after {}", seconds(to.since(from)));
         let wordings = vec![long, "Resumed".to_string()];
-        return Some(Remark { wordings, color: Color::Warn, sign: None });
+        return Some(Remark { wordings, color: Color::Warn, icon: None });
     }
-    let mut mine = ctx.current_notes().filter(|(_, by, _)| *by == id);
-    if let Some(remark) = mine.find_map(|(.., note)| of_note(note)) {
+    let mut own_notes = ctx.current_notes().filter(|(_, by, _)| *by == id);
+    if let Some(remark) = own_notes.find_map(|(.., note)| of_note(note)) {
         return Some(remark);
     }
     if ctx.holders.len() > 1 && ctx.holders.contains(&id) {

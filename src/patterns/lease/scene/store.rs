@@ -36,16 +36,16 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     }
     let remark = decision.map(|decision| match decision {
         Decision::Rejected { token, highest } => {
-            let words = format!("{}: rejected", comparison(token, highest));
-            Remark::new(&[&words], Color::Bad, Sign::Cross)
+            let label = format!("{}: rejected", comparison(token, highest));
+            Remark::new(&[&label], Color::Bad, Sign::Cross)
         }
         Decision::Accepted { token } => {
-            let words = if token > 0 { format!("Token {token}") } else { "No token".to_string() };
+            let label = if token > 0 { format!("Token {token}") } else { "No token".to_string() };
             let (color, sign) = match ctx.late_write {
                 Some(_) => (Color::Bad, Sign::Alert),
                 None => (Color::Answer, Sign::Check),
             };
-            Remark::new(&[&format!("{words} accepted")], color, sign)
+            Remark::new(&[&format!("{label} accepted")], color, sign)
         }
     });
     let placed = remark.zip(ctx.layout.decision);
@@ -60,7 +60,7 @@ fn cylinder(ctx: &SceneContext<'_>) -> Item {
     let lid = format!("M-{half} 7a{half} 7 0 0 0 {0} 0a{half} 7 0 0 0-{0} 0z", 2 * half);
     let top = frame.at(frame.width / 2.0, 0.0);
     let (body, lid) = (Shape::path(top, body), Shape::path(top, lid));
-    let hull = match outage {
+    let outline = match outage {
         Some((_, color, _)) => [body, lid].map(|it| it.tinted(color).dash(Dash::Dashed)),
         None => [body.fill(Color::Panel), lid.fill(Color::METAL)],
     };
@@ -75,7 +75,7 @@ fn cylinder(ctx: &SceneContext<'_>) -> Item {
         Item::of_text(word, bold(top.offset(0.0, y + 14.5), word, color, Anchor::Middle))
     });
     Item::new("store", frame)
-        .shapes(hull)
+        .shapes(outline)
         .shape(bold(top.offset(-10.0, y - 1.0), role::STORE, Color::Ink, Anchor::End))
         .shape(price.bold().fit(room).fill(ink).counting())
         .children(word)

@@ -73,8 +73,8 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
             }
             _ => continue,
         };
-        let is_endless = holder == Some(by) && !lease.stops();
-        let to = if is_endless { Time(u64::MAX) } else { elapses(shot, (by, event), span) };
+        let is_endless = holder == Some(by) && !lease.steps_down();
+        let to = if is_endless { Time(u64::MAX) } else { end_time(shot, (by, event), span) };
         if let Some(last) = terms.iter_mut().rfind(|it| it.by == by) {
             let is_same = last.holder == holder && (last.token == token || last.token == 0);
             if is_same && last.to >= from && crash(shot, last).is_none_or(|(at, _)| at > event) {
@@ -90,9 +90,10 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
     for by in lease.clients().filter(|id| shot.status(*id) != Status::Down) {
         let slot = shot.world.slot(by);
         let now = slot.clock.stopwatch(shot.now());
-        let held = slot.node.client().and_then(|client| lease.valid(client, now));
+        let held = slot.node.client().and_then(|client| lease.valid_lease(client, now));
         if let Some(held) = held.filter(|_| terms.iter().all(|it| it.by != by)) {
-            let to = if lease.stops() { held.window.until(&slot.clock) } else { Time(u64::MAX) };
+            let to =
+                if lease.steps_down() { held.window.until(&slot.clock) } else { Time(u64::MAX) };
             let (holder, token, event) = (Some(by), held.token, shot.event);
             let term = Term { by, holder, from: horizon, to, crash: None, token, began: 0, event };
             terms.insert(0, term);
@@ -114,7 +115,7 @@ fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
 
 /// Returns the moment, in true time, at which `span` has elapsed on a node's clock since `event`.
 /// Accounts for the changes of the clock's rate so far.
-fn elapses(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> Time {
+fn end_time(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> Time {
     let dials = &shot.trace.dials;
     let mut clock = dials.after(node, event);
     let start = clock.stopwatch(shot.trace.record(event).time);
@@ -131,11 +132,11 @@ fn elapses(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> 
 /// is the holder's term for that lease.
 pub(super) fn reserved_until(lease: &Lease, terms: &[Term], held: &Term) -> Option<Time> {
     let end = |coordinator: NodeId| {
-        let is_it = |it: &&Term| {
+        let is_match = |it: &&Term| {
             let is_same = it.holder == held.holder && (it.token == held.token || it.token == 0);
             it.by == coordinator && is_same && it.from <= held.to
         };
-        terms.iter().rfind(is_it).map(|it| it.to)
+        terms.iter().rfind(is_match).map(|it| it.to)
     };
     let ends: Vec<Time> = lease.coordinator_ids().filter_map(end).collect();
     let has_majority = |end: &Time| ends.iter().filter(|it| *it >= end).count() >= lease.majority();

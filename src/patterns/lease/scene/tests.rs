@@ -27,18 +27,18 @@ fn last(trace: &Trace, fact: &str) -> u32 {
     (0..=trace.last()).rfind(has_it).expect(fact)
 }
 
-fn words<'i>(items: impl IntoIterator<Item = &'i Item>) -> String {
+fn text_of<'i>(items: impl IntoIterator<Item = &'i Item>) -> String {
     let texts = items.into_iter().flat_map(Item::texts).map(|text| text.content.as_str());
     texts.collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the text of the item with this key. The special key "messages" returns the text of all
 /// visible messages.
-fn shown(scene: &Scene, key: &str) -> String {
+fn item_text(scene: &Scene, key: &str) -> String {
     if key == "messages" {
-        return words(&scene.visible_capsules().map(|it| it.item()).collect::<Vec<_>>());
+        return text_of(&scene.visible_capsules().map(|it| it.item()).collect::<Vec<_>>());
     }
-    words(scene.item(key))
+    text_of(scene.item(key))
 }
 
 fn is_red(scene: &Scene, key: &str) -> bool {
@@ -116,7 +116,8 @@ fn every_part_shows_what_its_text_states() {
     let mut missing = Vec::new();
     for room in Room::ALL {
         let more = if room == Room::Narrow { &[] } else { IN_LARGE_ROOMS };
-        let is_missing = |(id, key, words): &&Claim| !shown(&part(id, room), key).contains(words);
+        let is_missing =
+            |(id, key, words): &&Claim| !item_text(&part(id, room), key).contains(words);
         missing.extend(IN_EVERY_ROOM.iter().chain(more).filter(is_missing).map(|it| (room, it)));
     }
     assert_eq!(missing, []);
@@ -130,7 +131,7 @@ fn each_question_is_answered_by_its_run_and_not_before() {
     };
     let asked = part("first-trader", Room::Wide);
     assert!(asked.item("bubble-2").is_none() && !is_red(&asked, "node-B"));
-    assert!(shown(&part("second-trader", Room::Wide), "bubble-2").ends_with(right(0)));
+    assert!(item_text(&part("second-trader", Room::Wide), "bubble-2").ends_with(right(0)));
 
     let wait = metric(&run::<Lease>(""), "unavailable_ms").expect("a crash") / 1_000.0;
     assert_eq!(right(1), format!("In about {}\u{a0}s", wait.round()));
@@ -216,7 +217,7 @@ fn each_variant_shows_its_own_state() {
     ] {
         let trace = run::<Lease>(query);
         for room in Room::ALL {
-            let found = shown(&scene(&trace, last(&trace, fact), room), key);
+            let found = item_text(&scene(&trace, last(&trace, fact), room), key);
             assert!(found.contains(expected), "{query} {room:?}: {found}");
         }
     }
@@ -227,5 +228,5 @@ fn each_variant_shows_its_own_state() {
 #[test]
 fn the_poster_takes_its_prices_from_the_run() {
     let poster = stage::poster(&crate::lesson::Entry::<Lease>::new());
-    assert_eq!(words(&poster).trim(), "Why do I pay $100? Others pay $95.");
+    assert_eq!(text_of(&poster).trim(), "Why do I pay $100? Others pay $95.");
 }

@@ -30,8 +30,8 @@ struct Timeline<'t> {
 pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let (frame, length, now) = (ctx.layout.timeline?, ctx.lease.lease.0, ctx.shot.now());
     let mut terms = terms::recent(ctx.lease, ctx.shot);
-    let is_held_back = ctx.shot.has_cue(cue::GRADUAL) && ctx.store().highest == 0;
-    if is_held_back || (terms.is_empty() && now.0 < length) {
+    let is_hidden = ctx.shot.has_cue(cue::GRADUAL) && ctx.store().highest == 0;
+    if is_hidden || (terms.is_empty() && now.0 < length) {
         return None;
     }
     let latest = terms.iter().map(|it| it.to.0).filter(|to| *to < u64::MAX).max().unwrap_or(length);
@@ -49,17 +49,17 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     let row = frame.part(96.0, top, frame.width - 108.0, 20.0);
     let held = terms.iter().filter(|it| it.is_holder_side()).collect();
     let timeline = Timeline { ctx, terms, held, row, from, to };
-    let (result, ink) = timeline.result();
+    let (result, ink) = timeline.conclusion();
     let border = if timeline.overlaps().is_empty() { Color::Edge } else { Color::Bad };
     let mut inset = things::inset("inset", frame, "The lease over time", border);
     if is_low {
         inset.shapes.truncate(1);
     }
-    let name = |words: &str, dy: f64| Shape::text(frame.at(12.0, top + 15.0 + dy), words, MIN_SIZE);
-    let keepers = if ctx.lease.coordinators() > 1 { "Reserved ×3" } else { "Reserved" };
+    let name = |text: &str, dy: f64| Shape::text(frame.at(12.0, top + 15.0 + dy), text, MIN_SIZE);
+    let coordinators = if ctx.lease.coordinators() > 1 { "Reserved ×3" } else { "Reserved" };
     let bars = timeline.bars();
     let needs_legend = bars.iter().any(|it| it.key.starts_with("margin") && it.texts().is_empty());
-    inset = inset.shapes([name("Used by", 0.0), name(keepers, PITCH)]).children(bars);
+    inset = inset.shapes([name("Used by", 0.0), name(coordinators, PITCH)]).children(bars);
     if !is_low {
         let line = Shape::text(frame.at(12.0, frame.height - 11.0), result, 15.5).bold().fill(ink);
         inset = inset
@@ -92,7 +92,7 @@ impl Timeline<'_> {
     }
 
     /// Returns the part of the holders' row between two moments.
-    fn stretch(&self, from: Time, to: Time) -> Rect {
+    fn rect_between(&self, from: Time, to: Time) -> Rect {
         Rect { x: self.x(from), width: self.x(to.max(from)) - self.x(from), ..self.row }
     }
 
@@ -105,28 +105,28 @@ impl Timeline<'_> {
         for held in self.held.iter().rev().take(2) {
             let end = terms::reserved_until(self.ctx.lease, self.terms, held);
             let Some(end) = end.filter(|end| *end > held.to) else { continue };
-            let rect = self.stretch(held.to, end);
+            let rect = self.rect_between(held.to, end);
             let bar = layer(format!("margin-{}-{}", held.by.0, held.began), rect);
-            let hull = Shape::rect(rect, 4.0).tinted(Color::Warn).stroke(Color::Warn, 0.8);
+            let outline = Shape::rect(rect, 4.0).tinted(Color::Warn).stroke(Color::Warn, 0.8);
             let word = fitting(&["margin"], rect.width - 2.0);
             let word = Shape::label(rect.center(), word, MIN_SIZE).fill(Color::Warn);
-            bars.push(bar.shapes([hull, word]));
+            bars.push(bar.shapes([outline, word]));
         }
-        let keepers = self.ctx.lease.coordinators();
+        let coordinators = self.ctx.lease.coordinators();
         for term in self.terms {
-            let mut rect = self.stretch(term.from, term.to);
+            let mut rect = self.rect_between(term.from, term.to);
             if !term.is_holder_side() {
                 let lane = f64::from(term.by.0 - self.ctx.lease.nodes);
-                rect.height /= f64::from(keepers);
+                rect.height /= f64::from(coordinators);
                 rect.y += PITCH + lane * rect.height;
             }
             bars.push(self.bar(term, rect));
         }
         for (from, to) in self.overlaps() {
-            let rect = self.stretch(from, to);
-            let hull = Shape::rect(Rect { width: rect.width.max(3.0), ..rect }, 2.0);
+            let rect = self.rect_between(from, to);
+            let outline = Shape::rect(Rect { width: rect.width.max(3.0), ..rect }, 2.0);
             let key = format!("overlap-{}", bars.len());
-            bars.push(layer(key, rect).shape(hull.solid(Color::Bad)));
+            bars.push(layer(key, rect).shape(outline.solid(Color::Bad)));
         }
         // A label that a later bar covers is left out.
         for index in 0..bars.len() {
@@ -164,7 +164,7 @@ impl Timeline<'_> {
         // Use fewer ticks when their labels are long: late in a run, or with a short lease, whose
         // labels have decimals.
         let is_brief = self.to.0 < 100_000_000 && self.ctx.lease.lease.0 >= 3_000_000;
-        let most = if is_brief && self.row.width > 200.0 {
+        let max_ticks = if is_brief && self.row.width > 200.0 {
             7
         } else if is_brief {
             6
@@ -173,17 +173,17 @@ impl Timeline<'_> {
         };
         let mut steps = (5..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
         let length = self.to.since(self.from).0;
-        let step = steps.find(|step| length / step < most).unwrap_or(length);
+        let step = steps.find(|step| length / step < max_ticks).unwrap_or(length);
         let mut ticks: Vec<Item> = Vec::new();
         for time in (self.from.0.div_ceil(step)..=self.to.0 / step).map(|count| count * step) {
             let whole = format!("{} s", time / 1_000_000);
-            let words = if step < 1_000_000 && time % 1_000_000 > 0 {
+            let text = if step < 1_000_000 && time % 1_000_000 > 0 {
                 format!("{}.{} s", time / 1_000_000, time / 100_000 % 10)
             } else {
                 whole
             };
             let at = Point::new(self.x(Time(time)), self.row.y + PITCH + 36.0);
-            let label = Shape::text(at, words, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
+            let label = Shape::text(at, text, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
             let tick = Item::of_text(format!("tick-{time}"), label);
             let is_free = ticks.last().is_none_or(|last| !last.bounds.overlaps(tick.bounds));
             if is_free && tick.bounds.right() < self.row.right() + 10.0 {
@@ -204,9 +204,9 @@ impl Timeline<'_> {
     }
 
     /// Returns a label centered on `at`, shifted left if needed to stay inside the inset.
-    fn label(&self, key: &str, at: Point, words: &str, ink: Color) -> Item {
-        let x = at.x.min(self.row.right() + 8.0 - width(words, MIN_SIZE) / 2.0);
-        Item::of_text(key, bold(Point::new(x, at.y), words, ink, Anchor::Middle))
+    fn label(&self, key: &str, at: Point, text: &str, ink: Color) -> Item {
+        let x = at.x.min(self.row.right() + 8.0 - width(text, MIN_SIZE) / 2.0);
+        Item::of_text(key, bold(Point::new(x, at.y), text, ink, Anchor::Middle))
     }
 
     /// Returns the time axis below the bars: the "now" label, and the ticks that do not collide
@@ -231,10 +231,10 @@ impl Timeline<'_> {
             };
             return crashed.map(label).into_iter().collect();
         };
-        let band = Rect { y: self.row.y - 5.0, height: 3.0, ..self.stretch(from, to) };
+        let band = Rect { y: self.row.y - 5.0, height: 3.0, ..self.rect_between(from, to) };
         let at = Point::new(band.center().x, self.row.y - 9.0);
-        let words = self.label("paused", at, &format!("pause of {}", node(who)), Color::Warn);
-        vec![layer("pause", band).shape(Shape::rect(band, 1.5).solid(Color::Warn)), words]
+        let text = self.label("paused", at, &format!("pause of {}", node(who)), Color::Warn);
+        vec![layer("pause", band).shape(Shape::rect(band, 1.5).solid(Color::Warn)), text]
     }
 
     /// Returns whether a message from a coordinator is on its way to `holder`.
@@ -242,53 +242,53 @@ impl Timeline<'_> {
         let first = self.ctx.lease.nodes;
         let coordinators = first..first + self.ctx.lease.coordinators();
         self.ctx.shot.flights().iter().any(|(flight, sent)| {
-            flight.is_under_way() && sent.to == holder && coordinators.contains(&sent.from.0)
+            flight.is_in_transit() && sent.to == holder && coordinators.contains(&sent.from.0)
         })
     }
 
     /// Returns the one-line conclusion that is shown below the bars, with its color.
-    fn result(&self) -> (String, Color) {
+    fn conclusion(&self) -> (String, Color) {
         let (lease, now) = (self.ctx.lease, self.ctx.shot.now());
-        let said = |words: &str, color| (words.to_string(), color);
+        let line = |text: &str, color| (text.to_string(), color);
         let reserved = |held: &Term| terms::reserved_until(lease, self.terms, held);
         if self.ctx.holders.len() > 1 || !self.overlaps().is_empty() {
-            return said("Two holders at the same time", Color::Bad);
+            return line("Two holders at the same time", Color::Bad);
         }
         if let Some((_, _, to, held)) = self.pause()
             && reserved(held).is_some_and(|end| end <= to)
         {
-            return said("The pause outlasted the lease", Color::Bad);
+            return line("The pause outlasted the lease", Color::Bad);
         }
         let Some(last) = self.held.last() else {
-            return said(NO_HOLDER, Color::Soft);
+            return line(NO_HOLDER, Color::Soft);
         };
         let is_over = last.end() <= now;
         let is_next = |it: &Term| it.holder.is_some_and(|it| it != last.by) && it.to > now;
         let previous = self.held.iter().rfind(|it| it.by != last.by);
         match (reserved(last), previous) {
-            _ if last.to.0 == u64::MAX && !is_over => said("The holder never stops", Color::Bad),
+            _ if last.to.0 == u64::MAX && !is_over => line("The holder never stops", Color::Bad),
             (Some(end), _) if end < last.to && !is_over => {
                 (format!("The holder would stop {} late", seconds(last.to.since(end))), Color::Bad)
             }
             (Some(end), _) if is_over && end > now => {
                 (format!("Still reserved for {}", node(last.by)), Color::Warn)
             }
-            _ if is_over && self.terms.iter().any(is_next) => said(NO_OVERLAP, Color::Answer),
-            _ if is_over => said(NO_HOLDER, Color::Soft),
+            _ if is_over && self.terms.iter().any(is_next) => line(NO_OVERLAP, Color::Answer),
+            _ if is_over => line(NO_HOLDER, Color::Soft),
             (_, Some(earlier)) if earlier.crash.is_some() => {
                 let gap = seconds(last.from.since(earlier.end()));
                 (format!("No writes for {gap} after the crash"), Color::Ink)
             }
-            (_, Some(_)) => said(NO_OVERLAP, Color::Answer),
+            (_, Some(_)) => line(NO_OVERLAP, Color::Answer),
             // Until the reply arrives, only the coordinator counts the renewed lease.
             (_, None) if self.awaits_reply(last.by) => {
-                said("A reply is on its way to the holder", Color::Soft)
+                line("A reply is on its way to the holder", Color::Soft)
             }
             (Some(end), None) if end > last.to => {
                 let margin = seconds(end.since(last.to));
                 (format!("{margin} margin, in case clocks differ"), Color::Warn)
             }
-            (_, None) => said("No safety margin", Color::Warn),
+            (_, None) => line("No safety margin", Color::Warn),
         }
     }
 }

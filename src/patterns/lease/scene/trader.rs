@@ -3,7 +3,7 @@
 
 use super::SceneContext;
 use super::labels::{Remark, amount, bold};
-use super::layout::Desk;
+use super::layout::TraderLayout;
 use super::trades::Trade;
 use crate::draw::text::{MIN_SIZE, width};
 use crate::draw::things::{self, Mood, Outfit, Tail};
@@ -13,30 +13,30 @@ use crate::patterns::lease::Lease;
 use crate::patterns::lease::message::{Note, SHARES};
 use crate::patterns::lease::text::{price, role};
 
-fn look(number: u16) -> (Color, Outfit) {
+fn appearance(number: u16) -> (Color, Outfit) {
     (Color::Id(number + 2), Outfit::Casual)
 }
 
 /// Returns the items of Trader 1 or 2.
 pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
     let (id, index) = (ctx.lease.trader_id(number), usize::from(number - 1));
-    let (desk, trade) = (ctx.layout.desks[index], ctx.trades[index]);
+    let (layout, trade) = (ctx.layout.traders[index], ctx.trades[index]);
     let mood = match trade {
         Some(trade) if trade.is_stale() => Mood::Sad,
         Some(_) => Mood::Glad,
         None => Mood::Plain,
     };
     let key = format!("trader-{number}");
-    let person = things::person(&key, desk.feet, &role::trader(number), look(number), mood);
+    let person = things::person(&key, layout.feet, &role::trader(number), appearance(number), mood);
     let mut notes = ctx.current_notes();
     let is_unanswered =
         notes.any(|(_, by, note)| *by == id && matches!(note, Note::Unanswered { .. }));
-    let said = match (things::outage(ctx.shot.status(id)), trade) {
+    let speech = match (things::outage(ctx.shot.status(id)), trade) {
         (Some((word, color, _)), _) => Some(("has", word.to_string(), color)),
         _ if is_unanswered => Some(("no", "answer".to_string(), Color::Warn)),
         (None, Some(trade)) => {
-            let paid = amount(trade.paid, desk.bubble.width - 8.0);
-            Some(match desk.harm {
+            let paid = amount(trade.paid, layout.bubble.width - 8.0);
+            Some(match layout.harm {
                 None if trade.is_stale() => ("stale", paid, Color::Bad),
                 _ if trade.is_stale() => ("sees", paid, Color::Bad),
                 _ if trade.paid == ctx.price() => ("sees", paid, Color::Answer),
@@ -45,28 +45,29 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
         }
         (None, None) => None,
     };
-    let bubble = said.map(|said| bubble(&format!("bubble-{number}"), desk, said).part_of(id));
-    let harm = trade.filter(|it| it.is_stale()).zip(desk.harm).and_then(|(trade, slot)| {
-        let (off, way) = trade.error();
-        let words = format!("{} {way}", amount(off, 60.0));
-        let remark = Remark::new(&[&words], Color::Bad, Sign::Cross);
+    let bubble =
+        speech.map(|speech| bubble(&format!("bubble-{number}"), layout, speech).part_of(id));
+    let harm = trade.filter(|it| it.is_stale()).zip(layout.harm).and_then(|(trade, slot)| {
+        let (off, direction) = trade.error();
+        let text = format!("{} {direction}", amount(off, 60.0));
+        let remark = Remark::new(&[&text], Color::Bad, Sign::Cross);
         remark.chip(&format!("harm-{number}"), slot.center(), slot.width)
     });
     [person.node(id)].into_iter().chain(bubble).chain(harm).collect()
 }
 
-fn bubble(key: &str, desk: Desk, (caption, words, color): (&str, String, Color)) -> Item {
-    let frame = desk.bubble;
-    let tail = if frame.bottom() < desk.feet.y - 56.0 {
-        Shape::path(Point::new(desk.feet.x, frame.bottom() - 1.0), "M-6 0l6 10 6-10")
-    } else if frame.x > desk.feet.x {
+fn bubble(key: &str, layout: TraderLayout, (caption, text, color): (&str, String, Color)) -> Item {
+    let frame = layout.bubble;
+    let tail = if frame.bottom() < layout.feet.y - 56.0 {
+        Shape::path(Point::new(layout.feet.x, frame.bottom() - 1.0), "M-6 0l6 10 6-10")
+    } else if frame.x > layout.feet.x {
         Shape::path(frame.at(1.0, frame.height / 2.0), "M0-6l-9 6 9 6")
     } else {
         Shape::path(frame.at(frame.width - 1.0, frame.height / 2.0), "M0-6l9 6-9 6")
     };
     let caption = Shape::text(frame.at(frame.width / 2.0, frame.height * 0.35), caption, MIN_SIZE);
     let center = frame.at(frame.width / 2.0, frame.height * 0.68);
-    let value = Shape::label(center, words, frame.height * 0.45).fit(frame.width - 8.0);
+    let value = Shape::label(center, text, frame.height * 0.45).fit(frame.width - 8.0);
     Item::new(key, frame).shapes([
         Shape::rect(frame, 12.0).tinted(color),
         tail.tinted(color),
@@ -79,40 +80,40 @@ fn bubble(key: &str, desk: Desk, (caption, words, color): (&str, String, Color))
 /// trader's last trade used an outdated price.
 pub(super) fn bill(ctx: &SceneContext<'_>) -> Option<Item> {
     let stale = ctx.trades.iter().flatten().find(|trade| trade.is_stale());
-    let frame = ctx.layout.bill.filter(|_| stale.is_some() || !ctx.lease.is_leased())?;
+    let frame = ctx.layout.panel.filter(|_| stale.is_some() || !ctx.lease.is_leased())?;
     let border = if stale.is_some() { Color::Bad } else { Color::Edge };
     let mut inset = things::inset("bill", frame, &format!("What {SHARES} shares cost"), border);
     let is_low = frame.height < 100.0;
     let (top, pitch, height) = if is_low { (29.0, 23.0, 19.0) } else { (36.0, 31.0, 24.0) };
-    let prices = ctx.trades.iter().flatten().flat_map(|trade| [trade.paid, trade.due]);
-    let most =
+    let prices = ctx.trades.iter().flatten().flat_map(|trade| [trade.paid, trade.correct]);
+    let max_price =
         prices.chain(ctx.lease.clients().filter_map(|id| Some(ctx.client(id).copied?.price)));
-    let most = most.max().unwrap_or(1);
+    let max_price = max_price.max().unwrap_or(1);
     for (number, trade) in (1..).zip(ctx.trades) {
         let row = frame.part(12.0, top + pitch * f64::from(number - 1), frame.width - 24.0, height);
-        inset.children.push(bill_row(number, row, trade, most));
+        inset.children.push(bill_row(number, row, trade, max_price));
     }
     Some(inset.children(stale.map(|trade| {
-        let (off, way) = trade.error();
-        let words = format!("{} {way}", amount(off, 70.0));
+        let (off, direction) = trade.error();
+        let text = format!("{} {direction}", amount(off, 70.0));
         if is_low {
             let end = frame.at(frame.width - 12.0, 22.0);
-            return Item::of_text("result", bold(end, &words, Color::Bad, Anchor::End));
+            return Item::of_text("result", bold(end, &text, Color::Bad, Anchor::End));
         }
         let line = frame.part(12.0, 100.0, frame.width - 24.0, 24.0);
         Item::new("result", line).shapes([
             Sign::Cross.shape(line.at(9.0, 12.0), Color::Bad, 1.0),
-            Shape::text(line.at(26.0, 18.0), words, 17.0).bold().fill(Color::Bad),
+            Shape::text(line.at(26.0, 18.0), text, 17.0).bold().fill(Color::Bad),
         ])
     })))
 }
 
-fn bill_row(number: u16, row: Rect, trade: Option<Trade>, most: i64) -> Item {
+fn bill_row(number: u16, row: Rect, trade: Option<Trade>, max_price: i64) -> Item {
     let baseline = row.height / 2.0 + 5.0;
     let rail = row.part(66.0, 0.0, row.width - 66.0, row.height);
-    let length = |dollars: i64| rail.width * dollars as f64 / most as f64;
-    let (paid, due) = trade.map_or((0, 0), |trade| (trade.paid, trade.due));
-    let (words, color) = match trade {
+    let length = |dollars: i64| rail.width * dollars as f64 / max_price as f64;
+    let (paid, due) = trade.map_or((0, 0), |trade| (trade.paid, trade.correct));
+    let (text, color) = match trade {
         Some(trade) if trade.is_stale() => (price(paid * SHARES), Color::Bad),
         Some(_) => (price(paid * SHARES), Color::Answer),
         None => ("has not bought yet".to_string(), Color::Soft),
@@ -122,7 +123,7 @@ fn bill_row(number: u16, row: Rect, trade: Option<Trade>, most: i64) -> Item {
         Shape::text(row.at(0.0, baseline), role::trader(number), MIN_SIZE),
         Shape::rect(Rect { width: length(paid), ..rail }, 4.0).tinted(color),
         Shape::rect(rail.part(fair, 0.0, length(paid) - fair, rail.height), 3.0).solid(Color::Bad),
-        bold(rail.at(8.0, baseline), &words, color, Anchor::Start),
+        bold(rail.at(8.0, baseline), &text, color, Anchor::Start),
     ])
 }
 
@@ -135,7 +136,7 @@ pub(in crate::patterns::lease) fn poster(lease: &Lease, shot: &Shot<'_, Lease>) 
         return Vec::new();
     };
     let feet = Point::new(62.0, 114.0);
-    let mut person = things::person("trader", feet, "", look(number), Mood::Sad);
+    let mut person = things::person("trader", feet, "", appearance(number), Mood::Sad);
     person.bounds = Rect::new(26.0, 22.0, 72.0, 114.0);
     for shape in &mut person.shapes {
         *shape = shape.clone().scaled(SCALE);
@@ -151,7 +152,7 @@ pub(in crate::patterns::lease) fn poster(lease: &Lease, shot: &Shot<'_, Lease>) 
     let (start, paid) = ("Why do I pay", format!("{}?", price(trade.paid)));
     let split = (width(start, SIZE) - width(&paid, SIZE)) / 2.0;
     let at = slot.center().offset(split, -10.0);
-    let others = format!("Others pay {}.", price(trade.due));
+    let others = format!("Others pay {}.", price(trade.correct));
     let bubble = bubble.shapes([
         Shape::label(at.offset(-2.0, 0.0), start, SIZE).anchor(Anchor::End),
         Shape::label(at.offset(2.0, 0.0), paid, SIZE).anchor(Anchor::Start).fill(Color::Bad),

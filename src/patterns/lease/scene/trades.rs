@@ -12,7 +12,7 @@ pub(super) struct Trade {
     pub(super) at: NodeId,
     pub(super) paid: i64,
     /// The price that should have been paid. It differs from `paid` only if `paid` was outdated.
-    pub(super) due: i64,
+    pub(super) correct: i64,
 }
 
 impl Trade {
@@ -22,7 +22,7 @@ impl Trade {
         let Node::Trader(state) = shot.world.node(trader) else { return None };
         let (paid, at) = state.last?;
         if shot.world.history().trades.of(trader).is_none() {
-            return Some(Trade { at, paid, due: paid });
+            return Some(Trade { at, paid, correct: paid });
         }
         let mut earlier = shot.notes().iter().rev();
         let trade = earlier.find_map(|(_, by, note)| match note {
@@ -42,17 +42,17 @@ impl Trade {
             None
         });
         prices.push(when_asked.unwrap_or(FIRST_PRICE));
-        Some(Trade { at, paid, due: if prices.contains(&paid) { paid } else { prices[0] } })
+        Some(Trade { at, paid, correct: if prices.contains(&paid) { paid } else { prices[0] } })
     }
 
     pub(super) fn is_stale(self) -> bool {
-        self.paid != self.due
+        self.paid != self.correct
     }
 
     /// Returns by how many dollars the total for all shares was off, and "too much" or "too
     /// little".
     pub(super) fn error(self) -> (i64, &'static str) {
-        let way = if self.paid > self.due { "too much" } else { "too little" };
-        ((self.paid - self.due).abs() * SHARES, way)
+        let direction = if self.paid > self.correct { "too much" } else { "too little" };
+        ((self.paid - self.correct).abs() * SHARES, direction)
     }
 }

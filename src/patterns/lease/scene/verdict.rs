@@ -17,8 +17,11 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     let lease = ctx.lease;
     let mut trades = (1..).zip(ctx.trades).filter_map(|(number, it)| Some((number, it?)));
     if let Some((number, trade)) = trades.find(|(_, trade)| trade.is_stale()) {
-        let (off, way) = trade.error();
-        return (format!("{} paid {} {way}", role::trader(number), amount(off, 50.0)), Color::Bad);
+        let (off, direction) = trade.error();
+        return (
+            format!("{} paid {} {direction}", role::trader(number), amount(off, 50.0)),
+            Color::Bad,
+        );
     }
     if !lease.is_leased() {
         let mut copies = lease.clients().filter_map(|id| ctx.client(id).copied);
@@ -33,7 +36,7 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     if ctx.holders.len() > 1 {
         return (format!("{} nodes hold the lease", ctx.holders.len()), Color::Bad);
     }
-    if !lease.stops() {
+    if !lease.steps_down() {
         return ("The holder never stops".to_string(), Color::Bad);
     }
     if !lease.is_enabled(Line::OwnClock) || !lease.is_enabled(Line::CountFromRequest) {

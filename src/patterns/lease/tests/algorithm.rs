@@ -45,8 +45,8 @@ fn a_mistake_is_a_line_that_is_off() {
 /// Finds the first event that announces `fact`. Returns the pseudocode lines that the event
 /// executed, and the one among them that is highlighted.
 fn lines_of<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
-    let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-    rules::lit(trace, (0..=trace.last()).find(is_it).expect("it happens"))
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    rules::highlighted_lines(trace, (0..=trace.last()).find(has_fact).expect("it happens"))
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn an_event_runs_several_lines_and_highlights_one() {
     let cut = run("latency=constant&skip=all&do=1s.cut.A-L");
     let stops = vec!["count-from-request", "ask", "step-down"];
     assert_eq!(lines_of(&cut, "stops"), (stops, "step-down"));
-    assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
+    assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
 #[test]
@@ -75,10 +75,10 @@ fn the_listing_follows_the_settings() {
     let (text, listing) = (rules::listing::<Lease>, Listing::of::<Lease>);
     assert!(listing("lease=8s").shows("grant", "8s"));
     assert!(listing("off=margin").replacement("margin").is_some_and(|code| code.contains("5s")));
-    assert_eq!(listing("off=margin").switch("margin"), Some(false));
+    assert_eq!(listing("off=margin").is_switched_on("margin"), Some(false));
     assert!(listing("off=margin").shows("margin", "3.3s"));
     assert!(listing("").has("margin") && !listing("deadline=5s").has("margin"));
-    assert_eq!(listing("mistake=lower-tokens").switch("reject-lower"), Some(false));
+    assert_eq!(listing("mistake=lower-tokens").is_switched_on("reject-lower"), Some(false));
     assert!(listing("").has("reject-lower") && !listing("fencing=off").has("reject-lower"));
     assert!(
         listing("coordinator=durable").has("keep-after-crash")
@@ -120,6 +120,6 @@ fn every_variant_lists_its_lines_and_fits_the_column() {
         ("coordinator=replicated", &replicated),
         ("coordination=none", "change-copy tell-store show-own-copy take-price"),
     ] {
-        rules::lists::<Lease>(query, ids);
+        rules::assert_lines::<Lease>(query, ids);
     }
 }

@@ -5,7 +5,7 @@
 use super::run;
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::{Keeping, text};
-use crate::patterns::testing::support::agreement::texts;
+use crate::patterns::testing::support::grammar::texts;
 
 #[track_caller]
 fn caption(query: &str, id: &str) -> String {

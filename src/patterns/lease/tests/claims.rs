@@ -10,10 +10,10 @@ use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::text::{self, broken, card};
 use crate::patterns::testing::wording::common_suffix;
 use crate::patterns::testing::{
-    assert_no_violations, breaks, holds, metric, moments, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, metric, moments, promised, standing,
 };
 use crate::run::Trace;
-use crate::run::trace::Standing;
+use crate::run::trace::PropertyStatus;
 use crate::sim::{End, Span, Status, Time};
 
 #[track_caller]
@@ -40,11 +40,12 @@ fn the_default_link_runs_the_scenario() {
     ];
     assert!(order.is_sorted(), "{order:?}");
     assert_metrics(&seen, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
-    assert!(matches!(standing(&seen, TAKEOVER), Standing::Reached(_)));
+    assert!(matches!(standing(&seen, TAKEOVER), PropertyStatus::Reached(_)));
     assert_eq!(seen.end, End::Settled);
     let asked = seen.beats.iter().filter(|part| part.at.is_some());
     let open = asked.filter_map(|part| part.predict.as_ref());
-    let answers: Vec<usize> = open.filter_map(|puzzle| puzzle.answer).map(|(at, _)| at).collect();
+    let answers: Vec<usize> =
+        open.filter_map(|question| question.answer).map(|(at, _)| at).collect();
     assert_eq!(answers, [0, 0, 1], "three questions, and how the story answers them");
 }
 
@@ -119,7 +120,7 @@ fn claim_4_two_prices_without_leases() {
     let seen = observe_experiment("no-leases");
     first!(seen, "T1", Note::Traded { at: A, price: 95, .. });
     first!(seen, "T2", Note::Traded { at: B, price: 100, .. });
-    assert_eq!(breaks(&seen, FRESH), broken::fresh(100, B, 95));
+    assert_eq!(assert_violated(&seen, FRESH), broken::fresh(100, B, 95));
     assert!(promised(&seen, FRESH).is_err());
     assert_metrics(&seen, &[("accepted", 1.0), ("stale_trades", 1.0), ("stale_dollars", 500.0)]);
     assert_eq!(pictures(&seen, seen.last()), [price("$95", None), price("$100", None)]);
@@ -160,13 +161,13 @@ fn a_node_that_resumes_too_late_does_not_seem_to_hold_the_lease() {
 fn claim_5_a_lease_alone_does_not_stop_a_late_write() {
     let open = observe_experiment("paused");
     assert_eq!(first!(open, "S", Note::Accepted { price: 95, token: 33, .. }), 8_020_000);
-    assert_eq!(breaks(&open, ORDER), broken::order(95, 33, 34));
-    breaks(&open, HIGHEST);
-    assert_eq!(breaks(&open, FRESH), broken::fresh(96, B, 95));
+    assert_eq!(assert_violated(&open, ORDER), broken::order(95, 33, 34));
+    assert_violated(&open, HIGHEST);
+    assert_eq!(assert_violated(&open, FRESH), broken::fresh(96, B, 95));
     assert!(promised(&open, ORDER).is_err());
     assert_metrics(&open, &[("accepted", 2.0), ("rejected", 0.0), ("price", 95.0)]);
     // There were never two holders, so the lease itself kept its guarantee.
-    holds(&open, ONE);
+    assert_holds(&open, ONE);
     for id in ["paused-fenced", "slow-write"] {
         let fenced = observe_experiment(id);
         let rejects = first!(fenced, "S", Note::Rejected { price: 95, token: 33, highest: 34, .. });
@@ -204,7 +205,7 @@ fn claim_11_the_holder_stops_first() {
     assert_eq!(first!(seen, "B", Note::Holds { token: 34, .. }), 5_080_000);
     assert_eq!(bars(&seen, "A"), [(card::holds(33), 40_000, 3_300_000)]);
     let kept = bars(&seen, "L").swap_remove(0);
-    assert_eq!(kept, (card::has_it(A, Some(33)), 20_000, 5_020_000));
+    assert_eq!(kept, (card::reserved_for(A, Some(33)), 20_000, 5_020_000));
     assert_no_violations(&seen);
 }
 

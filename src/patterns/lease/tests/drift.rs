@@ -7,16 +7,18 @@ use crate::patterns::lease::guarantees::{COVERED, FRESH, ONE};
 use crate::patterns::lease::message::Note;
 use crate::patterns::lease::roles::{A, B};
 use crate::patterns::lease::text::{broken, unless};
-use crate::patterns::testing::{assert_no_violations, breaks, holds, metric, promised, standing};
-use crate::run::trace::Standing;
+use crate::patterns::testing::{
+    assert_holds, assert_no_violations, assert_violated, metric, promised, standing,
+};
+use crate::run::trace::PropertyStatus;
 use crate::sim::Span;
 
 #[test]
 fn claim_6_a_slow_holder_or_a_fast_coordinator() {
     let slow = observe_experiment("slow-clock");
-    assert_eq!(breaks(&slow, ONE), broken::one((A, 33), (B, 34)));
-    breaks(&slow, COVERED);
-    assert_eq!(breaks(&slow, FRESH), broken::fresh(100, A, 97));
+    assert_eq!(assert_violated(&slow, ONE), broken::one((A, 33), (B, 34)));
+    assert_violated(&slow, COVERED);
+    assert_eq!(assert_violated(&slow, FRESH), broken::fresh(100, A, 97));
     let drift = |coordinator, node| {
         Err(unless::drift(coordinator, node, Span::seconds(5), Span::ms(3_300)))
     };
@@ -26,7 +28,7 @@ fn claim_6_a_slow_holder_or_a_fast_coordinator() {
     assert_eq!(bars(&slow, "A")[0].2, 5_500_000);
     assert_eq!(bars(&slow, "B")[0].1, 5_080_000);
     let fast = observe_experiment("fast-coordinator");
-    breaks(&fast, ONE);
+    assert_violated(&fast, ONE);
     assert_eq!(promised(&fast, ONE), drift(1_700_000, 1_000_000), "set beyond the bound");
     // The coordinator's timer starts at 20 ms. Timers follow the clock's rate, which is now 170%,
     // so the 5 s lease takes only 2.94 s of true time.
@@ -34,14 +36,14 @@ fn claim_6_a_slow_holder_or_a_fast_coordinator() {
     let within = observe_experiment("within-ratio");
     assert_eq!(first!(within, "A", Note::Lost { .. }), 4_714_286);
     assert_no_violations(&within);
-    holds(&within, ONE);
+    assert_holds(&within, ONE);
 }
 
 #[test]
 fn claim_6_offsets_never_matter() {
     let set = observe_experiment("offset");
     assert_eq!(first!(set, "A", Note::Lost { .. }), 3_300_000, "as if its clock were true");
-    holds(&set, ONE);
+    assert_holds(&set, ONE);
     assert_eq!(promised(&set, ONE), Ok(()));
     for offset in ["-10s", "-0.5s", "3s", "10s"] {
         for jump in ["-9s", "0ms", "20s"] {
@@ -78,7 +80,7 @@ fn the_ratio_is_exact() {
     // Well beyond the bound, the leases overlap. The holder's clock runs at 66%, so it needs 15.151
     // s to count 10 s. That is 151 ms longer than the coordinator's 15 s.
     let trace = run(&cut_off(&format!("{setting}&skew=-34%&do=1s.cut.A-L")));
-    breaks(&trace, ONE);
+    assert_violated(&trace, ONE);
     // Both clocks may be wrong: the coordinator's at 120% and the holder's at 85.8% have a ratio of
     // 1.4, which is safe.
     let both = "skew=-14.2%&do=0.clock.L.0,120%~1s.cut.A-L";
@@ -129,7 +131,7 @@ fn only_the_ratio_of_clock_rates_matters() {
         assert_eq!(promised(&trace, ONE).is_ok(), safe, "{clocks}");
         if safe {
             assert_no_violations(&trace);
-            holds(&trace, ONE);
+            assert_holds(&trace, ONE);
         }
     }
 }
@@ -140,7 +142,7 @@ fn a_clock_that_was_set_back_within_the_bound_keeps_its_promise() {
     // s / 3.3 s = 1.515, so the guarantee still applies.
     let trace = run("latency=constant&skip=all&do=0.clock.L.0,130%~1s.cut.A-L");
     assert_eq!(promised(&trace, ONE), Ok(()));
-    assert_eq!(*standing(&trace, ONE), Standing::Held);
+    assert_eq!(*standing(&trace, ONE), PropertyStatus::Held);
 }
 
 /// Setting a paused node's clock after its lease has expired must not extend the lease.
@@ -150,8 +152,8 @@ fn a_clock_that_is_set_later_does_not_extend_a_lease() {
     let held = |query: &str| {
         let trace = run(query);
         let a = trace.node("A").expect("a node");
-        let mine = trace.bars.iter().filter(|bar| bar.node == a);
-        mine.map(|bar| bar.end(&trace)).collect::<Vec<_>>()
+        let own_bars = trace.bars.iter().filter(|bar| bar.node == a);
+        own_bars.map(|bar| bar.end(&trace)).collect::<Vec<_>>()
     };
     let usual = held(&format!("{paused}~8s.resume.A"));
     assert_eq!(usual.len(), 1);

@@ -25,12 +25,12 @@ mod captions;
 mod claims;
 mod drift;
 mod failures;
-mod figures;
-mod published;
+mod metrics;
+mod reference_cases;
 mod release;
 mod replicas;
 mod story;
-mod wrong;
+mod broken_rules;
 
 use super::Lease;
 use super::message::Note;
@@ -58,15 +58,15 @@ impl Deref for Observed {
 }
 
 impl Observed {
-    fn times(&self, code: &str, is: impl Fn(&Note) -> bool) -> Vec<u64> {
+    fn times(&self, code: &str, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
         let node = self.node(code).expect("a node of this code");
-        let mine = self.notes.iter().filter(|(_, who, note)| *who == node && is(note));
-        mine.map(|(time, ..)| time.0).collect()
+        let matching = self.notes.iter().filter(|(_, who, note)| *who == node && predicate(note));
+        matching.map(|(time, ..)| time.0).collect()
     }
 
     /// Whether any node announced a matching note.
-    fn has(&self, is: impl Fn(&Note) -> bool) -> bool {
-        self.notes.iter().any(|(.., note)| is(note))
+    fn has(&self, predicate: impl Fn(&Note) -> bool) -> bool {
+        self.notes.iter().any(|(.., note)| predicate(note))
     }
 }
 
@@ -84,11 +84,12 @@ fn observe_experiment(id: &str) -> Observed {
 /// is the node's short name.
 fn bars(trace: &Trace, code: &str) -> Vec<(String, u64, u64)> {
     let node = trace.node(code).expect("a node");
-    let mine = trace.bars.iter().filter(|bar| bar.node == node);
+    let own_bars = trace.bars.iter().filter(|bar| bar.node == node);
     let time = |at: u32| trace.record(at).time.0;
-    mine.map(|bar| {
-        let to = bar.to.unwrap_or(trace.last());
-        (bar.what.words.clone(), time(bar.from), time(to))
-    })
-    .collect()
+    own_bars
+        .map(|bar| {
+            let to = bar.to.unwrap_or(trace.last());
+            (bar.what.words.clone(), time(bar.from), time(to))
+        })
+        .collect()
 }

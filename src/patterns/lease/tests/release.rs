@@ -6,7 +6,7 @@ use crate::patterns::lease::Lease;
 use crate::patterns::lease::guarantees::ORDER;
 use crate::patterns::lease::message::{Loss, Message, Note, Tenure};
 use crate::patterns::lease::roles::B;
-use crate::patterns::testing::{assert_no_violations, holds, metric, moments};
+use crate::patterns::testing::{assert_holds, assert_no_violations, metric, moments};
 use crate::sim::NodeId;
 
 /// Asserts that no node sends a write with a token that it has stopped using.
@@ -66,7 +66,7 @@ fn no_write_of_the_old_holder_follows_a_release() {
         );
         let seen = observe(&query);
         writes_only_while_it_holds(&query);
-        holds(&seen, ORDER);
+        assert_holds(&seen, ORDER);
         assert_eq!(metric(&seen, "stale_trades"), Some(0.0), "{query}");
         assert!(!times!(seen, "A", Note::Lost { why: Loss::Released, .. }).is_empty(), "{query}");
         finished += u32::from(seen.has(|note| *note == Note::Finishes));
@@ -117,7 +117,7 @@ fn a_write_prepared_under_a_lost_lease_is_not_sent() {
         );
         let seen = observe(&query);
         writes_only_while_it_holds(&query);
-        holds(&seen, ORDER);
+        assert_holds(&seen, ORDER);
         let dropped = times!(seen, "A", Note::Dropped { price: 95, .. });
         assert_eq!(!dropped.is_empty(), drops, "{query}");
         assert!(!wrote(&seen, 95), "{query}");

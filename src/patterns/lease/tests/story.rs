@@ -14,8 +14,8 @@ use std::collections::BTreeSet;
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let ids: Vec<&str> = came.map(|part| part.name).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
         [
@@ -26,7 +26,7 @@ fn the_default_story_is_the_scenario() {
 }
 
 /// Extra runs, needed because some story parts occur in no experiment.
-const MORE: &[&str] = &[
+const EXTRA_RUNS: &[&str] = &[
     "coordinator=replicated",
     "coordination=none",
     "off=step-down",
@@ -60,12 +60,14 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
     }
     check("the card", text::IDEA, 240);
     let lease = Entry::<Lease>::new();
-    let mut came = BTreeSet::new();
-    for link in stories(&lease).into_iter().chain(MORE.iter().map(|query| link(&lease, query))) {
+    let mut occurred = BTreeSet::new();
+    for link in
+        stories(&lease).into_iter().chain(EXTRA_RUNS.iter().map(|query| link(&lease, query)))
+    {
         let trace = lease.run(&link);
         for part in &trace.beats {
             check(part.name, &part.text, 280);
-            came.extend(part.at.map(|_| part.name));
+            occurred.extend(part.at.map(|_| part.name));
             if let Some(question) = &part.predict {
                 check("question", question.question, 110);
                 question.options.iter().for_each(|option| check("answer", option, 50));
@@ -77,7 +79,7 @@ fn every_part_occurs_in_some_run_and_no_text_is_too_long() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    let idle = phrases.parts.iter().map(|part| part.id).filter(|id| !came.contains(id));
+    let idle = phrases.parts.iter().map(|part| part.id).filter(|id| !occurred.contains(id));
     assert_eq!(idle.collect::<Vec<&str>>(), [""; 0], "never told");
 }
 

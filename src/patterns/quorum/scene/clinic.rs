@@ -1,6 +1,6 @@
 //! Draws a clinic as a building, with its copy of the patient's chart on a clipboard.
 
-use super::chart::{self, fitting};
+use super::labels::{self, first_fitting};
 use super::{NO_QUORUMS, READ, SceneContext, WRITE};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
@@ -25,13 +25,13 @@ pub(super) fn clinic(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (outline, heading) = if ctx.layout.room == Room::Wide {
         let gable = (middle - 12.0).min(24.0);
         let half = [(0.0, roof), (11.0, 22.0), (middle - gable, 22.0), (middle, 0.0)];
-        let words = fitting(&[name(id), letter(id.0).to_string()], (width - 16.0) * 0.9);
-        let title = Shape::label(frame.at(middle, 35.0), words, 15.0).fill(ink);
+        let label = first_fitting(&[name(id), letter(id.0).to_string()], (width - 16.0) * 0.9);
+        let title = Shape::label(frame.at(middle, 35.0), label, 15.0).fill(ink);
         (half.to_vec(), [emblem(frame.at(middle, 15.0)), title])
     } else {
-        let words = if width >= 90.0 { name(id) } else { letter(id.0).to_string() };
-        let sign = emblem(frame.at(middle - 3.0 - text::width(&words, 14.0) / 2.0, 15.5));
-        let title = Shape::label(frame.at(middle + 6.0, 15.5), words, 14.0).fill(ink);
+        let label = if width >= 90.0 { name(id) } else { letter(id.0).to_string() };
+        let sign = emblem(frame.at(middle - 3.0 - text::width(&label, 14.0) / 2.0, 15.5));
+        let title = Shape::label(frame.at(middle + 6.0, 15.5), label, 14.0).fill(ink);
         (vec![(0.0, roof), (3.0, 7.0), (middle, 0.0)], [sign, title])
     };
     let left = outline.iter().map(|(x, y)| frame.at(*x, *y));
@@ -44,15 +44,15 @@ pub(super) fn clinic(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let inside = match outage {
         Some((word, ..)) => {
             let short = if status == Status::Down { "off" } else { "idle" };
-            let words = fitting(&[word.to_string(), short.to_string()], walls.width - 2.0);
-            vec![Item::of_text(word, Shape::label(walls.center(), words, MIN_SIZE).fill(ink))]
+            let label = first_fitting(&[word.to_string(), short.to_string()], walls.width - 2.0);
+            vec![Item::of_text(word, Shape::label(walls.center(), label, MIN_SIZE).fill(ink))]
         }
-        None => furnishings(ctx, id, walls),
+        None => interior(ctx, id, walls),
     };
     item.children(inside).node(id)
 }
 
-fn furnishings(ctx: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
+fn interior(ctx: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
     if ctx.layout.clinic(id).width < FULL_WIDTH {
         let margin = if walls.width > 60.0 { 5.0 } else { 1.0 };
         let board = walls.part(margin, 8.0, walls.width - 2.0 * margin, walls.height - 13.0);
@@ -71,7 +71,7 @@ fn furnishings(ctx: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
 /// to compare against, returns whether `copy` differs from the initial record.
 pub(super) fn is_current(ctx: &SceneContext<'_>, copy: &Copy) -> bool {
     let latest = ctx.requests.write.as_ref().and_then(|write| write.version);
-    latest.map_or(!chart::is_blank(copy), |version| copy.covers(version, ctx.lesson.conflict))
+    latest.map_or(!labels::is_blank(copy), |version| copy.covers(version, ctx.lesson.conflict))
 }
 
 fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
@@ -82,7 +82,7 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let hints = if clinic.hints.is_empty() { &[][..] } else { &hints };
     let read = ctx.requests.read.as_ref().filter(|_| ctx.shot.has_cue(NO_QUORUMS));
     let color = match copy {
-        _ if read.is_some_and(|it| it.counts(id) && it.is_stale(ctx.lesson, ctx.shot)) => {
+        _ if read.is_some_and(|it| it.has_reply_from(id) && it.is_stale(ctx.lesson, ctx.shot)) => {
             Color::Bad
         }
         _ if !ctx.lesson.is_replica(id) && !hints.is_empty() => Color::Warn,
@@ -90,25 +90,30 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
         copy if is_current(ctx, copy) => WRITE,
         _ => Color::Soft,
     };
-    let room = frame.width - 4.0;
+    let max_width = frame.width - 4.0;
     let (value, version) = if ctx.lesson.is_replica(id) {
-        let version = chart::version(copy);
+        let version = labels::version(copy);
         let with_hints =
             hints.iter().take(1).chain(hints.last()).map(|it| format!("{version}, {it}"));
-        let plain = [version.clone(), chart::short_version(copy)];
+        let plain = [version.clone(), labels::short_version(copy)];
         let is_repaired = color == WRITE && ctx.requests.repaired.contains(&id);
         let repaired = is_repaired.then(|| format!("{version}, repaired"));
-        let value = fitting(&[chart::capitalized(&chart::allergies(copy))], room);
-        let names_drug = frame.height > 45.0 && !value.is_empty() && !chart::is_blank(copy);
+        let value = first_fitting(&[labels::capitalized(&labels::allergies(copy))], max_width);
+        let names_drug = frame.height > 45.0 && !value.is_empty() && !labels::is_blank(copy);
         let allergy = names_drug.then(|| format!("allergy, {version}"));
         let versions: Vec<_> = with_hints.chain(repaired).chain(allergy).chain(plain).collect();
-        (value, fitting(&versions, room))
+        (value, first_fitting(&versions, max_width))
     } else {
-        (fitting(&["Fallback".to_string(), "Spare".to_string()], room), fitting(hints, room))
+        (
+            first_fitting(&["Fallback".to_string(), "Spare".to_string()], max_width),
+            first_fitting(hints, max_width),
+        )
     };
-    let value = if frame.height > 45.0 { fitting(&[value], room) } else { String::new() };
-    let warns = color == WRITE && !value.is_empty() && text::width(&value, MIN_SIZE) + 20.0 < room;
-    let (middle, shift) = (frame.width / 2.0, if warns { 9.0 } else { 0.0 });
+    let value =
+        if frame.height > 45.0 { first_fitting(&[value], max_width) } else { String::new() };
+    let has_alert =
+        color == WRITE && !value.is_empty() && text::width(&value, MIN_SIZE) + 20.0 < max_width;
+    let (middle, shift) = (frame.width / 2.0, if has_alert { 9.0 } else { 0.0 });
     let alert = frame.at(middle - text::width(&value, MIN_SIZE) / 2.0 - 1.0, 20.0);
     let version_at =
         frame.at(middle, if value.is_empty() { frame.height / 2.0 + 1.0 } else { 39.0 });
@@ -121,7 +126,7 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
             Shape::label(frame.at(middle + shift, 20.0), value, MIN_SIZE).fill(ink),
             Shape::label(version_at, version, MIN_SIZE).fill(color),
         ])
-        .children(warns.then(|| {
+        .children(has_alert.then(|| {
             let sign = Sign::Alert.shape(alert, color, 0.75);
             Item::new("alert", Rect::around(alert, 14.0, 14.0)).shape(sign)
         }))

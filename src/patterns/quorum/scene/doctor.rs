@@ -1,14 +1,14 @@
 //! Draws one of the two doctors (the writer or the reader) and her speech bubble. Also draws her
 //! coordinator, the server that counts the replies to her request.
 
-use super::chart::{allergies, capitalized, is_blank, version};
+use super::labels::{allergies, capitalized, is_blank, version};
 use super::requests::{Request, State};
 use super::{NO_QUORUMS, SceneContext, color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape};
 use crate::patterns::quorum::algorithm::Line;
-use crate::patterns::quorum::message::Ask;
+use crate::patterns::quorum::message::OpKind;
 use crate::patterns::quorum::record::{Copy, clinic, letter};
 use crate::sim::Status;
 
@@ -20,24 +20,28 @@ pub(super) struct Speech {
     color: Color,
 }
 
-pub(super) fn items(ctx: &SceneContext<'_>, ask: Ask) -> Vec<Item> {
+pub(super) fn items(ctx: &SceneContext<'_>, ask: OpKind) -> Vec<Item> {
     let (key, name, tail) = match ask {
-        Ask::Write => ("writer", "Doctor 1", Tail::Left),
-        Ask::Read => ("reader", "Doctor 2", Tail::Right),
+        OpKind::Write => ("writer", "Doctor 1", Tail::Left),
+        OpKind::Read => ("reader", "Doctor 2", Tail::Right),
     };
     let (feet, slot, lines) = match (ctx.layout.room, ask) {
-        (Room::Wide, Ask::Write) => (Point::new(40.0, 80.0), Rect::new(82.0, 12.0, 172.0, 72.0), 3),
-        (Room::Wide, Ask::Read) => (Point::new(1e3, 80.0), Rect::new(786.0, 12.0, 172.0, 72.0), 3),
-        (Room::Presenting, Ask::Write) => {
+        (Room::Wide, OpKind::Write) => {
+            (Point::new(40.0, 80.0), Rect::new(82.0, 12.0, 172.0, 72.0), 3)
+        }
+        (Room::Wide, OpKind::Read) => {
+            (Point::new(1e3, 80.0), Rect::new(786.0, 12.0, 172.0, 72.0), 3)
+        }
+        (Room::Presenting, OpKind::Write) => {
             (Point::new(32.0, 72.0), Rect::new(71.0, 8.0, 144.0, 72.0), 3)
         }
-        (Room::Presenting, Ask::Read) => {
+        (Room::Presenting, OpKind::Read) => {
             (Point::new(832.0, 72.0), Rect::new(649.0, 8.0, 144.0, 72.0), 3)
         }
-        (Room::Narrow, Ask::Write) => {
+        (Room::Narrow, OpKind::Write) => {
             (Point::new(32.0, 60.0), Rect::new(68.0, 3.0, 224.0, 33.0), 1)
         }
-        (Room::Narrow, Ask::Read) => {
+        (Room::Narrow, OpKind::Read) => {
             (Point::new(328.0, 60.0), Rect::new(68.0, 3.0, 224.0, 33.0), 1)
         }
     };
@@ -49,13 +53,14 @@ pub(super) fn items(ctx: &SceneContext<'_>, ask: Ask) -> Vec<Item> {
         return items;
     }
     if let Some(Speech { wordings, color, .. }) = speech {
-        let room = slot.width - 12.0;
-        let fits = |words: &&String| {
-            let wrapped = text::wrap(words, 14.0, room);
-            wrapped.len() <= lines && wrapped.iter().all(|line| text::width(line, 14.0) <= room)
+        let max_width = slot.width - 12.0;
+        let fits = |wording: &&String| {
+            let wrapped = text::wrap(wording, 14.0, max_width);
+            wrapped.len() <= lines
+                && wrapped.iter().all(|line| text::width(line, 14.0) <= max_width)
         };
-        let words = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]);
-        items.push(things::bubble(&format!("{key}-speech"), slot, words, color, tail));
+        let wording = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]);
+        items.push(things::bubble(&format!("{key}-speech"), slot, wording, color, tail));
     }
     let key = if ctx.layout.is_wide() { format!("{key}-seat") } else { "seat".into() };
     items.push(coordinator(ctx, ask, &key));
@@ -63,16 +68,16 @@ pub(super) fn items(ctx: &SceneContext<'_>, ask: Ask) -> Vec<Item> {
 }
 
 /// Names the clinic of a doctor's latest request, below her name.
-fn clinic_label(ctx: &SceneContext<'_>, ask: Ask, doctor: &Item) -> Option<Item> {
+fn clinic_label(ctx: &SceneContext<'_>, ask: OpKind, doctor: &Item) -> Option<Item> {
     let request = ctx.requests.latest(ask).filter(|_| ctx.layout.is_wide())?;
-    let words = format!("at {}", clinic(request.op.at));
-    let margin = text::width(&words, MIN_SIZE) / 2.0 + 3.0;
+    let caption = format!("at {}", clinic(request.op.at));
+    let margin = text::width(&caption, MIN_SIZE) / 2.0 + 3.0;
     let x = doctor.bounds.center().x.clamp(margin, ctx.layout.room.area().width - margin);
-    let label = Shape::label(Point::new(x, doctor.bounds.bottom() + 10.0), words, MIN_SIZE);
+    let label = Shape::label(Point::new(x, doctor.bounds.bottom() + 10.0), caption, MIN_SIZE);
     Some(Item::of_text(format!("{}-place", doctor.key), label.fill(color(ask))))
 }
 
-pub(super) fn speech(ctx: &SceneContext<'_>, ask: Ask) -> Option<Speech> {
+pub(super) fn speech(ctx: &SceneContext<'_>, ask: OpKind) -> Option<Speech> {
     let request = ctx.requests.latest(ask)?;
     let say = |wordings: &[&str], mood, color| {
         Some(Speech { wordings: wordings.iter().map(ToString::to_string).collect(), mood, color })
@@ -84,17 +89,17 @@ pub(super) fn speech(ctx: &SceneContext<'_>, ask: Ask) -> Option<Speech> {
             Mood::Glad,
             Color::Answer,
         ),
-        (State::Answered(copy), _) => Some(answered(ctx, request, copy)),
-        (State::TimedOut, Ask::Write) => {
+        (State::Answered(copy), _) => Some(answer_speech(ctx, request, copy)),
+        (State::TimedOut, OpKind::Write) => {
             say(&["Timed out.\nWas it saved?", "Was it saved?"], Mood::Sad, Color::Warn)
         }
-        (State::Lost, Ask::Write) => {
+        (State::Lost, OpKind::Write) => {
             say(&["No reply.\nWas it saved?", "Was it saved?"], Mood::Sad, Color::Warn)
         }
-        (State::TimedOut | State::Lost, Ask::Read) => {
+        (State::TimedOut | State::Lost, OpKind::Read) => {
             say(&["I cannot open the chart."], Mood::Sad, Color::Warn)
         }
-        (_, Ask::Write) => {
+        (_, OpKind::Write) => {
             let long = format!("Saving a {} allergy", request.value);
             let long = if request.value.starts_with(['a', 'e', 'i', 'o', 'u']) {
                 long.replacen(" a ", " an ", 1)
@@ -103,11 +108,11 @@ pub(super) fn speech(ctx: &SceneContext<'_>, ask: Ask) -> Option<Speech> {
             };
             say(&[&long, "Saving an allergy"], Mood::Plain, Color::Ink)
         }
-        (_, Ask::Read) => say(&["Any allergies?"], Mood::Plain, Color::Ink),
+        (_, OpKind::Read) => say(&["Any allergies?"], Mood::Plain, Color::Ink),
     }
 }
 
-fn answered(ctx: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech {
+fn answer_speech(ctx: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech {
     let seen = allergies(copy);
     let earlier = ctx.requests.earlier_read.as_ref().and_then(Request::answer);
     let undone = earlier.filter(|earlier| !copy.covers(earlier.newest(), ctx.lesson.conflict));
@@ -134,14 +139,17 @@ fn answered(ctx: &SceneContext<'_>, read: &Request, copy: &Copy) -> Speech {
     Speech { wordings, mood, color }
 }
 
-fn coordinator(ctx: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
-    let (frame, request) = (ctx.layout.seat(ask), ctx.requests.latest(ask));
+fn coordinator(ctx: &SceneContext<'_>, ask: OpKind, key: &str) -> Item {
+    let (frame, request) = (ctx.layout.coordinator(ask), ctx.requests.latest(ask));
     let home = request.map(|request| request.op.at);
     let status = home.map_or(Status::Up, |home| ctx.shot.status(home));
     let (item, body) = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
-            let name =
-                if ctx.kind(ask) == Ask::Write { "Write coordinator" } else { "Read coordinator" };
+            let name = if ctx.kind(ask) == OpKind::Write {
+                "Write coordinator"
+            } else {
+                "Read coordinator"
+            };
             let item = things::server(key, frame, name, color(ask), status);
             (item, frame.part(0.0, 34.0, frame.width, 56.0))
         }
@@ -154,16 +162,16 @@ fn coordinator(ctx: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
         }
     };
     let note = match (request.map(|request| &request.state), ask) {
-        (_, Ask::Read) if ctx.write_back.is_some() => Some("Writes back, then answers"),
+        (_, OpKind::Read) if ctx.write_back.is_some() => Some("Writes back, then answers"),
         (Some(State::Lost), _) => Some("A crash lost the request"),
-        (Some(State::Asking), _) => Some("Reads the versions first"),
+        (Some(State::Querying), _) => Some("Reads the versions first"),
         _ => None,
     };
     let item = item.children(match note {
         Some(note) => {
             vec![Item::of_text(note, Shape::label(body.center(), note, 14.0).fill(Color::Soft))]
         }
-        None => counter(ctx, ask, body),
+        None => reply_counter(ctx, ask, body),
     });
     match home {
         Some(home) => item.part_of(home),
@@ -173,11 +181,11 @@ fn coordinator(ctx: &SceneContext<'_>, ask: Ask, key: &str) -> Item {
 
 /// Returns the coordinator's reply counter: a line such as "Has 2 ACKs, needs 3", and below it one
 /// circle for each reply that the request needs.
-fn counter(ctx: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
+fn reply_counter(ctx: &SceneContext<'_>, ask: OpKind, body: Rect) -> Vec<Item> {
     let request = ctx.requests.latest(ask);
     let ([one, several], needs) = match ctx.kind(ask) {
-        Ask::Write => (["ACK", "ACKs"], ctx.lesson.acks_needed()),
-        Ask::Read => (["reply", "replies"], ctx.lesson.answers_needed()),
+        OpKind::Write => (["ACK", "ACKs"], ctx.lesson.acks_needed()),
+        OpKind::Read => (["reply", "replies"], ctx.lesson.replies_needed()),
     };
     let counted = request.map_or(&[][..], |request| &request.counted);
     let received = format!("{} {}", counted.len(), if counted.len() == 1 { one } else { several });
@@ -185,7 +193,7 @@ fn counter(ctx: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
     let chosen = request.and_then(Request::answer).filter(|copy| copy.items().len() == 1);
     let chosen = chosen.filter(|_| needs > 1 && ctx.lesson.is_enabled(Line::NewestCopy));
     let tally = match (chosen, request) {
-        _ if takes_first && ask == Ask::Write => "Waits for only one reply".to_string(),
+        _ if takes_first && ask == OpKind::Write => "Waits for only one reply".to_string(),
         _ if takes_first => "Trusts the first reply".to_string(),
         (Some(copy), _) => format!("Newest of {needs} replies: {}", version(copy)),
         (_, Some(request)) if request.state == State::WritingBack => {
@@ -197,25 +205,25 @@ fn counter(ctx: &SceneContext<'_>, ask: Ask, body: Rect) -> Vec<Item> {
     let ink = if request.is_some_and(Request::has_failed) { Color::Bad } else { Color::Ink };
     let tally = Shape::label(body.at(body.width / 2.0, 14.0), tally, 14.0).fill(ink);
     let step = ((body.width - 8.0) / f64::from(needs.max(1))).min(30.0);
-    let pip = |place: u16| {
-        let offset = step * (f64::from(place) - f64::from(needs - 1) / 2.0);
+    let pip = |index: u16| {
+        let offset = step * (f64::from(index) - f64::from(needs - 1) / 2.0);
         let center = body.at(body.width / 2.0 + offset, 38.0);
         let ring = Shape::circle(center, 11.0);
-        let (key, shapes) = match counted.get(usize::from(place)) {
+        let (key, shapes) = match counted.get(usize::from(index)) {
             Some((from, _)) => {
                 let name = letter(from.0).to_string();
                 let label = Shape::label(center, &name, MIN_SIZE).fill(Color::On);
-                (format!("{several}-{place}-{name}"), vec![ring.solid(color(ask)), label])
+                (format!("{several}-{index}-{name}"), vec![ring.solid(color(ask)), label])
             }
             None => {
                 let ring = ring.hollow().stroke(Color::Soft, 1.3).dash(Dash::Dashed);
                 let label = Shape::label(center, "?", MIN_SIZE).fill(Color::Soft);
-                (format!("{several}-{place}"), vec![ring, label])
+                (format!("{several}-{index}"), vec![ring, label])
             }
         };
         Item::new(key, Rect::around(center, 22.0, 22.0)).shapes(shapes)
     };
-    let is_at_risk = takes_first && ask == Ask::Read && request.is_some_and(Request::is_open);
+    let is_at_risk = takes_first && ask == OpKind::Read && request.is_some_and(Request::is_open);
     let warning = is_at_risk.then(|| {
         let frame = body.grown(-3.0);
         let panel = Shape::rect(frame, 8.0).tinted(Color::Warn).stroke(Color::Warn, 2.0);

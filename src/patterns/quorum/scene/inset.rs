@@ -2,8 +2,8 @@
 //! for the write quorum and one for each read quorum, with a cell below each clinic. A frame marks
 //! each clinic that is in both the write quorum and a read quorum.
 
-use super::chart::{self, fitting};
 use super::clinic::is_current;
+use super::labels::{self, first_fitting};
 use super::requests::Request;
 use super::{NO_OVERLAP, NO_QUORUMS, READ, SceneContext, WRITE, repair};
 use crate::draw::text::MIN_SIZE;
@@ -69,29 +69,32 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
     let cell = |id: NodeId| {
         let frame = ctx.layout.cell(id, index);
         let counted = row.request.and_then(|it| it.counted.iter().find(|(from, _)| *from == id));
-        let hull = Shape::rect(frame, 6.0);
-        let (state, hull, wordings, ink) = match counted {
+        let outline = Shape::rect(frame, 6.0);
+        let (state, outline, wordings, ink) = match counted {
             Some(_) if row.color == WRITE && ctx.write_back.is_some() => {
-                let version = chart::short_version(ctx.copy(id));
+                let version = labels::short_version(ctx.copy(id));
                 let wordings =
                     vec![format!("stores {version}"), format!("gets {version}"), version];
-                ("written", hull.solid(row.color), wordings, Color::On)
+                ("written", outline.solid(row.color), wordings, Color::On)
             }
-            Some((_, copy)) => ("counted", hull.solid(row.color), reply(copy.as_ref()), Color::On),
+            Some((_, copy)) => {
+                ("counted", outline.solid(row.color), reply_labels(copy.as_ref()), Color::On)
+            }
             _ => {
-                let hull = hull.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
+                let outline = outline.hollow().stroke(Color::Edge, 1.2).dash(Dash::Dashed);
                 let read = row.request.filter(|_| row.color == READ);
-                match read.and_then(|it| repair::reply(ctx, it, id)).map(chart::short_version) {
+                match read.and_then(|it| repair::reply(ctx, it, id)).map(labels::short_version) {
                     Some(it) => {
                         let wordings = vec![format!("late reply: {it}"), format!("late {it}"), it];
-                        ("late", hull, wordings, row.color)
+                        ("late", outline, wordings, row.color)
                     }
-                    None => ("empty", hull, Vec::new(), Color::Soft),
+                    None => ("empty", outline, Vec::new(), Color::Soft),
                 }
             }
         };
-        let label = Shape::label(frame.center(), fitting(&wordings, frame.width - 6.0), MIN_SIZE);
-        Item::new(format!("{}-{state}", letter(id.0)), frame).shapes([hull, label.fill(ink)])
+        let label =
+            Shape::label(frame.center(), first_fitting(&wordings, frame.width - 6.0), MIN_SIZE);
+        Item::new(format!("{}-{state}", letter(id.0)), frame).shapes([outline, label.fill(ink)])
     };
     let mut cells: Vec<Item> = ctx.nodes().map(cell).collect();
     if ctx.layout.is_wide() {
@@ -103,9 +106,9 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
     Item::new(row.key, bounds).children(cells)
 }
 
-fn reply(copy: Option<&Copy>) -> Vec<String> {
+fn reply_labels(copy: Option<&Copy>) -> Vec<String> {
     let Some(copy) = copy else { return vec!["ACK".into(), "W".into()] };
-    let version = chart::short_version(copy);
+    let version = labels::short_version(copy);
     vec![format!("replied {version}"), format!("read {version}"), version, "R".into()]
 }
 
@@ -125,7 +128,9 @@ fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         let shape = Shape::rect(bounds, 9.0).tinted(Color::Answer).stroke(Color::Answer, 2.2);
         Item::new(format!("overlap-{}", letter(id.0)), bounds).shape(shape).backdrop()
     };
-    let in_both = |id: &NodeId| read.answer().is_some() && write.counts(*id) && read.counts(*id);
+    let in_both = |id: &NodeId| {
+        read.answer().is_some() && write.has_reply_from(*id) && read.has_reply_from(*id)
+    };
     ctx.nodes().filter(in_both).map(frame).collect()
 }
 
@@ -135,9 +140,9 @@ fn overlaps(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
 fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     const ROOM: f64 = 112.0;
     let last = ctx.nodes().last().unwrap_or(NodeId(0));
-    let line = |index: usize, words: String, color: Color| {
+    let line = |index: usize, label: String, color: Color| {
         let cell = ctx.layout.cell(last, index);
-        let text = Shape::label(cell.at(cell.width + 14.0, cell.height / 2.0), words, 16.0);
+        let text = Shape::label(cell.at(cell.width + 14.0, cell.height / 2.0), label, 16.0);
         Item::of_text(format!("result-{index}"), text.anchor(Anchor::Start).fit(ROOM).fill(color))
     };
     if ctx.later_write.is_some() && ctx.layout.is_wide() {
@@ -147,17 +152,17 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     if rows.len() == 2 && failed.is_none() {
         let is_answered = rows[1].request.is_some_and(|read| read.answer().is_some());
         let Quorum { r, w, n, .. } = ctx.lesson;
-        let (relation, words, color) = if ctx.lesson.quorums_meet() {
+        let (relation, label, color) = if ctx.lesson.quorums_meet() {
             ('>', "must overlap", Color::Answer)
         } else {
             ('≤', "can miss", Color::Bad)
         };
         let sum = format!("{r} + {w} {relation} {n}");
         let lines = if ctx.layout.is_wide() {
-            vec![line(0, sum, color), line(1, words.into(), color)]
+            vec![line(0, sum, color), line(1, label.into(), color)]
         } else {
-            let words = Shape::label(Point::new(180.0, 293.0), format!("{sum}: {words}"), 14.0);
-            vec![Item::of_text("result-0", words.fill(color))]
+            let label = Shape::label(Point::new(180.0, 293.0), format!("{sum}: {label}"), 14.0);
+            vec![Item::of_text("result-0", label.fill(color))]
         };
         return lines
             .into_iter()
@@ -172,7 +177,7 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
     let has_seen_write = earlier.is_some_and(|copy| is_current(ctx, copy));
     let answers = rows.iter().enumerate().filter_map(|(index, row)| {
         let copy = row.request.filter(|_| row.color == READ)?.answer()?;
-        let wordings = [chart::capitalized(&chart::allergies(copy)), chart::version(copy)];
+        let wordings = [labels::capitalized(&labels::allergies(copy)), labels::version(copy)];
         let color = if is_current(ctx, copy) {
             WRITE
         } else if index > 1 && has_seen_write {
@@ -180,7 +185,7 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
         } else {
             Color::Soft
         };
-        Some(line(index, fitting(&wordings, ROOM), color))
+        Some(line(index, first_fitting(&wordings, ROOM), color))
     });
     shortfall.into_iter().chain(answers).collect()
 }
@@ -190,7 +195,7 @@ fn results(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
 fn write_status(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     ctx.requests.write.as_ref().filter(|write| !write.is_open())?;
     let is_on_its_way = ctx.shot.flights().iter().any(|(flight, sent)| {
-        flight.is_under_way() && sent.to == id && matches!(sent.message, Message::Write { .. })
+        flight.is_in_transit() && sent.to == id && matches!(sent.message, Message::Write { .. })
     });
     let (long, short, color, sign) = match is_current(ctx, &ctx.shot.world.node(id).copy) {
         true => ("has the write", "has it", WRITE, Sign::Check),
@@ -211,17 +216,18 @@ fn legend(ctx: &SceneContext<'_>) -> Option<Item> {
     let copies = || ctx.lesson.replicas().map(|id| ctx.copy(id));
     let newest = copies().max_by_key(|copy| copy.newest())?;
     let oldest = copies().min_by_key(|copy| copy.newest())?;
-    let entry = |copy: &Copy| format!("{}: {}", chart::short_version(copy), chart::allergies(copy));
+    let entry =
+        |copy: &Copy| format!("{}: {}", labels::short_version(copy), labels::allergies(copy));
     let both = format!("{}  ·  {}", entry(newest), entry(oldest));
     let wordings = [both, entry(newest)];
     let wordings = &wordings[usize::from(newest == oldest)..];
-    let (center, room) = match ctx.layout.room {
+    let (center, max_width) = match ctx.layout.room {
         Room::Narrow => (Point::new(180.0, 310.0), 350.0),
         _ if ctx.layout.clinic(NodeId(0)).width >= 106.0 => return None,
         _ if ctx.requests.earlier_read.is_some() => return None,
         Room::Wide => (Point::new(520.0, 424.0), 800.0),
         Room::Presenting => (Point::new(432.0, 340.0), 600.0),
     };
-    let text = Shape::label(center, fitting(wordings, room), MIN_SIZE).fill(Color::Soft);
+    let text = Shape::label(center, first_fitting(wordings, max_width), MIN_SIZE).fill(Color::Soft);
     Some(Item::of_text("legend", text))
 }

@@ -3,7 +3,7 @@
 //! in rows below it. A clinic that is in both quorums therefore stands out as a column.
 
 use crate::draw::{Point, Rect, Room, Track};
-use crate::patterns::quorum::message::Ask;
+use crate::patterns::quorum::message::OpKind;
 use crate::sim::NodeId;
 
 /// Maximum number of clinics in the presenting and narrow layouts.
@@ -27,12 +27,12 @@ impl Layout {
     }
 
     /// Returns the box of the write or read coordinator. In the narrow layout, both share one box.
-    pub(super) fn seat(&self, ask: Ask) -> Rect {
+    pub(super) fn coordinator(&self, ask: OpKind) -> Rect {
         match (self.room, ask) {
-            (Room::Wide, Ask::Write) => Rect::new(266.0, 12.0, 244.0, 90.0),
-            (Room::Wide, Ask::Read) => Rect::new(530.0, 12.0, 244.0, 90.0),
-            (Room::Presenting, Ask::Write) => Rect::new(221.0, 4.0, 208.0, 90.0),
-            (Room::Presenting, Ask::Read) => Rect::new(435.0, 4.0, 208.0, 90.0),
+            (Room::Wide, OpKind::Write) => Rect::new(266.0, 12.0, 244.0, 90.0),
+            (Room::Wide, OpKind::Read) => Rect::new(530.0, 12.0, 244.0, 90.0),
+            (Room::Presenting, OpKind::Write) => Rect::new(221.0, 4.0, 208.0, 90.0),
+            (Room::Presenting, OpKind::Read) => Rect::new(435.0, 4.0, 208.0, 90.0),
             (Room::Narrow, _) => Rect::new(72.0, 38.0, 216.0, 54.0),
         }
     }
@@ -44,7 +44,7 @@ impl Layout {
             Room::Narrow => (356.0, 90.0, 7.0, 168.0, 70.0),
         };
         let step = (span / f64::from(self.count)).min(widest);
-        let x = self.room.area().center().x + step * self.place(node);
+        let x = self.room.area().center().x + step * self.column_offset(node);
         Rect::around(Point::new(x, top + height / 2.0), step - gap, height)
     }
 
@@ -63,10 +63,10 @@ impl Layout {
 
     /// Returns the path from a coordinator to a clinic. It ends in a vertical line, so that
     /// messages to different clinics are drawn side by side when they pause there.
-    pub(super) fn to_clinic(&self, ask: Ask, node: NodeId) -> Track {
-        let (seat, end) = (self.seat(ask), self.roof(node));
-        let spread = (seat.width - 50.0) / f64::from(self.count.max(5));
-        let start = seat.at(seat.width / 2.0 + spread * self.place(node), seat.height);
+    pub(super) fn to_clinic(&self, ask: OpKind, node: NodeId) -> Track {
+        let (frame, end) = (self.coordinator(ask), self.roof(node));
+        let spread = (frame.width - 50.0) / f64::from(self.count.max(5));
+        let start = frame.at(frame.width / 2.0 + spread * self.column_offset(node), frame.height);
         let knee = Point::new(
             end.x,
             start.y + (end.y - start.y) * if self.room == Room::Wide { 0.52 } else { 0.42 },
@@ -107,7 +107,7 @@ impl Layout {
 
     /// Returns a clinic's distance from the middle of the row, in columns. It is negative on the
     /// left.
-    fn place(&self, node: NodeId) -> f64 {
+    fn column_offset(&self, node: NodeId) -> f64 {
         f64::from(node.0) - f64::from(self.count - 1) / 2.0
     }
 }

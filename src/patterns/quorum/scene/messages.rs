@@ -1,13 +1,13 @@
 //! Draws the messages in flight and the paths (tracks) that they follow. Tracks are drawn only for
 //! the most recent request, from its coordinator to the clinics.
 
-use super::chart::{allergies, capitalized, contents, short_version, version};
 use super::clinic::is_current;
+use super::labels::{allergies, capitalized, contents, short_version, version};
 use super::{NO_QUORUMS, NO_REPAIR, SceneContext, WRITE, color};
-use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
-use crate::lesson::Sent;
+use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
+use crate::lesson::SentMessage;
 use crate::patterns::quorum::Quorum;
-use crate::patterns::quorum::message::{Ask, Message};
+use crate::patterns::quorum::message::{Message, OpKind};
 use crate::patterns::quorum::record::{Copy, letter};
 use crate::sim::{NodeId, OpId};
 
@@ -18,7 +18,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let (key, track) = (format!("track-{ask:?}-{}", id.0), ctx.layout.to_clinic(ask, id));
         if ctx.shot.is_cut(request.op.at, id) {
             scene.add_cut(&key, &track);
-        } else if request.counts(id) {
+        } else if request.has_reply_from(id) {
             scene.add(track.used(key, color(ask)));
         } else if ctx.lesson.is_replica(id) {
             scene.add(track.idle(key));
@@ -40,7 +40,7 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
             scene.send(flight, track, cargo);
         } else if is_obsolete(ctx, flight, sent.message) {
             let label = obsolete_label(ctx, &sent);
-            scene.deliver(flight, track, Cargo { color: cargo.color, ..label });
+            scene.deliver(flight, track, CapsuleContent { color: cargo.color, ..label });
         } else {
             scene.deliver(flight, track, cargo);
         }
@@ -50,26 +50,26 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
 /// Returns the label of a message for which `is_obsolete` is true. Only messages of the latest
 /// write and read get a label. If a late reply would have changed the read's answer, its label
 /// names the version that it carries.
-fn obsolete_label(ctx: &SceneContext<'_>, sent: &Sent<'_, Quorum>) -> Cargo {
-    let latest = |ask: Ask, op: &OpId| ctx.requests.latest(ask).filter(|it| it.op == *op);
+fn obsolete_label(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> CapsuleContent {
+    let latest = |ask: OpKind, op: &OpId| ctx.requests.latest(ask).filter(|it| it.op == *op);
     match sent.message {
-        Message::Write { op, .. } if latest(Ask::Write, op).is_some() => {
-            Cargo::new(format!("slow write to {}", letter(sent.to.0)), "slow")
+        Message::Write { op, .. } if latest(OpKind::Write, op).is_some() => {
+            CapsuleContent::new(format!("slow write to {}", letter(sent.to.0)), "slow")
         }
         Message::Has { op, copy, .. } if ctx.layout.is_wide() => {
-            let answer = latest(Ask::Read, op).and_then(|read| read.answer());
+            let answer = latest(OpKind::Read, op).and_then(|read| read.answer());
             if answer.is_some_and(|it| !it.covers(copy.newest(), ctx.lesson.conflict)) {
-                Cargo::new(format!("late reply: {}", short_version(copy)), "late")
+                CapsuleContent::new(format!("late reply: {}", short_version(copy)), "late")
             } else if answer.is_some() {
-                Cargo::new("late reply", "late")
+                CapsuleContent::new("late reply", "late")
             } else {
-                Cargo::default()
+                CapsuleContent::default()
             }
         }
-        Message::Ack { op, .. } if ctx.layout.is_wide() && latest(Ask::Write, op).is_some() => {
-            Cargo::new("late reply", "late")
+        Message::Ack { op, .. } if ctx.layout.is_wide() && latest(OpKind::Write, op).is_some() => {
+            CapsuleContent::new("late reply", "late")
         }
-        _ => Cargo::default(),
+        _ => CapsuleContent::default(),
     }
 }
 
@@ -82,64 +82,69 @@ fn is_obsolete(ctx: &SceneContext<'_>, flight: Flight, message: &Message) -> boo
         let mut entries = ctx.shot.world.history().entries();
         entries.any(|(id, entry)| id == *op && entry.ended.is_none())
     };
-    let is_moot = match message {
+    let is_irrelevant = match message {
         Message::Ack { op, .. } | Message::Has { op, .. } => !is_open(op),
         Message::Write { op, .. } | Message::Read { op, .. } => {
             !is_open(op) && active.is_some_and(|request| request.op != *op)
         }
         _ => false,
     };
-    is_moot && matches!(flight.progress, Progress::Moving(_))
+    is_irrelevant && matches!(flight.progress, Progress::Moving(_))
 }
 
 /// Returns a message's track. If the coordinator of the message's request is drawn, the track runs
 /// between that coordinator and a clinic. Otherwise it runs from clinic to clinic.
-fn track(ctx: &SceneContext<'_>, sent: &Sent<'_, Quorum>) -> Track {
-    let is_shown = |ask: Ask| ctx.layout.is_wide() || ask == ctx.requests.active();
-    let at_home = |ask: Ask, home: NodeId| {
+fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
+    let is_shown = |ask: OpKind| ctx.layout.is_wide() || ask == ctx.requests.active();
+    let is_coordinated_by = |ask: OpKind, home: NodeId| {
         is_shown(ask) && ctx.requests.latest(ask).is_some_and(|request| request.op.at == home)
     };
-    let seat = |op: &OpId| {
+    let shown_kind = |op: &OpId| {
         let entry = ctx.shot.world.history().entries().find(|(id, _)| id == op);
-        entry.map(|(_, entry)| entry.ask).filter(|ask| at_home(*ask, op.at))
+        entry.map(|(_, entry)| entry.ask).filter(|ask| is_coordinated_by(*ask, op.at))
     };
-    let write = ctx.requests.write.as_ref().filter(|_| !is_shown(Ask::Write));
+    let write = ctx.requests.write.as_ref().filter(|_| !is_shown(OpKind::Write));
     let track = match sent.message {
         Message::Write { op, .. } if write.is_some_and(|write| write.op == *op) => {
             Some(ctx.layout.bypass(sent.to))
         }
         Message::Write { op, .. } | Message::Hint { op, .. } | Message::Read { op, .. } => {
-            seat(op).map(|ask| ctx.layout.to_clinic(ask, sent.to))
+            shown_kind(op).map(|ask| ctx.layout.to_clinic(ask, sent.to))
         }
         Message::Ack { op, .. } | Message::Has { op, .. } => {
-            seat(op).map(|ask| ctx.layout.to_clinic(ask, sent.from).reversed())
+            shown_kind(op).map(|ask| ctx.layout.to_clinic(ask, sent.from).reversed())
         }
-        Message::Repair { .. } => {
-            at_home(Ask::Read, sent.from).then(|| ctx.layout.to_clinic(Ask::Read, sent.to))
-        }
+        Message::Repair { .. } => is_coordinated_by(OpKind::Read, sent.from)
+            .then(|| ctx.layout.to_clinic(OpKind::Read, sent.to)),
         Message::Replay { .. } | Message::Replayed { .. } | Message::Sync { .. } => None,
     };
     track.unwrap_or_else(|| ctx.layout.between(sent.from, sent.to))
 }
 
-fn cargo(ctx: &SceneContext<'_>, message: &Message) -> Cargo {
+fn cargo(ctx: &SceneContext<'_>, message: &Message) -> CapsuleContent {
     let carrying = |verb: &str, copy: &Copy| {
-        Cargo::new(format!("{verb}: {}", capitalized(&allergies(copy))), short_version(copy))
+        CapsuleContent::new(
+            format!("{verb}: {}", capitalized(&allergies(copy))),
+            short_version(copy),
+        )
     };
     match message {
         Message::Write { copy, .. } => {
-            Cargo::new(format!("Write {}", version(copy)), short_version(copy)).colored(WRITE)
+            CapsuleContent::new(format!("Write {}", version(copy)), short_version(copy))
+                .colored(WRITE)
         }
         Message::Hint { copy, owner, .. } => carrying(&format!("For {}", letter(owner.0)), copy),
-        Message::Ack { .. } | Message::Replayed { .. } => Cargo::new("ACK", "ACK").colored(WRITE),
-        Message::Read { .. } => Cargo::new("Read", "Read").colored(color(Ask::Read)),
+        Message::Ack { .. } | Message::Replayed { .. } => {
+            CapsuleContent::new("ACK", "ACK").colored(WRITE)
+        }
+        Message::Read { .. } => CapsuleContent::new("Read", "Read").colored(color(OpKind::Read)),
         Message::Has { copy, .. } => {
             let is_harmful = ctx.shot.has_cue(NO_QUORUMS) && !is_current(ctx, copy);
-            let color = if is_harmful { Color::Bad } else { color(Ask::Read) };
-            Cargo::new(contents(copy), short_version(copy)).colored(color)
+            let color = if is_harmful { Color::Bad } else { color(OpKind::Read) };
+            CapsuleContent::new(contents(copy), short_version(copy)).colored(color)
         }
         Message::Repair { copy } => carrying("Repair", copy),
         Message::Replay { copy } => carrying("Hint", copy),
-        Message::Sync { .. } => Cargo::default(),
+        Message::Sync { .. } => CapsuleContent::default(),
     }
 }

@@ -4,32 +4,32 @@
 //! The left coordinator shows the latest write, in purple. The right one shows the latest read, in
 //! teal.
 
-mod callout;
-mod chart;
+mod quorum_sizes;
+mod labels;
 mod clinic;
 mod doctor;
 mod inset;
 mod layout;
 mod messages;
 mod poster;
-mod remedy;
+mod write_back;
 mod repair;
 mod requests;
-mod rivals;
-mod setup;
+mod concurrent_writes;
+mod rules_panel;
 #[cfg(test)]
 mod tests;
 
 use super::Quorum;
-use super::message::Ask;
+use super::message::OpKind;
 use super::record::{Copy, clinic};
 use crate::draw::{Color, Room, Scene, things};
 use crate::lesson::Shot;
 use crate::sim::NodeId;
 use layout::Layout;
 pub(super) use poster::poster;
-use remedy::WriteBack;
 use requests::Requests;
+use write_back::WriteBack;
 
 /// Cue: show no quorums, because the story has not introduced them yet.
 pub(super) const NO_QUORUMS: &str = "no-quorums";
@@ -51,10 +51,10 @@ pub(super) const TWO_WRITERS: &str = "two-writers";
 const WRITE: Color = Color::Id(0);
 const READ: Color = Color::Id(1);
 
-fn color(ask: Ask) -> Color {
+fn color(ask: OpKind) -> Color {
     match ask {
-        Ask::Write => WRITE,
-        Ask::Read => READ,
+        OpKind::Write => WRITE,
+        OpKind::Read => READ,
     }
 }
 
@@ -74,8 +74,11 @@ struct SceneContext<'s> {
 pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Option<Scene> {
     let layout = Layout::new(shot.world.slots().len() as u16, room)?;
     let mut requests = Requests::of(lesson, shot);
-    let later_write =
-        if shot.has_cue(TWO_WRITERS) { rivals::apply(&mut requests, lesson.n) } else { None };
+    let later_write = if shot.has_cue(TWO_WRITERS) {
+        concurrent_writes::apply(&mut requests, lesson.n)
+    } else {
+        None
+    };
     let write_back = if shot.has_cue(WRITE_BACK) {
         WriteBack::apply(&mut requests, lesson.conflict)
     } else {
@@ -86,8 +89,8 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     if let Some(write_back) = &ctx.write_back {
         write_back.add_tracks(&ctx, &mut scene);
     } else if let Some(later) = &ctx.later_write {
-        rivals::add_tracks(&ctx, later, &mut scene);
-    } else if let Some(callout) = callout::item(&ctx) {
+        concurrent_writes::add_tracks(&ctx, later, &mut scene);
+    } else if let Some(callout) = quorum_sizes::item(&ctx) {
         scene.add(callout);
     } else if shot.has_cue(REPAIR) {
         repair::add_tracks(&ctx, &mut scene);
@@ -97,10 +100,10 @@ pub(super) fn draw(lesson: &Quorum, shot: &Shot<'_, Quorum>, room: Room) -> Opti
     }
     scene
         .items
-        .extend([Ask::Write, Ask::Read].into_iter().flat_map(|ask| doctor::items(&ctx, ask)));
+        .extend([OpKind::Write, OpKind::Read].into_iter().flat_map(|ask| doctor::items(&ctx, ask)));
     scene.items.extend(ctx.nodes().map(|id| clinic::clinic(&ctx, id)));
     scene.items.extend(inset::items(&ctx));
-    scene.items.extend(shot.has_cue(SETUP).then(|| setup::rules(&ctx)));
+    scene.items.extend(shot.has_cue(SETUP).then(|| rules_panel::rules(&ctx)));
     scene.summary = ctx.summary();
     scene.verdict = (!shot.has_cue(NO_QUORUMS)).then(|| verdict(lesson));
     Some(scene)
@@ -129,8 +132,8 @@ impl SceneContext<'_> {
     /// Returns whether the coordinator on `side` is drawn as handling a read or a write. This
     /// equals `side`, except in the example of two concurrent writes, where both coordinators
     /// write.
-    fn kind(&self, side: Ask) -> Ask {
-        if self.later_write.is_some() { Ask::Write } else { side }
+    fn kind(&self, side: OpKind) -> OpKind {
+        if self.later_write.is_some() { OpKind::Write } else { side }
     }
 
     /// Returns the chart to draw at a clinic.
@@ -142,17 +145,17 @@ impl SceneContext<'_> {
 
     fn summary(&self) -> String {
         let state = |id: NodeId| {
-            let chart = chart::contents(self.copy(id));
+            let chart = labels::contents(self.copy(id));
             let outage = things::outage(self.shot.status(id));
             format!("{}: {}.", clinic(id), outage.map_or(chart, |(word, ..)| word.to_string()))
         };
-        let says = |(ask, name): (Ask, &str)| {
+        let says = |(ask, name): (OpKind, &str)| {
             Some(format!(
                 "{name} says: {}",
                 doctor::speech(self, ask)?.wordings[0].replace('\n', " ")
             ))
         };
-        let doctors = [(Ask::Write, "Doctor 1"), (Ask::Read, "Doctor 2")].into_iter();
+        let doctors = [(OpKind::Write, "Doctor 1"), (OpKind::Read, "Doctor 2")].into_iter();
         let sentences = self.lesson.replicas().map(state).chain(doctors.filter_map(says));
         sentences.collect::<Vec<_>>().join(" ")
     }

@@ -1,7 +1,7 @@
 //! Draws the picture for the pattern's card on the home page: a doctor who trusts a stale chart.
 
 use super::READ;
-use super::chart::{allergies, capitalized};
+use super::labels::{allergies, capitalized};
 use super::requests::Requests;
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
@@ -13,14 +13,14 @@ pub(in crate::patterns::quorum) fn poster(lesson: &Quorum, shot: &Shot<'_, Quoru
     let requests = Requests::of(lesson, shot);
     let (Some(write), Some(read)) = (&requests.write, &requests.read) else { return Vec::new() };
     let Some(seen) = read.answer() else { return Vec::new() };
-    let words = format!("{}. I can\ngive {}.", capitalized(&allergies(seen)), write.value);
+    let text = format!("{}. I can\ngive {}.", capitalized(&allergies(seen)), write.value);
     let slot = Rect::new(120.0, 26.0, 174.0, 56.0);
-    let mut items = vec![doctor(), things::bubble("speech", slot, &words, Color::Ink, Tail::Left)];
+    let mut items = vec![doctor(), things::bubble("speech", slot, &text, Color::Ink, Tail::Left)];
     if read.is_stale(lesson, shot) {
-        let words = Shape::text(Point::new(144.0, 109.0), "The patient is allergic", MIN_SIZE);
+        let text = Shape::text(Point::new(144.0, 109.0), "The patient is allergic", MIN_SIZE);
         items.push(Item::new("warning", Rect::new(120.0, 94.0, 186.0, 22.0)).shapes([
             Sign::Alert.shape(Point::new(130.0, 104.0), Color::Bad, 0.85),
-            words.bold().fill(Color::Bad),
+            text.bold().fill(Color::Bad),
         ]));
     }
     items

@@ -7,19 +7,19 @@
 use super::requests::Request;
 use super::{READ, REPAIR, SceneContext};
 use crate::draw::{Scene, Shape, things};
-use crate::patterns::quorum::message::{Ask, Message};
+use crate::patterns::quorum::message::{Message, OpKind};
 use crate::patterns::quorum::record::Copy;
 use crate::sim::NodeId;
 
 /// Draws an arrow from the coordinator of the read to each clinic that it has repaired.
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let words = if ctx.layout.is_wide() { "Read repair" } else { "Repair" };
+    let label = if ctx.layout.is_wide() { "Read repair" } else { "Repair" };
     for id in ctx.nodes().filter(|id| ctx.requests.repaired.contains(id)) {
-        let track = ctx.layout.to_clinic(Ask::Read, id);
+        let track = ctx.layout.to_clinic(OpKind::Read, id);
         let (at, end) = (track.at(track.rest().unwrap_or(0.5)), track.at(1.0));
         let head = Shape::polygon(&[end, end.offset(-5.0, -9.0), end.offset(5.0, -9.0)]);
         scene.add(track.used(format!("track-repair-{}", id.0), READ).shape(head.solid(READ)));
-        scene.add(things::chip(&format!("repair-{}", id.0), at, words, READ, None));
+        scene.add(things::chip(&format!("repair-{}", id.0), at, label, READ, None));
     }
 }
 

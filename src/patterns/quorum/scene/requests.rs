@@ -8,7 +8,7 @@
 use crate::lesson::Shot;
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::algorithm::Line;
-use crate::patterns::quorum::message::{Ask, Message, Note};
+use crate::patterns::quorum::message::{Message, Note, OpKind};
 use crate::patterns::quorum::record::{Copy, Version};
 use crate::run::trace::StretchKind;
 use crate::sim::{NodeId, OpId};
@@ -17,7 +17,7 @@ use crate::sim::{NodeId, OpId};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum State {
     /// A write is querying for the newest version.
-    Asking,
+    Querying,
     /// The coordinator waits for replies.
     Waiting,
     /// A read writes its result back before it answers.
@@ -43,7 +43,7 @@ pub(super) struct Request {
     pub(super) counted: Vec<(NodeId, Option<Copy>)>,
     began: u32,
     /// The last event at which a reply could count.
-    closed: u32,
+    closed_at: u32,
 }
 
 pub(super) struct Requests {
@@ -68,8 +68,8 @@ impl Requests {
             _ => None,
         });
         let rebuild = |op: Option<OpId>, ask| Some(Request::of(lesson, shot, op?, ask));
-        let (write, read) = (rebuild(write, Ask::Write), rebuild(reads.next(), Ask::Read));
-        let earlier_read = rebuild(reads.next(), Ask::Read).filter(|earlier| {
+        let (write, read) = (rebuild(write, OpKind::Write), rebuild(reads.next(), OpKind::Read));
+        let earlier_read = rebuild(reads.next(), OpKind::Read).filter(|earlier| {
             earlier.answer().is_some() && write.as_ref().is_none_or(|it| it.began < earlier.began)
         });
         let since = write.as_ref().map_or(0, |write| write.began);
@@ -79,32 +79,36 @@ impl Requests {
         Requests { write, read, earlier_read, repaired }
     }
 
-    pub(super) fn latest(&self, ask: Ask) -> Option<&Request> {
+    pub(super) fn latest(&self, ask: OpKind) -> Option<&Request> {
         match ask {
-            Ask::Write => self.write.as_ref(),
-            Ask::Read => self.read.as_ref(),
+            OpKind::Write => self.write.as_ref(),
+            OpKind::Read => self.read.as_ref(),
         }
     }
 
     /// Returns the kind (read or write) of the request that began most recently. Before any
     /// request, that is a write.
-    pub(super) fn active(&self) -> Ask {
+    pub(super) fn active(&self) -> OpKind {
         let began = |ask| self.latest(ask).map(|request| request.began);
-        if began(Ask::Read) > began(Ask::Write) { Ask::Read } else { Ask::Write }
+        if began(OpKind::Read) > began(OpKind::Write) { OpKind::Read } else { OpKind::Write }
     }
 }
 
 impl Request {
-    fn of(lesson: &Quorum, shot: &Shot<'_, Quorum>, op: OpId, ask: Ask) -> Request {
+    fn of(lesson: &Quorum, shot: &Shot<'_, Quorum>, op: OpId, ask: OpKind) -> Request {
         let mut request = Request {
             op,
             state: State::Waiting,
             value: String::new(),
             version: None,
-            needs: if ask == Ask::Write { lesson.acks_needed() } else { lesson.answers_needed() },
+            needs: if ask == OpKind::Write {
+                lesson.acks_needed()
+            } else {
+                lesson.replies_needed()
+            },
             counted: Vec::new(),
             began: u32::MAX,
-            closed: shot.event,
+            closed_at: shot.event,
         };
         for (event, _, note) in shot.notes() {
             request.apply(*event, note);
@@ -112,9 +116,9 @@ impl Request {
         let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(op.at));
         let crash = crashes.map(|it| it.from).find(|at| (request.began..=shot.event).contains(at));
         if let Some(crash) = crash.filter(|_| request.is_open()) {
-            (request.state, request.closed) = (State::Lost, request.closed.min(crash));
+            (request.state, request.closed_at) = (State::Lost, request.closed_at.min(crash));
         }
-        request.count(lesson, shot, ask);
+        request.count_replies(lesson, shot, ask);
         request
     }
 
@@ -123,7 +127,7 @@ impl Request {
             Note::Reading { op, .. } if *op == self.op => State::Waiting,
             Note::Asking { op, value, .. } if *op == self.op => {
                 self.value.clone_from(value);
-                State::Asking
+                State::Querying
             }
             Note::Writing { op, value, version, .. } if *op == self.op => {
                 (self.value, self.version) = (value.clone(), Some(*version));
@@ -136,26 +140,26 @@ impl Request {
             _ => return,
         };
         self.began = self.began.min(event);
-        if !matches!(state, State::Asking | State::Waiting) {
-            self.closed = self.closed.min(event);
+        if !matches!(state, State::Querying | State::Waiting) {
+            self.closed_at = self.closed_at.min(event);
         }
         self.state = state;
     }
 
-    fn count(&mut self, lesson: &Quorum, shot: &Shot<'_, Quorum>, ask: Ask) {
-        let while_open = self.began..=self.closed;
+    fn count_replies(&mut self, lesson: &Quorum, shot: &Shot<'_, Quorum>, ask: OpKind) {
+        let while_open = self.began..=self.closed_at;
         let recent = shot.deliveries().rev().take_while(|(event, _)| *event >= self.began);
         let recent: Vec<_> = recent.filter(|(event, _)| while_open.contains(event)).collect();
         for (_, sent) in recent.into_iter().rev() {
             let reply = match (sent.message, ask) {
-                (Message::Ack { op, .. }, Ask::Write) if *op == self.op => (sent.from, None),
-                (Message::Has { op, copy, .. }, Ask::Read) if *op == self.op => {
+                (Message::Ack { op, .. }, OpKind::Write) if *op == self.op => (sent.from, None),
+                (Message::Has { op, copy, .. }, OpKind::Read) if *op == self.op => {
                     (sent.from, Some(copy.clone()))
                 }
                 _ => continue,
             };
             // A fallback node replies on behalf of other clinics, so it may count several times.
-            let is_repeat = lesson.is_replica(sent.from) && self.counts(sent.from);
+            let is_repeat = lesson.is_replica(sent.from) && self.has_reply_from(sent.from);
             let has_room = self.counted.len() < usize::from(self.needs);
             if has_room && !(is_repeat && lesson.is_enabled(Line::CountOnce)) {
                 self.counted.push(reply);
@@ -164,7 +168,7 @@ impl Request {
     }
 
     pub(super) fn is_open(&self) -> bool {
-        matches!(self.state, State::Asking | State::Waiting | State::WritingBack)
+        matches!(self.state, State::Querying | State::Waiting | State::WritingBack)
     }
 
     pub(super) fn has_failed(&self) -> bool {
@@ -179,7 +183,7 @@ impl Request {
     }
 
     /// Returns whether a reply from `node` was counted.
-    pub(super) fn counts(&self, node: NodeId) -> bool {
+    pub(super) fn has_reply_from(&self, node: NodeId) -> bool {
         self.counted.iter().any(|(from, _)| *from == node)
     }
 

@@ -41,14 +41,16 @@ fn an_event_runs_several_lines_and_highlights_one() {
     let first = |is: fn(&Record) -> bool| {
         trace.records.iter().position(is).expect("it happens in the default story") as u32
     };
-    let write = rules::lit(&trace, first(|record| record.kind == RecordKind::Command));
+    let write =
+        rules::highlighted_lines(&trace, first(|record| record.kind == RecordKind::Command));
     assert_eq!(write, (vec!["on-write", "new-version", "number-once", "send-write"], "send-write"));
-    let saved = rules::lit(&trace, first(|record| record.kind == RecordKind::Deliver));
+    let saved =
+        rules::highlighted_lines(&trace, first(|record| record.kind == RecordKind::Deliver));
     assert_eq!(saved, (vec!["on-copy", "keep-newest", "save-first", "send-ack"], "save-first"));
-    let repairs = (0..=trace.last()).map(|event| rules::lit(&trace, event).1);
+    let repairs = (0..=trace.last()).map(|event| rules::highlighted_lines(&trace, event).1);
     assert!(repairs.clone().any(|line| line == "read-repair"));
     assert!(repairs.clone().any(|line| line == "confirm"));
-    assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
+    assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
 /// The pseudocode shows the parameter values and reflects the settings.
@@ -58,11 +60,11 @@ fn the_listing_follows_the_settings() {
     assert!(listing("w=4").shows("wait-for-w", "4"));
     assert!(text("contact=quorum").contains("send Write(value, v) to 3 at random"));
     assert!(text("write_back=on").contains("v = highest number I know + 1"));
-    assert_eq!(listing("off=read-repair").switch("read-repair"), Some(false));
-    assert_eq!(listing("").switch("read-repair"), Some(true));
+    assert_eq!(listing("off=read-repair").is_switched_on("read-repair"), Some(false));
+    assert_eq!(listing("").is_switched_on("read-repair"), Some(true));
     let number = |query: &str, id: &str| run(query).algorithm.line(id).expect(id).number.clone();
     assert_eq!(["", "off=read-repair"].map(|query| number(query, "read-repair")), ["18"; 2]);
-    assert_eq!(listing("").switch("count-once"), Some(true));
+    assert_eq!(listing("").is_switched_on("count-once"), Some(true));
     assert_eq!(number("", "count-once"), "21");
     assert!(text("handoff=sloppy").contains("send Hint(c) to a fallback node"));
     assert!(listing("handoff=hints&timeout=1s").shows("keep-hint", "250ms"));
@@ -85,7 +87,10 @@ fn every_variant_lists_its_lines_and_fits_the_column() {
         "write_back=on&contact=quorum&handoff=hints&anti_entropy=40ms",
         "handoff=sloppy&off=wait-for-r~newest-copy~count-once~keep-newest~save-first",
     ] {
-        rules::lists::<Quorum>(query, all);
+        rules::assert_lines::<Quorum>(query, all);
     }
-    rules::lists::<Quorum>("conflict=siblings&handoff=hints", &all.replace("break-ties", ""));
+    rules::assert_lines::<Quorum>(
+        "conflict=siblings&handoff=hints",
+        &all.replace("break-ties", ""),
+    );
 }

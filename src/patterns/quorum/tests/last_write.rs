@@ -8,7 +8,7 @@ use crate::lesson::{AnyLesson, Entry, Moment};
 use crate::link::Link;
 use crate::patterns::quorum::Quorum;
 use crate::patterns::quorum::message::Note;
-use crate::patterns::testing::support::{chance, disturbed, link, pick};
+use crate::patterns::testing::support::{link, pick, seeded_rng, with_random_acts};
 use crate::run::watch;
 use crate::sim::OpId;
 use crate::sim::random::below;
@@ -20,7 +20,7 @@ type Writes = BTreeMap<String, (u32, Option<u32>)>;
 /// Returns a random link with R + W > N, random faults and accurate clocks. It gets 4 to 23
 /// additional requests, each a read or a write. Every write has a distinct value.
 fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
-    let mut rng = chance(0x1a57, number);
+    let mut rng = seeded_rng(0x1a57, number);
     let n = 1 + below(&mut rng, 6);
     let w = 1 + below(&mut rng, n);
     let r = n - w + 1 + below(&mut rng, w);
@@ -30,7 +30,7 @@ fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let query = format!("n={n}&r={r}&w={w}&latency={latency}{more}&seed={seed}&skip=all");
     let base = link(quorum, &query);
     let busy = quorum.run(&link(quorum, &format!("n={n}&workload=busy")));
-    let mut all = disturbed(quorum, &base, &busy, 12, &mut rng);
+    let mut all = with_random_acts(quorum, &base, &busy, 12, &mut rng);
     all.acts.retain(|act| !act.contains(".clock.") && !act.contains(".write."));
     let code = |at: u64| char::from(b'A' + at as u8);
     for at in 0..4 + below(&mut rng, 20) {
@@ -47,7 +47,7 @@ fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
 struct Oracle {
     /// For each operation, the event at which it was invoked and the value that it writes (empty
     /// for a read).
-    asked: BTreeMap<OpId, (u32, String)>,
+    invocations: BTreeMap<OpId, (u32, String)>,
     writes: Writes,
     /// Number of reads that began after some write was confirmed, and so could have missed a write.
     reads: u32,
@@ -61,14 +61,15 @@ impl Oracle {
         for (_, note) in now.notes() {
             match note {
                 Note::Reading { op, .. } => {
-                    self.asked.insert(*op, (event, String::new()));
+                    self.invocations.insert(*op, (event, String::new()));
                 }
                 Note::Asking { op, value, .. } | Note::Writing { op, value, .. } => {
-                    let (asked, _) = *self.asked.entry(*op).or_insert((event, value.clone()));
-                    self.writes.entry(value.clone()).or_insert((asked, None));
+                    let (invoked_at, _) =
+                        *self.invocations.entry(*op).or_insert((event, value.clone()));
+                    self.writes.entry(value.clone()).or_insert((invoked_at, None));
                 }
                 Note::Saved { op, .. } => {
-                    let value = &self.asked[op].1;
+                    let value = &self.invocations[op].1;
                     self.writes.get_mut(value).expect("it was written").1 = Some(event);
                 }
                 Note::Answered { op, copy, .. } => self.read(*op, &copy.value()),
@@ -78,19 +79,20 @@ impl Oracle {
     }
 
     fn read(&mut self, op: OpId, value: &str) {
-        let began = self.asked[&op].0;
+        let began = self.invocations[&op].0;
         // The event at which the write of the returned value was confirmed. For the initial record,
         // that is event 0. For an unconfirmed write it is `None`: such a write may take effect at
         // any time, so returning it is never wrong.
-        let over = match value {
+        let confirmed_at = match value {
             "none" => Some(0),
             _ => self.writes.get(value).and_then(|(_, confirmed)| *confirmed),
         };
         let before = self.writes.iter().filter(|(_, (_, end))| end.is_some_and(|end| end < began));
         let mut any = false;
-        for (later, (asked, _)) in before {
+        for (later, (invoked_at, _)) in before {
             any = true;
-            if later != value && over.is_some_and(|over| over < *asked) {
+            if later != value && confirmed_at.is_some_and(|confirmed_at| confirmed_at < *invoked_at)
+            {
                 self.missed.get_or_insert(format!("{value}, not {later}"));
             }
         }

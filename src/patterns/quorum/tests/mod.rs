@@ -9,17 +9,17 @@ mod story;
 mod versions;
 
 use super::guarantees::{CONVERGED, DURABLE, FRESH, LINEARIZABLE, NEWEST};
-use super::message::{Ask, Note};
+use super::message::{Note, OpKind};
 use super::record::{Copy, Item, Version};
 use super::{Quorum, text};
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::patterns::testing::{
-    assert_no_violations, badges, breaks, experiment, figure, holds, measure, metric, notes,
-    promised, standing,
+    assert_holds, assert_no_violations, assert_violated, badges, experiment, measure, metric,
+    metric_value, notes, promised, standing,
 };
 use crate::run::Trace;
-use crate::run::trace::Standing;
+use crate::run::trace::PropertyStatus;
 use crate::sim::{NodeId, SortedSet, Time};
 
 fn run(query: &str) -> Trace {
@@ -58,14 +58,16 @@ fn claim_1_confirmed_with_two_clinics_down() {
     assert_eq!(badges(&trace), ["v2", "v2", "v2", "v1", "v1"]);
     let confirmed = |note: &Note| matches!(note, Note::Saved { needs: 3, .. });
     assert!(notes::<Quorum>(experiment::<Quorum>("two-down")).iter().any(|it| confirmed(&it.2)));
-    holds(&trace, DURABLE);
+    assert_holds(&trace, DURABLE);
 }
 
 #[test]
 fn claim_2_refused_in_time_and_indeterminate() {
     let query = experiment::<Quorum>("three-down");
     let failed = notes::<Quorum>(query).into_iter().find_map(|(time, _, note)| match note {
-        Note::Refused { ask: Ask::Write, had, needs, sent, .. } => Some((time, had, needs, sent)),
+        Note::Refused { ask: OpKind::Write, had, needs, sent, .. } => {
+            Some((time, had, needs, sent))
+        }
         _ => None,
     });
     assert_eq!(failed, Some((Time(106_000), 2, 3, true)), "in time: 6 ms + 20 delays of 5 ms");
@@ -84,18 +86,18 @@ fn claim_3_no_stale_read_when_quorums_overlap() {
                  seed={seed}"
             );
             let trace = run(&query);
-            holds(&trace, FRESH);
-            holds(&trace, NEWEST);
+            assert_holds(&trace, FRESH);
+            assert_holds(&trace, NEWEST);
             assert_eq!(metric(&trace, "stale_reads"), Some(0.0));
         }
     }
-    holds(&run_experiment("busy"), FRESH);
+    assert_holds(&run_experiment("busy"), FRESH);
 }
 
 #[test]
 fn claim_4_stale_reads_happen_as_often_as_theory_says() {
-    breaks(&run_experiment("stale"), FRESH);
-    breaks(&run_experiment("one-asked"), FRESH);
+    assert_violated(&run_experiment("stale"), FRESH);
+    assert_violated(&run_experiment("one-asked"), FRESH);
     // With quorums chosen at random, a read misses the write with probability C(N−W, R) / C(N, R),
     // where C is the binomial coefficient.
     for (n, r, w, expected) in
@@ -129,7 +131,7 @@ fn claim_4_a_fresh_read_without_overlap_is_called_not_guaranteed() {
     );
     assert_eq!(
         part_text(&run_experiment("stale"), "answer"),
-        Some(text::answer(&quorum(3, 1, 1), &old, Some(text::Miss::NotHeard(1)), false))
+        Some(text::answer(&quorum(3, 1, 1), &old, Some(text::MissReason::NotInReplies(1)), false))
     );
 }
 
@@ -164,7 +166,7 @@ fn claim_5_read_repair_updates_stale_copies() {
 #[test]
 fn claim_6_all_copies_converge() {
     let trace = run_experiment("split");
-    holds(&trace, CONVERGED);
+    assert_holds(&trace, CONVERGED);
     assert_eq!(badges(&trace), ["v2"; 5]);
     let before = trace.stage().cards(trace.event_at(Time(90_000)) - 1);
     assert_eq!(before[3].badge, "v1", "they did differ");
@@ -188,7 +190,7 @@ fn claim_7_larger_quorums_cost_latency() {
 fn claim_8_a_sloppy_quorum_reads_stale() {
     assert_eq!(answers(experiment::<Quorum>("sloppy")), ["none"]);
     let trace = run_experiment("sloppy");
-    breaks(&trace, FRESH);
+    assert_violated(&trace, FRESH);
     assert_eq!(badges(&trace)[..3], ["v2"; 3], "the hints are replayed in the end");
 }
 
@@ -207,16 +209,16 @@ fn claim_9_concurrent_writes() {
 fn claim_10_one_read_sees_it_and_the_next_does_not() {
     assert_eq!(answers(experiment::<Quorum>("new-then-old")), ["penicillin", "none"]);
     let trace = run_experiment("new-then-old");
-    breaks(&trace, LINEARIZABLE);
-    holds(&trace, FRESH);
+    assert_violated(&trace, LINEARIZABLE);
+    assert_holds(&trace, FRESH);
     let fixed = run_experiment("write-back");
-    holds(&fixed, LINEARIZABLE);
+    assert_holds(&fixed, LINEARIZABLE);
     assert_eq!(metric(&fixed, "reads"), Some(2.0));
     let busy = "workload=busy&clients=4&latency=exponential&timeout=2s&loss=5%&dup=5%&n=3";
     let broken = |more: &str| {
         let linearizable = |seed| {
             let trace = run(&format!("{busy}{more}&seed={seed}"));
-            *standing(&trace, LINEARIZABLE) == Standing::Held
+            *standing(&trace, LINEARIZABLE) == PropertyStatus::Held
         };
         (0..200).filter(|seed| !linearizable(*seed)).count()
     };
@@ -241,7 +243,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         ("save-first", DURABLE),
     ] {
         let trace = run_experiment(id);
-        breaks(&trace, guarantee);
+        assert_violated(&trace, guarantee);
         assert_eq!(promised(&trace, guarantee), Ok(()), "{id}");
         let link = experiment::<Quorum>(id);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
@@ -263,9 +265,9 @@ fn measured_latencies_are_those_of_pbs() {
         let (mut reads, mut writes, mut seen) = (Vec::new(), Vec::new(), 0.0);
         for seed in 0..RUNS {
             let metrics = measure::<Quorum>(&format!("{query}&seed={seed}")).metrics;
-            reads.push(figure(&metrics, "read_latency_ms").expect("a read"));
-            writes.push(figure(&metrics, "write_latency_ms").expect("a write"));
-            seen += figure(&metrics, "fresh").expect("a read");
+            reads.push(metric_value(&metrics, "read_latency_ms").expect("a read"));
+            writes.push(metric_value(&metrics, "write_latency_ms").expect("a write"));
+            seen += metric_value(&metrics, "fresh").expect("a read");
         }
         let share = seen / RUNS as f64;
         assert!((fresh.0 - 0.01..=fresh.1 + 0.01).contains(&share), "{fit}: {share}");
@@ -283,8 +285,8 @@ fn tail(mut values: Vec<f64>) -> f64 {
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let ids: Vec<&str> = came.map(|part| part.name).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
         [
@@ -303,7 +305,7 @@ fn the_default_story_is_the_scenario() {
         .beats
         .iter()
         .filter_map(|beat| beat.predict.as_ref())
-        .map(|puzzle| puzzle.answer.map(|(option, _)| option))
+        .map(|prediction| prediction.answer.map(|(option, _)| option))
         .collect();
     assert!(answers.len() >= 3, "at least three predictions");
     assert!(answers.iter().all(Option::is_some), "{answers:?}");

@@ -7,13 +7,15 @@ use super::{part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson, Moment};
 use crate::patterns::kit::faults::{crashed, restarted};
 use crate::patterns::quorum::message::{Command, Message, Note, Timer};
-use crate::patterns::quorum::record::{Copy, OPENING, Version};
-use crate::patterns::quorum::text::{self, Loses, Miss};
+use crate::patterns::quorum::record::{Copy, INITIAL_VERSION, Version};
+use crate::patterns::quorum::text::{self, CrashLoss, MissReason};
 use crate::patterns::quorum::{Handoff, Line, Quorum};
 use crate::patterns::testing::support::nemesis::schedule;
-use crate::patterns::testing::support::{Rules, chance, disturbed, drawn, link, pick, stories};
+use crate::patterns::testing::support::{
+    Rules, link, pick, random_link, seeded_rng, stories, with_random_acts,
+};
 use crate::run::watch;
-use crate::sim::simulation::Journey;
+use crate::sim::simulation::DeliveryStatus;
 use crate::sim::{Event, NodeId, OpId, Protocol, Status, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,30 +24,30 @@ use std::collections::{BTreeMap, BTreeSet};
 struct Write {
     value: String,
     version: Version,
-    asked: Time,
+    invoked: Time,
     confirmed: Option<Time>,
 }
 
 /// An oracle that derives facts from a run's messages, and lists the texts that are true of the
 /// current step.
 #[derive(Default)]
-struct Facts {
-    asked: BTreeMap<OpId, Time>,
+struct Oracle {
+    invoked_at: BTreeMap<OpId, Time>,
     writes: BTreeMap<OpId, Write>,
     acks: BTreeMap<OpId, Vec<NodeId>>,
-    answers: BTreeMap<OpId, Vec<NodeId>>,
+    responders: BTreeMap<OpId, Vec<NodeId>>,
     /// Every read reply so far, as (coordinator, replica that replied, copy in the reply).
-    had: Vec<(NodeId, NodeId, Copy)>,
+    read_replies: Vec<(NodeId, NodeId, Copy)>,
     /// For each request, the copy in the latest reply from each clinic.
-    heard: BTreeMap<OpId, BTreeMap<NodeId, Copy>>,
+    latest_replies: BTreeMap<OpId, BTreeMap<NodeId, Copy>>,
     /// Versions that a fallback node has acknowledged in place of a replica.
     hinted: BTreeSet<Version>,
     copies: Vec<Copy>,
     /// Every completed read, as (coordinator, returned version, index of the step that completed
     /// it).
-    read: Vec<(NodeId, Version, u32)>,
+    completed_reads: Vec<(NodeId, Version, u32)>,
     /// The index of the step in which each request was made.
-    asked_at: BTreeMap<OpId, u32>,
+    invoked_step: BTreeMap<OpId, u32>,
     valid_texts: Vec<(&'static str, String)>,
 }
 
@@ -67,7 +69,7 @@ fn copy_at(now: &Moment<'_, Quorum>, id: NodeId) -> Copy {
     }
 }
 
-impl Facts {
+impl Oracle {
     fn observe(&mut self, now: &Moment<'_, Quorum>) {
         self.valid_texts.clear();
         let quorum = now.protocol;
@@ -79,7 +81,7 @@ impl Facts {
                 let sent = self.writes.contains_key(&op);
                 let (had, needs) = match sent {
                     true => (count(quorum, self.acks.get(&op)), quorum.w),
-                    false => (count(quorum, self.answers.get(&op)), quorum.answers_needed()),
+                    false => (count(quorum, self.responders.get(&op)), quorum.replies_needed()),
                 };
                 self.allow("write-fails", text::write_fails(had, needs, sent));
             }
@@ -87,22 +89,25 @@ impl Facts {
         }
         self.arrived(now);
         self.sent(now);
-        if let Some(who) = crashed(now) {
-            let after = quorum.boot(who, Some(now.world.node(who))).copy;
-            let loses = match (quorum.is_replica(who), after == now.world.node(who).copy) {
-                (false, _) => vec![Loses::Hints],
-                (true, true) if after == Copy::default() => vec![Loses::Nothing, Loses::Copy],
-                (true, true) => vec![Loses::Nothing],
-                (true, false) => vec![Loses::Copy],
-            };
-            loses.into_iter().for_each(|loses| self.allow("crash", text::crash(who, loses)));
+        if let Some(clinic_id) = crashed(now) {
+            let after = quorum.boot(clinic_id, Some(now.world.node(clinic_id))).copy;
+            let loses =
+                match (quorum.is_replica(clinic_id), after == now.world.node(clinic_id).copy) {
+                    (false, _) => vec![CrashLoss::Hints],
+                    (true, true) if after == Copy::default() => {
+                        vec![CrashLoss::Nothing, CrashLoss::Copy]
+                    }
+                    (true, true) => vec![CrashLoss::Nothing],
+                    (true, false) => vec![CrashLoss::Copy],
+                };
+            loses.into_iter().for_each(|loses| self.allow("crash", text::crash(clinic_id, loses)));
         }
-        if let Some(who) = restarted(now) {
-            let copy = &now.world.node(who).copy;
-            let saved = self.copies.get(who.index()) == Some(copy);
-            self.allow("restart", text::restart(who, copy, saved));
+        if let Some(clinic_id) = restarted(now) {
+            let copy = &now.world.node(clinic_id).copy;
+            let saved = self.copies.get(clinic_id.index()) == Some(copy);
+            self.allow("restart", text::restart(clinic_id, copy, saved));
             if *copy == Copy::default() {
-                self.allow("restart", text::restart(who, copy, false));
+                self.allow("restart", text::restart(clinic_id, copy, false));
             }
         }
         self.compare(now);
@@ -113,16 +118,16 @@ impl Facts {
         self.valid_texts.push((part, text));
     }
 
-    fn command(&mut self, now: &Moment<'_, Quorum>, who: NodeId, command: &Command) {
-        let clinic = now.world.node(who);
-        let op = OpId { at: who, number: clinic.numbered };
-        self.asked.entry(op).or_insert(now.step.time);
-        self.asked_at.entry(op).or_insert(now.step.index);
-        if *command == Command::Read && crashed(now) == Some(who) {
-            self.allow("read", text::read_crashes(who));
+    fn command(&mut self, now: &Moment<'_, Quorum>, node: NodeId, command: &Command) {
+        let clinic = now.world.node(node);
+        let op = OpId { at: node, number: clinic.numbered };
+        self.invoked_at.entry(op).or_insert(now.step.time);
+        self.invoked_step.entry(op).or_insert(now.step.index);
+        if *command == Command::Read && crashed(now) == Some(node) {
+            self.allow("read", text::read_crashes(node));
         } else if *command == Command::Read {
-            let own = now.protocol.is_replica(who).then_some(&clinic.copy);
-            self.allow("read", text::read(now.protocol, who, own));
+            let own = now.protocol.is_replica(node).then_some(&clinic.copy);
+            self.allow("read", text::read(now.protocol, node, own));
         }
     }
 
@@ -135,8 +140,9 @@ impl Facts {
         for it in sent {
             match &it.message {
                 Message::Write { op, copy, .. } if !self.writes.contains_key(op) => {
-                    let (value, version, asked) = (copy.value(), copy.newest(), self.asked[op]);
-                    let write = Write { value, version, asked, confirmed: None };
+                    let (value, version, asked) =
+                        (copy.value(), copy.newest(), self.invoked_at[op]);
+                    let write = Write { value, version, invoked: asked, confirmed: None };
                     self.writes.insert(*op, write.clone());
                     let acks = now.protocol.acks_needed();
                     let text = text::write(op.at, &write.value, version, to as u16, acks);
@@ -147,7 +153,10 @@ impl Facts {
                 }
                 Message::Repair { copy } => {
                     let (reader, owner) = (it.name.from, it.name.to);
-                    let had = self.had.iter().filter(|(at, of, _)| (*at, *of) == (reader, owner));
+                    let had = self
+                        .read_replies
+                        .iter()
+                        .filter(|(at, of, _)| (*at, *of) == (reader, owner));
                     let texts: Vec<String> =
                         had.map(|(.., had)| text::repair(reader, owner, had, copy)).collect();
                     texts.into_iter().for_each(|text| self.allow("repair", text));
@@ -164,9 +173,9 @@ impl Facts {
         let answered = now.notes().any(|(_, note)| matches!(note, Note::Answered { .. }));
         match now.arrived() {
             Some((from, to, Message::Has { op, copy, .. })) => {
-                self.answers.entry(*op).or_default().push(from);
-                self.had.push((to, from, copy.clone()));
-                self.heard.entry(*op).or_default().insert(from, copy.clone());
+                self.responders.entry(*op).or_default().push(from);
+                self.read_replies.push((to, from, copy.clone()));
+                self.latest_replies.entry(*op).or_default().insert(from, copy.clone());
             }
             Some((from, _, Message::Ack { op, owner, version, .. })) => {
                 self.acks.entry(*op).or_default().push(*owner);
@@ -178,7 +187,7 @@ impl Facts {
             _ => {}
         }
         if let Some((op, entry, copy, _)) = history.last_read().filter(|_| answered) {
-            self.read.push((op.at, copy.newest(), now.step.index));
+            self.completed_reads.push((op.at, copy.newest(), now.step.index));
             let missed = history.missed(copy, entry.began, now.protocol.conflict);
             let wrong = now.protocol.goes_by_clocks() && history.skewed().is_some();
             let misses = match missed.first() {
@@ -203,25 +212,25 @@ impl Facts {
         op: OpId,
         copy: &Copy,
         version: Version,
-    ) -> Vec<Option<Miss>> {
+    ) -> Vec<Option<MissReason>> {
         let covers = |copy: &&Copy| copy.covers(version, quorum.conflict);
-        let heard = &self.heard[&op];
+        let heard = &self.latest_replies[&op];
         let lacking = heard.len() - heard.values().filter(covers).count();
         let is_explained = !quorum.quorums_meet() || !quorum.overlap_rules_enabled();
         let all = [
-            (covers(&copy), Miss::Outranked),
-            (lacking < heard.len() && !quorum.is_enabled(Line::NewestCopy), Miss::Ignored),
-            (!covers(&copy) && self.hinted.contains(&version), Miss::Hinted(lacking)),
-            (!covers(&copy) && is_explained, Miss::NotHeard(lacking)),
+            (covers(&copy), MissReason::Outranked),
+            (lacking < heard.len() && !quorum.is_enabled(Line::NewestCopy), MissReason::Ignored),
+            (!covers(&copy) && self.hinted.contains(&version), MissReason::Hinted(lacking)),
+            (!covers(&copy) && is_explained, MissReason::NotInReplies(lacking)),
         ];
-        all.into_iter().filter(|(is_so, _)| *is_so).map(|(_, miss)| Some(miss)).collect()
+        all.into_iter().filter(|(applies, _)| *applies).map(|(_, miss)| Some(miss)).collect()
     }
 
     /// Checks whether the coordinator of the write `op` had read the value of `other` before `op`
     /// was requested. If so, returns that coordinator and the value.
     fn read_before<'w>(&self, op: &OpId, other: &'w Write) -> Option<(NodeId, &'w str)> {
-        let has_read = self.read.iter().any(|(at, version, step)| {
-            (*at, *version) == (op.at, other.version) && *step < self.asked_at[op]
+        let has_read = self.completed_reads.iter().any(|(at, version, step)| {
+            (*at, *version) == (op.at, other.version) && *step < self.invoked_step[op]
         });
         has_read.then_some((op.at, &other.value))
     }
@@ -232,7 +241,7 @@ impl Facts {
         let version = write.version;
         let lacks = |id: &NodeId| !copy_at(now, *id).covers(version, now.protocol.conflict);
         let lack = now.protocol.replicas().filter(lacks).count();
-        let flying = now.flights.iter().filter(|it| matches!(it.journey, Journey::Due(_)));
+        let flying = now.flights.iter().filter(|it| matches!(it.journey, DeliveryStatus::Due(_)));
         let writes = flying
             .filter(|it| it.name.from == op.at && now.world.reaches(op.at, it.name.to))
             .filter(
@@ -256,20 +265,20 @@ impl Facts {
         let mut texts = Vec::new();
         for (loser, lost) in self.writes.iter().filter(|(_, write)| write.confirmed.is_some()) {
             for (winner, kept) in self.writes.iter().filter(|it| it.1.version != lost.version) {
-                let before = |a: &Write, b: &Write| a.confirmed.is_some_and(|end| end < b.asked);
+                let before = |a: &Write, b: &Write| a.confirmed.is_some_and(|end| end < b.invoked);
                 let (gone, stays) = ((&*lost.value, lost.version), (&*kept.value, kept.version));
                 let have = newest.iter().filter(|version| **version == kept.version).count();
                 if !before(lost, kept) && !before(kept, lost) {
                     let read = self.read_before(winner, lost).or(self.read_before(loser, kept));
-                    texts.push(("at-once", text::at_once(gone, stays, (have, quorum.n), read)));
+                    texts.push(("at-once", text::lost_update(gone, stays, (have, quorum.n), read)));
                 }
                 if before(kept, lost) && kept.version > lost.version {
-                    texts.push(("clocks", text::clocks(gone, stays)));
+                    texts.push(("clocks", text::lost_to_clock_skew(gone, stays)));
                 }
             }
         }
         let copy = |id| copy_at(now, id);
-        if newest[0] != OPENING && quorum.replicas().all(|id| copy(id) == copy(NodeId(0))) {
+        if newest[0] != INITIAL_VERSION && quorum.replicas().all(|id| copy(id) == copy(NodeId(0))) {
             texts.push(("converged", text::converged(quorum.n, &copy(NodeId(0)))));
         }
         self.valid_texts.extend(texts);
@@ -282,21 +291,21 @@ fn story_texts_match_the_facts_of_the_run() {
     let known = stories(&quorum);
     let mut seen = BTreeMap::new();
     for number in 0..650 {
-        let mut rng = chance(0x7411, number);
+        let mut rng = seeded_rng(0x7411, number);
         let base = match known.get(number as usize) {
             Some(link) => link.clone(),
             None if number % 2 == 0 => {
                 pick(&mut rng, &known).clone().with_param("seed", Some(&number.to_string()))
             }
-            None => drawn(&quorum, Rules::PerhapsBroken, &mut rng),
+            None => random_link(&quorum, Rules::MaybeOff, &mut rng),
         };
         // Runs from number 500 on have partitions, pauses and several rules off at once.
         let link = match number {
-            0..500 => disturbed(&quorum, &base, &quorum.run_within(&base, 400), 8, &mut rng),
-            _ => schedule(&quorum, Rules::PerhapsBroken, number, 400),
+            0..500 => with_random_acts(&quorum, &base, &quorum.run_within(&base, 400), 8, &mut rng),
+            _ => schedule(&quorum, Rules::MaybeOff, number, 400),
         };
         let trace = quorum.run(&link);
-        let mut facts = Facts::default();
+        let mut facts = Oracle::default();
         watch::<Quorum>(&link, |now| {
             facts.observe(now);
             for part in trace.beats.iter().filter(|part| part.at == Some(now.step.index)) {
@@ -344,14 +353,14 @@ fn the_story_says_how_many_lack_a_write() {
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();
-    let mut check = |what: &str, text: &str, most: usize| {
+    let mut check = |kind: &str, text: &str, max_len: usize| {
         let length = text.chars().count();
-        if length > most {
-            wrong.push(format!("{what} has {length} of {most}: {text}"));
+        if length > max_len {
+            wrong.push(format!("{kind} has {length} of {max_len}: {text}"));
         }
     };
     let phrases = Quorum::phrases();
-    for (all, what, title, text) in [
+    for (all, kind, title, text) in [
         (phrases.guarantees, "guarantee", 75, 320),
         (phrases.parts, "part", 45, 110),
         (phrases.experiments, "experiment", 60, 240),
@@ -359,8 +368,8 @@ fn no_text_is_too_long() {
         (text::SETTINGS, "setting", 22, 95),
     ] {
         for phrase in all {
-            check(what, phrase.title, title);
-            check(what, phrase.text, text);
+            check(kind, phrase.title, title);
+            check(kind, phrase.text, text);
         }
     }
     let quorum = Entry::<Quorum>::new();

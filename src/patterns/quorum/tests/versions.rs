@@ -1,7 +1,7 @@
 //! Tests how versions are ordered, and when an update is lost. Also tests that event captions agree
 //! with the cards that show the clinics' state.
 
-use super::{answers, breaks, holds, metric, part_text, promised, run};
+use super::{answers, assert_holds, assert_violated, metric, part_text, promised, run};
 use crate::patterns::quorum::guarantees::{CONVERGED, FRESH, LINEARIZABLE};
 use crate::patterns::quorum::record::Version;
 use crate::patterns::quorum::{Quorum, text};
@@ -10,21 +10,22 @@ use crate::sim::NodeId;
 
 /// Two writes in sequence. “latex” is confirmed at 15 ms, but does not reach Clinic A until 45 ms.
 /// So Clinic A has not seen it when it writes “iodine” at 20 ms.
-const LATER: &str = "do=0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~60ms.read.A";
+const SEQUENTIAL_WRITES: &str =
+    "do=0.delay.C-A.1.40ms~5ms.write.C.latex~20ms.write.A.iodine~60ms.read.A";
 
 /// Returns version 2 as written by `clinic`. Clinics are numbered from 1, so 1 gives v2A, 2 gives
 /// v2B, and so on.
-fn second(clinic: u16) -> Version {
+fn v2_by(clinic: u16) -> Version {
     Version { time: None, counter: 2, clinic }
 }
 
 #[test]
 fn a_write_that_begins_after_a_confirmed_one_wins() {
     for more in ["", "&write_back=on", "&read_repair=off", "&handoff=hints", "&r=2&w=4"] {
-        let query = format!("skip=all&latency=constant{more}&{LATER}");
+        let query = format!("skip=all&latency=constant{more}&{SEQUENTIAL_WRITES}");
         assert!(answers(&query).ends_with(&["iodine".to_string()]), "{more}");
         let trace = run(&query);
-        holds(&trace, FRESH);
+        assert_holds(&trace, FRESH);
         assert_eq!(part_text(&trace, "at-once"), None, "one came after the other");
     }
 }
@@ -34,20 +35,20 @@ fn a_wrong_clock_loses_the_last_write_and_the_story_says_so() {
     let query = experiment::<Quorum>("clock-behind");
     assert_eq!(answers(query), ["latex"]);
     let trace = run(query);
-    breaks(&trace, FRESH);
+    assert_violated(&trace, FRESH);
     assert!(
         promised(&trace, FRESH).is_err_and(|why| why == text::unless::clocks_are_right(NodeId(0)))
     );
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
-    let (iodine, latex) = (("iodine", second(1)), ("latex", second(3)));
-    assert_eq!(part_text(&trace, "clocks"), Some(text::clocks(iodine, latex)));
+    let (iodine, latex) = (("iodine", v2_by(1)), ("latex", v2_by(3)));
+    assert_eq!(part_text(&trace, "clocks"), Some(text::lost_to_clock_skew(iodine, latex)));
     // A write stamped by a clock that is ahead beats every later write.
     let ahead = format!(
         "skip=all&latency=constant&do=1ms.clock.C.1s,100%~{}",
-        LATER.trim_start_matches("do=")
+        SEQUENTIAL_WRITES.trim_start_matches("do=")
     );
     assert_eq!(answers(&ahead), ["latex"]);
-    breaks(&run(&ahead), FRESH);
+    assert_violated(&run(&ahead), FRESH);
 }
 
 /// With write-back, a coordinator asks a read quorum for the highest version before it writes. So
@@ -63,8 +64,8 @@ fn with_write_back_no_clock_matters() {
             50 + seed
         );
         let trace = run(&format!("{busy}&seed={seed}&{clocks}"));
-        holds(&trace, LINEARIZABLE);
-        holds(&trace, FRESH);
+        assert_holds(&trace, LINEARIZABLE);
+        assert_holds(&trace, FRESH);
         assert_eq!(promised(&trace, FRESH), Ok(()));
         assert_eq!(run(&format!("{busy}&seed={seed}")).metrics, trace.metrics, "nothing changes");
     }
@@ -78,7 +79,7 @@ fn copies_converge_under_wrong_clocks() {
             "workload=busy&clients=4&latency=exponential&anti_entropy=20ms&seed={seed}&\
              do=0.clock.A.-1s,100%~0.clock.B.20ms,300%"
         ));
-        holds(&trace, CONVERGED);
+        assert_holds(&trace, CONVERGED);
     }
 }
 
@@ -110,15 +111,16 @@ fn the_story_reports_a_lost_concurrent_write() {
         let trace = run(query);
         let n = trace.cast.len() as u16;
         let writer = |value: &str| match (value, query.contains("write.D")) {
-            ("penicillin", true) => second(2),
-            ("penicillin", false) => second(1),
-            (_, true) => second(4),
-            (_, false) => second(2),
+            ("penicillin", true) => v2_by(2),
+            ("penicillin", false) => v2_by(1),
+            (_, true) => v2_by(4),
+            (_, false) => v2_by(2),
         };
         let lost = if kept == "latex" { "penicillin" } else { "latex" };
         let (lost, kept) = ((lost, writer(lost)), (kept, writer(kept)));
         let story = part_text(&trace, "at-once").expect(query);
-        let all = (have..=usize::from(n)).map(|have| text::at_once(lost, kept, (have, n), None));
+        let all =
+            (have..=usize::from(n)).map(|have| text::lost_update(lost, kept, (have, n), None));
         assert!(all.into_iter().any(|text| text == story), "{story}");
         let both = format!("conflict=siblings&{query}");
         assert!(answers(&both)[0].contains(" | "), "the setting that it names keeps both");
@@ -154,10 +156,10 @@ fn events_and_cards_agree() {
                 let names_clinic = matches!(copy.items(), [one] if has_twin(one.version));
                 assert_eq!(shown.badge, text::badge(copy, |_| names_clinic), "{query}");
                 with_clinic += usize::from(shown.badge != text::badge(copy, |_| false));
-                let says = &trace.record(now.step.index).text;
+                let caption = &trace.record(now.step.index).text;
                 let newer = [true, false]
                     .map(|newer| text::own_message(now.protocol, to, message, copy, newer));
-                assert!(newer.contains(says), "{query}: {says}");
+                assert!(newer.contains(caption), "{query}: {caption}");
                 seen += 1;
             });
         }

@@ -67,7 +67,7 @@ impl Cart {
 }
 
 /// Arranges `carts` in rows within `area`, in the first of `sizes` that fits, if any.
-pub(super) fn shelve(carts: &[Cart], sizes: &[Size], area: Rect) -> Option<Vec<Item>> {
+pub(super) fn arrange_in_grid(carts: &[Cart], sizes: &[Size], area: Rect) -> Option<Vec<Item>> {
     sizes.iter().find_map(|&size| {
         let (width, height) = carts.iter().max_by_key(|cart| cart.key)?.extent(size);
         let (across, down) = (width + if size == Size::Tag { 1.5 } else { 0.0 }, height + 2.0);

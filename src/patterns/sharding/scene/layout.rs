@@ -70,18 +70,18 @@ impl Layout {
                 let depth = if self.is_narrow() { 34.0 } else { 52.0 };
                 Track::from(start).curve_to(start.offset(0.0, depth), end.offset(0.0, depth), end)
             }
-            (APP, _) => self.descent(self.app, to, 0.0),
-            (COORDINATOR, _) => self.descent(self.coordinator, to, 0.2),
-            _ => self.underpass(from, to),
+            (APP, _) => self.track_to_node(self.app, to, 0.0),
+            (COORDINATOR, _) => self.track_to_node(self.coordinator, to, 0.2),
+            _ => self.track_between_nodes(from, to),
         }
     }
 
     /// Returns the path from `server` (the app server or the coordinator) down to a storage node.
     /// `shift` moves the path's end to the right of the node's middle, as a fraction of the node's
     /// width.
-    fn descent(&self, server: Rect, node: NodeId, shift: f64) -> Track {
-        let place = (f64::from(node.0 - FIRST_SHARD) + 0.5) / f64::from(self.count);
-        let start = server.at(server.width * (0.25 + 0.5 * place), server.height);
+    fn track_to_node(&self, server: Rect, node: NodeId, shift: f64) -> Track {
+        let fraction = (f64::from(node.0 - FIRST_SHARD) + 0.5) / f64::from(self.count);
+        let start = server.at(server.width * (0.25 + 0.5 * fraction), server.height);
         let frame = self.node(node);
         let end = frame.at(frame.width * (0.5 + shift), 0.0);
         let bend = (end.y - start.y) * 0.6;
@@ -89,7 +89,7 @@ impl Layout {
     }
 
     /// Returns the path between two nodes, which runs below the row.
-    fn underpass(&self, left: NodeId, right: NodeId) -> Track {
+    fn track_between_nodes(&self, left: NodeId, right: NodeId) -> Track {
         let depth = match self.room {
             Room::Wide => 36.0,
             Room::Presenting => 30.0,

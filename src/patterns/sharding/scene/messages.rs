@@ -1,46 +1,45 @@
 //! Draws the messages, and the tracks along which they travel.
 
 use super::load::Load;
-use super::{CACHE, EVEN, NO_MOVE, SHOW_ANSWER, Stage};
-use crate::draw::{Cargo, Color, Progress, Scene};
+use super::{CACHE, EVEN, NO_MOVE, SHOW_ANSWER, View};
+use crate::draw::{CapsuleContent, Color, Progress, Scene};
 use crate::lesson::Lesson;
-use crate::patterns::kit::words::capital;
+use crate::patterns::kit::words::capitalize;
 use crate::patterns::sharding::Sharding;
-use crate::patterns::sharding::message::{Message, carts, contents, keys};
+use crate::patterns::sharding::message::{Message, contents, describe_carts, keys};
 use crate::patterns::sharding::placement::{APP, COORDINATOR, letter};
 use crate::patterns::sharding::protocol::{coordinator, shards};
 use crate::sim::NodeId;
 
-pub(super) fn add(stage: &Stage<'_>, scene: &mut Scene) {
-    add_tracks(stage, scene);
-    if stage.shot.has_cue(CACHE) {
+pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
+    add_tracks(view, scene);
+    if view.shot.has_cue(CACHE) {
         return;
     }
-    for (flight, sent) in stage.shot.flights() {
-        if matches!(sent.message, Message::Done { .. }) && stage.shot.has_cue(NO_MOVE) {
+    for (flight, sent) in view.shot.flights() {
+        if matches!(sent.message, Message::Done { .. }) && view.shot.has_cue(NO_MOVE) {
             continue;
         }
-        let (track, mut cargo) =
-            (stage.layout.track(sent.from, sent.to), cargo(stage, sent.message));
+        let (track, mut cargo) = (view.layout.track(sent.from, sent.to), cargo(view, sent.message));
         let is_map = matches!(sent.message, Message::NewMap(_));
         if is_map && flight.progress == Progress::Lost {
             cargo.label.push_str(": lost");
         }
         let is_empty_answer = cargo.color == Some(Color::Bad) && !cargo.label.is_empty();
         let is_answer = matches!(sent.message, Message::Cart { .. });
-        if is_empty_answer || (is_answer && stage.shot.has_cue(SHOW_ANSWER)) {
+        if is_empty_answer || (is_answer && view.shot.has_cue(SHOW_ANSWER)) {
             // The answer stays in view after it arrives, because it explains what the shopper's
             // phone shows.
             let middle = track.length() / 2.0;
             scene.send(flight, track.resting_before_end(middle), cargo);
-        } else if is_map && sent.to != APP && !stage.layout.is_narrow() {
+        } else if is_map && sent.to != APP && !view.layout.is_narrow() {
             // The new map is sent to all nodes at the same time. To keep these messages apart, each
             // is drawn above its receiver.
             scene.deliver(flight, track.resting_before_end(48.0), cargo);
         } else if matches!(sent.message, Message::Handoff { .. } | Message::Ack { .. }) {
             // Handoffs and their ACKs share one lane. Each pauses below its sender, so that they do
             // not swap places.
-            let rest = track.length() - if stage.layout.is_narrow() { 32.0 } else { 56.0 };
+            let rest = track.length() - if view.layout.is_narrow() { 32.0 } else { 56.0 };
             scene.deliver(flight, track.resting_before_end(rest), cargo);
         } else {
             scene.deliver(flight, track, cargo);
@@ -50,11 +49,11 @@ pub(super) fn add(stage: &Stage<'_>, scene: &mut Scene) {
 
 /// Adds three kinds of track: from the app server to each node, between nodes with an unfinished
 /// handoff, and for each of the coordinator's connections that is cut.
-fn add_tracks(stage: &Stage<'_>, scene: &mut Scene) {
-    let world = stage.shot.world;
-    let mut pairs: Vec<(NodeId, NodeId)> = stage.map.nodes.iter().map(|id| (APP, id)).collect();
+fn add_tracks(view: &View<'_>, scene: &mut Scene) {
+    let world = view.shot.world;
+    let mut pairs: Vec<(NodeId, NodeId)> = view.map.nodes.iter().map(|id| (APP, id)).collect();
     let pending = coordinator(world).pending.iter().map(|id| (COORDINATOR, id));
-    pairs.extend(pending.chain([(APP, COORDINATOR)]).filter(|(a, b)| stage.shot.is_cut(*a, *b)));
+    pairs.extend(pending.chain([(APP, COORDINATOR)]).filter(|(a, b)| view.shot.is_cut(*a, *b)));
     for (id, shard) in shards(world) {
         for &(to, _) in shard.outgoing.keys() {
             let pair = (id.min(to), id.max(to));
@@ -62,10 +61,10 @@ fn add_tracks(stage: &Stage<'_>, scene: &mut Scene) {
         }
     }
     for (from, to) in pairs {
-        let (key, track) = (format!("track-{}-{}", from.0, to.0), stage.layout.track(from, to));
-        if stage.shot.is_cut(from, to) {
+        let (key, track) = (format!("track-{}-{}", from.0, to.0), view.layout.track(from, to));
+        if view.shot.is_cut(from, to) {
             scene.add_cut(&key, &track);
-        } else if from == APP && !stage.shot.has_cue(EVEN) && Load::of(stage, to).is_too_high() {
+        } else if from == APP && !view.shot.has_cue(EVEN) && Load::of(view, to).is_overloaded() {
             let mut busy = track.used(format!("busy-{key}"), Color::Bad);
             busy.shapes[0].stroke_width = 6.0;
             scene.add(busy);
@@ -75,33 +74,33 @@ fn add_tracks(stage: &Stage<'_>, scene: &mut Scene) {
     }
 }
 
-fn cargo(stage: &Stage<'_>, message: &Message) -> Cargo {
+fn cargo(view: &View<'_>, message: &Message) -> CapsuleContent {
     match message {
-        _ if Sharding::is_routine(message) => Cargo::default(),
+        _ if Sharding::is_routine(message) => CapsuleContent::default(),
         Message::Ask { request, .. } => match &request.item {
-            Some(item) => Cargo::new(format!("Add {item}"), "Add"),
-            None => Cargo::new(format!("Get cart {}", request.key), "Get"),
+            Some(item) => CapsuleContent::new(format!("Add {item}"), "Add"),
+            None => CapsuleContent::new(format!("Get cart {}", request.key), "Get"),
         },
         Message::Cart { items, .. } if items.is_empty() => {
-            Cargo::new("No such cart", "None").colored(Color::Bad)
+            CapsuleContent::new("No such cart", "None").colored(Color::Bad)
         }
-        Message::Cart { items, .. } => Cargo::new(capital(&contents(items)), "Cart"),
+        Message::Cart { items, .. } => CapsuleContent::new(capitalize(&contents(items)), "Cart"),
         Message::Moved { request, map } => {
-            let owner = stage.store.hashing.owner(map.nodes, request.key);
-            Cargo::new(format!("Moved: ask {}", letter(owner)), "Moved")
+            let owner = view.store.hashing.owner(map.nodes, request.key);
+            CapsuleContent::new(format!("Moved: ask {}", letter(owner)), "Moved")
         }
-        Message::NewMap(map) if stage.shot.has_cue(NO_MOVE) => {
-            Cargo::new(format!("{} nodes", map.nodes.len()), map.nodes.len().to_string())
+        Message::NewMap(map) if view.shot.has_cue(NO_MOVE) => {
+            CapsuleContent::new(format!("{} nodes", map.nodes.len()), map.nodes.len().to_string())
         }
-        Message::NewMap(_) => Cargo::new("New map", "Map"),
-        Message::Done { .. } => Cargo::new("Done", "Done"),
+        Message::NewMap(_) => CapsuleContent::new("New map", "Map"),
+        Message::Done { .. } => CapsuleContent::new("Done", "Done"),
         Message::Handoff { carts: all, .. } if all.is_empty() => {
-            Cargo::new("Empty handoff", "Empty")
+            CapsuleContent::new("Empty handoff", "Empty")
         }
         Message::Handoff { carts: all, .. } => {
-            let what = carts(&keys(all));
-            Cargo::new(format!("Handoff: {what}"), what)
+            let label = describe_carts(&keys(all));
+            CapsuleContent::new(format!("Handoff: {label}"), label)
         }
-        Message::Ack { .. } => Cargo::new("ACK", "ACK"),
+        Message::Ack { .. } => CapsuleContent::new("ACK", "ACK"),
     }
 }

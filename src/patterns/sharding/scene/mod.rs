@@ -4,14 +4,14 @@
 //! load on each node.
 
 mod cart;
-mod comparison;
+mod vnode_comparison;
 mod layout;
 mod load;
 mod messages;
 mod ring;
 mod servers;
 mod shopper;
-mod table;
+mod mod_n_table;
 
 use super::Sharding;
 use super::placement::{FIRST_SHARD, Key, Map, name};
@@ -19,10 +19,10 @@ use super::protocol::{app, coordinator, shards};
 use super::settings::Placement;
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Item, Point, Room, Scene, Shape, things};
-use crate::lesson::{Shot, many};
+use crate::lesson::{Shot, pluralize};
 use crate::sim::NodeId;
 use layout::Layout;
-use shopper::Visit;
+use shopper::ShopperRequest;
 
 pub(super) use shopper::poster;
 
@@ -42,36 +42,36 @@ pub(super) const EVEN: &str = "even";
 pub(super) const CACHE: &str = "cache";
 
 /// The inputs for drawing one moment.
-struct Stage<'s> {
+struct View<'s> {
     store: &'s Sharding,
     shot: &'s Shot<'s, Sharding>,
     layout: Layout,
     /// The coordinator's map, which is the newest.
     map: Map,
     /// Ana's latest request. Background traffic does not count.
-    visit: Option<Visit<'s>>,
+    visit: Option<ShopperRequest<'s>>,
 }
 
 pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> Scene {
-    let stage = Stage {
+    let view = View {
         store,
         shot,
         layout: Layout::new(room, store.settings.nodes + 1),
         map: coordinator(shot.world).map,
-        visit: Visit::latest(store, shot),
+        visit: ShopperRequest::latest(store, shot),
     };
     let mut scene = Scene::new(room);
-    messages::add(&stage, &mut scene);
-    scene.items.extend(shopper::items(&stage));
-    scene.items.extend(servers::items(&stage));
+    messages::add(&view, &mut scene);
+    scene.items.extend(shopper::items(&view));
+    scene.items.extend(servers::items(&view));
     let (inset, conclusion) = match store.settings.placement {
-        _ if store.settings.traffic > 0 => load::inset(&stage),
-        Placement::Ring if shot.has_cue(COMPARE_POINTS) => comparison::inset(&stage),
-        Placement::Ring => ring::inset(&stage),
-        Placement::Mod => table::inset(&stage),
+        _ if store.settings.traffic > 0 => load::inset(&view),
+        Placement::Ring if shot.has_cue(COMPARE_POINTS) => vnode_comparison::inset(&view),
+        Placement::Ring => ring::inset(&view),
+        Placement::Mod => mod_n_table::inset(&view),
     };
     scene.add(inset);
-    scene.summary = stage.summary(&conclusion);
+    scene.summary = view.summary(&conclusion);
     scene.verdict = (!shot.has_cue(NO_MOVE)).then(|| verdict(store));
     scene
 }
@@ -80,8 +80,8 @@ pub(super) fn draw(store: &Sharding, shot: &Shot<'_, Sharding>, room: Room) -> S
 /// still be too high for the learner's goal, so it gets a neutral color instead of the color of
 /// success.
 fn verdict(store: &Sharding) -> (String, Color) {
-    let moving = store.hashing.moving(store.grown_map());
-    let all = many(store.settings.carts, "cart");
+    let moving = store.hashing.moved_count(store.grown_map());
+    let all = pluralize(store.settings.carts, "cart");
     let color = match store.settings.placement {
         Placement::Ring => Color::Ink,
         Placement::Mod => Color::Bad,
@@ -96,13 +96,18 @@ fn color(node: NodeId) -> Color {
 
 /// Returns a label with the first of `wordings` that fits in `max_width`. If none fits, the label
 /// is empty.
-fn fitted<S: AsRef<str>>(center: Point, wordings: &[S], room: f64, color: Color) -> Shape {
-    let words = text::first_fitting(wordings, MIN_SIZE, room);
-    let words = if text::width(words, MIN_SIZE) <= room { words } else { "" };
+fn fitting_label<S: AsRef<str>>(
+    center: Point,
+    wordings: &[S],
+    max_width: f64,
+    color: Color,
+) -> Shape {
+    let words = text::first_fitting(wordings, MIN_SIZE, max_width);
+    let words = if text::width(words, MIN_SIZE) <= max_width { words } else { "" };
     Shape::label(center, words, MIN_SIZE).fill(color)
 }
 
-impl Stage<'_> {
+impl View<'_> {
     /// Whether the scene shows a crowd of shoppers (the generated traffic) instead of the single
     /// shopper Ana.
     fn shows_crowd(&self) -> bool {
@@ -110,12 +115,12 @@ impl Stage<'_> {
     }
 
     /// Returns the cart to highlight: the hot cart, or the one that Ana asked for.
-    fn subject(&self) -> Option<Key> {
+    fn highlighted_cart(&self) -> Option<Key> {
         let hashing = &self.store.hashing;
         if self.shows_crowd() {
             return (self.store.settings.hot > 0).then_some(hashing.hot);
         }
-        Some(self.visit.as_ref().map_or(hashing.ana, |visit| visit.request.key))
+        Some(self.visit.as_ref().map_or(hashing.ana_cart, |visit| visit.request.key))
     }
 
     /// Returns the inset's panel, with `conclusion` as its bottom line. Also returns the text of
@@ -133,11 +138,11 @@ impl Stage<'_> {
     }
 
     fn summary(&self, conclusion: &str) -> String {
-        let mut sentences: Vec<String> = self.visit.iter().map(Visit::summary).collect();
+        let mut sentences: Vec<String> = self.visit.iter().map(ShopperRequest::summary).collect();
         for (id, shard) in shards(self.shot.world) {
-            let state = servers::state(self, id, shard).0.swap_remove(0);
+            let state = servers::status_line(self, id, shard).0.swap_remove(0);
             let state = if state.is_empty() { state } else { format!(", {state}") };
-            let carts = many(shard.carts.len() as u64, "cart");
+            let carts = pluralize(shard.carts.len() as u64, "cart");
             sentences.push(format!("{}: {carts}{state}.", name(id)));
         }
         if app(self.shot.world).map != self.map {

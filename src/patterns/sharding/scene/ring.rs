@@ -2,10 +2,10 @@
 //! point owns, and the carts at their hashes. The narrow layout shows the ring as a straight line.
 
 use super::cart::{Cart, Size, Style};
-use super::{Stage, TRACE_KEY, color, fitted};
+use super::{TRACE_KEY, View, color, fitting_label};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Point, Rect, Room, Shape};
-use crate::lesson::many;
+use crate::lesson::pluralize;
 use crate::patterns::sharding::placement::{Hashing, Key, letter, name};
 use crate::patterns::sharding::settings::Hashes;
 use crate::sim::NodeId;
@@ -19,17 +19,17 @@ const ARCS_MAX: usize = 200;
 
 /// The geometry of the ring. Positions are turns: fractions of the way around, from 0 to 1.
 #[derive(Copy, Clone)]
-pub(super) enum Dial {
+pub(super) enum RingGeometry {
     Round { center: Point, radius: f64 },
     Flat { start: Point, length: f64 },
 }
 
-impl Dial {
+impl RingGeometry {
     /// Returns the point at `turn`, `depth` units inside the ring or below the line.
     fn at(self, turn: f64, depth: f64) -> Point {
         match self {
-            Dial::Round { center, radius } => center.polar(radius - depth, 360.0 * turn),
-            Dial::Flat { start, length } => start.offset(length * turn, depth),
+            RingGeometry::Round { center, radius } => center.polar(radius - depth, 360.0 * turn),
+            RingGeometry::Flat { start, length } => start.offset(length * turn, depth),
         }
     }
 
@@ -38,40 +38,43 @@ impl Dial {
     fn arc(self, from: f64, to: f64) -> Vec<Shape> {
         let line = |from, to| Shape::line(&[self.at(from, 0.0), self.at(to, 0.0)]);
         match self {
-            Dial::Round { center, radius } => {
+            RingGeometry::Round { center, radius } => {
                 vec![Shape::arc(center, radius, (360.0 * from, 360.0 * to))]
             }
-            Dial::Flat { .. } if from < 0.0 => vec![line(1.0 + from, 1.0), line(0.0, to)],
-            Dial::Flat { .. } => vec![line(from, to)],
+            RingGeometry::Flat { .. } if from < 0.0 => vec![line(1.0 + from, 1.0), line(0.0, to)],
+            RingGeometry::Flat { .. } => vec![line(from, to)],
         }
     }
 }
 
-pub(super) fn inset(stage: &Stage<'_>) -> (Item, String) {
-    let frame = stage.layout.inset;
+pub(super) fn inset(view: &View<'_>) -> (Item, String) {
+    let frame = view.layout.inset;
     let middle = frame.width / 2.0;
-    let dial = match stage.layout.room {
-        Room::Wide => Dial::Round { center: frame.at(middle, 184.0), radius: 124.0 },
-        Room::Presenting => Dial::Round { center: frame.at(middle, 150.0), radius: 102.0 },
-        Room::Narrow => Dial::Flat { start: frame.at(12.0, 15.0), length: frame.width - 24.0 },
+    let geometry = match view.layout.room {
+        Room::Wide => RingGeometry::Round { center: frame.at(middle, 184.0), radius: 124.0 },
+        Room::Presenting => RingGeometry::Round { center: frame.at(middle, 150.0), radius: 102.0 },
+        Room::Narrow => {
+            RingGeometry::Flat { start: frame.at(12.0, 15.0), length: frame.width - 24.0 }
+        }
     };
-    let (mut panel, conclusion) = panel(stage);
-    if let Dial::Round { center, radius } = dial {
-        panel = panel.shapes(compass(center, radius * 0.33));
-        if stage.shot.has_cue(TRACE_KEY) {
-            let end = |turn, hash| Shape::label(dial.at(turn, -20.0), hash, MIN_SIZE);
+    let (mut panel, conclusion) = panel(view);
+    if let RingGeometry::Round { center, radius } = geometry {
+        panel = panel.shapes(clockwise_arrow(center, radius * 0.33));
+        if view.shot.has_cue(TRACE_KEY) {
+            let end = |turn, hash| Shape::label(geometry.at(turn, -20.0), hash, MIN_SIZE);
             panel = panel.shapes([end(0.99, "99"), end(0.015, "0")].map(|it| it.fill(Color::Soft)));
         }
     }
-    let hashing = &stage.store.hashing;
+    let hashing = &view.store.hashing;
     let parts =
-        [arcs(stage, hashing, dial), points(stage, hashing, dial), carts(stage, dial)].concat();
+        [arcs(view, hashing, geometry), points(view, hashing, geometry), carts(view, geometry)]
+            .concat();
     (panel.children(parts.into_iter().map(Item::backdrop)), conclusion)
 }
 
-fn panel(stage: &Stage<'_>) -> (Item, String) {
-    let Stage { store, map, layout, .. } = stage;
-    let (hashing, key) = (&store.hashing, followed(stage));
+fn panel(view: &View<'_>) -> (Item, String) {
+    let View { store, map, layout, .. } = view;
+    let (hashing, key) = (&store.hashing, example_cart(view));
     let is_random = store.settings.hashes == Hashes::Random;
     let ring = if is_random { "Random hashes" } else { "The hash ring" };
     let title = match (map.joined(), map.left()) {
@@ -79,53 +82,54 @@ fn panel(stage: &Stage<'_>) -> (Item, String) {
         (_, Some(node)) => format!("{ring}, without {}", name(node)),
         _ => ring.to_string(),
     };
-    let (conclusion, ink) = conclusion(stage);
+    let (conclusion, ink) = conclusion(view);
     if layout.is_narrow() {
-        let words = match (is_random, map.version) {
+        let text = match (is_random, map.version) {
             (true, _) => format!("Random hashes: {conclusion}"),
             (false, 1) => format!("The ring as a line: {conclusion}"),
             (false, _) => conclusion,
         };
-        return stage.panel(&title, words, ink);
+        return view.panel(&title, text, ink);
     }
-    let (panel, conclusion) = stage.panel(&title, conclusion, ink);
+    let (panel, conclusion) = view.panel(&title, conclusion, ink);
     let owner = letter(hashing.owner(map.nodes, key));
-    let words = match hashing.transfer(*map, key) {
+    let text = match hashing.transfer(*map, key) {
         Some((from, _)) => format!("Cart {key} goes from {} to {owner}", letter(from)),
         None => format!("The next point after cart {key} is {owner}"),
     };
     let frame = layout.inset;
-    let line = |rise: f64, words: &str| {
+    let line = |rise: f64, text: &str| {
         let center = frame.at(frame.width / 2.0, frame.height * 0.865 - rise);
-        fitted(center, &[words], frame.width, Color::Soft)
+        fitting_label(center, &[text], frame.width, Color::Soft)
     };
     let note = is_random.then(|| line(18.0, "Cart numbers are IDs, not hashes"));
-    (panel.shape(line(0.0, &words)).shapes(note), conclusion)
+    (panel.shape(line(0.0, &text)).shapes(note), conclusion)
 }
 
 /// Returns the cart that the inset uses as its example of finding an owner.
-fn followed(stage: &Stage<'_>) -> Key {
-    stage.subject().unwrap_or(stage.store.hashing.ana)
+fn example_cart(view: &View<'_>) -> Key {
+    view.highlighted_cart().unwrap_or(view.store.hashing.ana_cart)
 }
 
-fn conclusion(stage: &Stage<'_>) -> (String, Color) {
-    let Stage { store, map, layout, .. } = stage;
+fn conclusion(view: &View<'_>) -> (String, Color) {
+    let View { store, map, layout, .. } = view;
     if map.version > 1 {
-        let (moving, all) = (store.hashing.moving(*map), many(store.settings.carts, "cart"));
+        let (moving, all) =
+            (store.hashing.moved_count(*map), pluralize(store.settings.carts, "cart"));
         let verb = if moving == 1 { "moves" } else { "move" };
         (format!("{moving} of {all} {verb}"), map.joined().map_or(Color::Ink, color))
-    } else if layout.is_narrow() || stage.shot.has_cue(TRACE_KEY) {
-        let key = followed(stage);
+    } else if layout.is_narrow() || view.shot.has_cue(TRACE_KEY) {
+        let key = example_cart(view);
         (format!("{} owns cart {key}", name(store.hashing.owner(map.nodes, key))), Color::Ink)
     } else {
-        (format!("{} for each node", many(store.settings.vnodes, "point")), Color::Ink)
+        (format!("{} for each node", pluralize(store.settings.vnodes, "point")), Color::Ink)
     }
 }
 
 /// Returns the carts that the ring shows. If there are more than `CARTS_MAX`, it shows only the
-/// example cart (see `followed`).
-fn shown_carts(stage: &Stage<'_>) -> Vec<Key> {
-    let (carts, key) = (&stage.store.hashing.carts, followed(stage));
+/// example cart (see `example_cart`).
+fn shown_carts(view: &View<'_>) -> Vec<Key> {
+    let (carts, key) = (&view.store.hashing.carts, example_cart(view));
     let mut keys = if carts.len() <= CARTS_MAX { carts.clone() } else { Vec::new() };
     keys.extend((!keys.contains(&key)).then_some(key));
     keys
@@ -133,7 +137,7 @@ fn shown_carts(stage: &Stage<'_>) -> Vec<Key> {
 
 /// Returns the arrow in the middle of the ring. It shows that a cart's owner is found by going
 /// clockwise.
-fn compass(center: Point, radius: f64) -> [Shape; 4] {
+fn clockwise_arrow(center: Point, radius: f64) -> [Shape; 4] {
     let head = Shape::path(center.polar(radius, 70.0), "M-3-6L8 0-3 6z").rotated(70.0);
     [
         Shape::arc(center, radius, (-70.0, 70.0)).stroke(Color::Edge, 2.0),
@@ -144,27 +148,29 @@ fn compass(center: Point, radius: f64) -> [Shape; 4] {
 }
 
 /// Returns the arc before each point, in its owner's color. Arcs with a new owner are thick.
-pub(super) fn arcs(stage: &Stage<'_>, hashing: &Hashing, dial: Dial) -> Vec<Item> {
-    let (map, frame) = (stage.map, stage.layout.inset);
+pub(super) fn arcs(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry) -> Vec<Item> {
+    let (map, frame) = (view.map, view.layout.inset);
     let mut ends: Vec<u64> = hashing.points(map.involved()).iter().map(|it| it.0).collect();
     if ends.len() > ARCS_MAX {
         ends = (1..=ARCS_MAX as u64).map(|n| n * u64::from(u32::MAX) / ARCS_MAX as u64).collect();
     }
-    let mut from = ends.last().map_or(0.0, |end| hashing.turn(*end) - 1.0);
+    let mut from = ends.last().map_or(0.0, |end| hashing.ring_position(*end) - 1.0);
     let mut arcs = Vec::new();
     for (index, &end) in ends.iter().enumerate() {
-        let [was, is] = [map.previous, map.nodes].map(|nodes| hashing.successor(nodes, end).1);
-        let width = if was == is { 4.0 } else { 10.0 };
-        let to = hashing.turn(end);
-        let shapes = dial.arc(from, to).into_iter().map(|it| it.stroke(color(is), width));
+        let [old_owner, new_owner] =
+            [map.previous, map.nodes].map(|nodes| hashing.successor(nodes, end).1);
+        let width = if old_owner == new_owner { 4.0 } else { 10.0 };
+        let to = hashing.ring_position(end);
+        let shapes =
+            geometry.arc(from, to).into_iter().map(|it| it.stroke(color(new_owner), width));
         let key = format!("arc-{}-{index}", map.version);
         arcs.push(Item { opacity: 0.5 + width / 20.0, ..Item::new(key, frame).shapes(shapes) });
         from = to;
     }
-    if stage.shot.has_cue(TRACE_KEY) {
-        let hash = hashing.hash(hashing.ana);
+    if view.shot.has_cue(TRACE_KEY) {
+        let hash = hashing.hash(hashing.ana_cart);
         let (end, owner) = hashing.successor(map.nodes, hash);
-        let way = dial.arc(hashing.turn(hash), hashing.turn(end)).into_iter();
+        let way = geometry.arc(hashing.ring_position(hash), hashing.ring_position(end)).into_iter();
         arcs.push(Item::new("way", frame).shapes(way.map(|it| it.stroke(color(owner), 10.0))));
     }
     arcs
@@ -172,28 +178,28 @@ pub(super) fn arcs(stage: &Stage<'_>, hashing: &Hashing, dial: Dial) -> Vec<Item
 
 /// Returns the nodes' points. If there are too many to tell apart, it returns only those that
 /// decide the owner of a cart on display.
-pub(super) fn points(stage: &Stage<'_>, hashing: &Hashing, dial: Dial) -> Vec<Item> {
-    let next = |key: Key| hashing.successor(stage.map.nodes, hashing.hash(key));
-    let mut points = hashing.points(stage.map.nodes);
+pub(super) fn points(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry) -> Vec<Item> {
+    let next = |key: Key| hashing.successor(view.map.nodes, hashing.hash(key));
+    let mut points = hashing.points(view.map.nodes);
     if points.len() > POINTS_MAX {
-        let deciding: Vec<_> = shown_carts(stage).into_iter().map(next).collect();
+        let deciding: Vec<_> = shown_carts(view).into_iter().map(next).collect();
         points.retain(|point| deciding.contains(point));
     }
     // The inset's caption names the point that owns the example cart. Put that point first, so that
     // it always gets its letter.
-    let named = next(followed(stage));
+    let named = next(example_cart(view));
     sort_by_key(&mut points, |point| *point != named);
-    let radius = if stage.layout.room == Room::Wide { 11.0 } else { 9.0 };
+    let radius = if view.layout.room == Room::Wide { 11.0 } else { 9.0 };
     let mut taken: Vec<Rect> = Vec::new();
     let point = |(hash, node): &(u64, NodeId)| {
-        let (center, color) = (dial.at(hashing.turn(*hash), 0.0), color(*node));
+        let (center, color) = (geometry.at(hashing.ring_position(*hash), 0.0), color(*node));
         let (bounds, key) = (Rect::around(center, 12.0, 14.0), format!("point-{}-{hash}", node.0));
         // A point that is too close to another one gets no letter.
         if taken.iter().any(|other| other.overlaps(bounds)) {
             return Item::new(key, bounds).shape(Shape::circle(center, 3.0).solid(color));
         }
         taken.push(bounds);
-        let is_new = stage.map.joined() == Some(*node);
+        let is_new = view.map.joined() == Some(*node);
         let (fill, ink) = if is_new { (color, Color::On) } else { (color.tint(), color) };
         Item::new(key, bounds.grown(radius)).shapes([
             Shape::circle(center, radius).tinted(color).fill(fill),
@@ -207,23 +213,25 @@ pub(super) fn points(stage: &Stage<'_>, hashing: &Hashing, dial: Dial) -> Vec<It
 }
 
 /// Returns the carts, each tied to its place on the ring by a thin line.
-fn carts(stage: &Stage<'_>, dial: Dial) -> Vec<Item> {
-    let hashing = &stage.store.hashing;
-    let mut keys = shown_carts(stage);
+fn carts(view: &View<'_>, geometry: RingGeometry) -> Vec<Item> {
+    let hashing = &view.store.hashing;
+    let mut keys = shown_carts(view);
     sort_by_key(&mut keys, |key| hashing.hash(*key));
-    let turns: Vec<f64> = keys.iter().map(|key| hashing.turn(hashing.hash(*key))).collect();
-    let (size, depth) = match stage.layout.room {
+    let turns: Vec<f64> =
+        keys.iter().map(|key| hashing.ring_position(hashing.hash(*key))).collect();
+    let (size, depth) = match view.layout.room {
         Room::Wide => (Size::Full, 36.0),
         Room::Presenting | Room::Narrow => (Size::Tag, 27.0),
     };
     let mut items = Vec::new();
-    for ((key, turn), place) in keys.into_iter().zip(&turns).zip(spread(&turns, 0.07)) {
-        let color = color(hashing.owner(stage.map.nodes, key));
-        let is_filled = stage.subject() == Some(key) || hashing.transfer(stage.map, key).is_some();
+    for ((key, turn), position) in keys.into_iter().zip(&turns).zip(spread(&turns, 0.07)) {
+        let color = color(hashing.owner(view.map.nodes, key));
+        let is_filled =
+            view.highlighted_cart() == Some(key) || hashing.transfer(view.map, key).is_some();
         let style = if is_filled { Style::Filled } else { Style::Plain };
-        let center = dial.at(place, depth);
+        let center = geometry.at(position, depth);
         let mut item = Cart { key, color, style }.item(center, size);
-        item.shapes.insert(0, Shape::line(&[dial.at(*turn, 5.0), center]).stroke(color, 1.0));
+        item.shapes.insert(0, Shape::line(&[geometry.at(*turn, 5.0), center]).stroke(color, 1.0));
         items.push(item);
     }
     items
@@ -231,16 +239,16 @@ fn carts(stage: &Stage<'_>, dial: Dial) -> Vec<Item> {
 
 /// Moves ascending `turns` apart until neighbors are at least `gap` apart, also across the top.
 fn spread(turns: &[f64], gap: f64) -> Vec<f64> {
-    let mut places = turns.to_vec();
+    let mut positions = turns.to_vec();
     let mut limit = gap / 2.0;
-    for place in &mut places {
-        *place = place.max(limit);
-        limit = *place + gap;
+    for position in &mut positions {
+        *position = position.max(limit);
+        limit = *position + gap;
     }
     limit = 1.0 - gap / 2.0;
-    for place in places.iter_mut().rev() {
-        *place = place.min(limit);
-        limit = *place - gap;
+    for position in positions.iter_mut().rev() {
+        *position = position.min(limit);
+        limit = *position - gap;
     }
-    places
+    positions
 }

@@ -1,13 +1,13 @@
 //! Draws the app server, the coordinator and the storage nodes. Each storage node is drawn with its
 //! carts and its waiting requests.
 
-use super::cart::{Cart, Size, Style, shelve};
+use super::cart::{Cart, Size, Style, arrange_in_grid};
 use super::shopper::Outcome;
-use super::{CACHE, EVEN, MISPLACED, NO_MOVE, Stage, color, fitted, load};
+use super::{CACHE, EVEN, MISPLACED, NO_MOVE, View, color, fitting_label, load};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Color, Dash, Item, Rect, Shape, Sign};
-use crate::lesson::many;
+use crate::lesson::pluralize;
 use crate::patterns::sharding::placement::{APP, COORDINATOR, Key, letter, name};
 use crate::patterns::sharding::protocol::{app, coordinator, shards};
 use crate::patterns::sharding::settings::{Hashes, Placement};
@@ -16,47 +16,53 @@ use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Status};
 
 /// A server's status line: alternative wordings, longest first, and a color.
-type State = (Vec<String>, Color);
+type StatusLine = (Vec<String>, Color);
 
-fn plain(wordings: &[&str], color: Color) -> State {
+fn plain(wordings: &[&str], color: Color) -> StatusLine {
     (wordings.iter().map(ToString::to_string).collect(), color)
 }
 
-pub(super) fn items(stage: &Stage<'_>) -> Vec<Item> {
-    let layout = &stage.layout;
-    let server = front(stage, COORDINATOR, ("coordinator", layout.coordinator), membership(stage));
+pub(super) fn items(view: &View<'_>) -> Vec<Item> {
+    let layout = &view.layout;
+    let server =
+        front_server(view, COORDINATOR, ("coordinator", layout.coordinator), membership(view));
     let mut items = vec![
-        front(stage, APP, ("app", layout.app), routing(stage)),
-        if is_coordinator_idle(stage) { dimmed(server) } else { server },
+        front_server(view, APP, ("app", layout.app), routing(view)),
+        if is_coordinator_idle(view) { dimmed(server) } else { server },
     ];
-    for (id, shard) in shards(stage.shot.world) {
-        items.push(node(stage, id, shard));
-        if stage.shot.status(id) != Status::Down {
-            items.extend(held(stage, id, shard));
-            items.extend(queue(stage, id, shard));
+    for (id, shard) in shards(view.shot.world) {
+        items.push(node(view, id, shard));
+        if view.shot.status(id) != Status::Down {
+            items.extend(held_requests_chip(view, id, shard));
+            items.extend(queue(view, id, shard));
         }
     }
     items
 }
 
-fn outage(stage: &Stage<'_>, id: NodeId) -> Option<State> {
-    let status = stage.shot.status(id);
+fn outage(view: &View<'_>, id: NodeId) -> Option<StatusLine> {
+    let status = view.shot.status(id);
     let (word, color, _) = things::outage(status)?;
     Some(plain(&[word, if status == Status::Down { "off" } else { "idle" }], color))
 }
 
-fn front(stage: &Stage<'_>, id: NodeId, (key, frame): (&str, Rect), state: State) -> Item {
-    let (wordings, color) = outage(stage, id).unwrap_or(state);
+fn front_server(
+    view: &View<'_>,
+    id: NodeId,
+    (key, frame): (&str, Rect),
+    state: StatusLine,
+) -> Item {
+    let (wordings, color) = outage(view, id).unwrap_or(state);
     let center = frame.at(frame.width / 2.0, (TITLE_HEIGHT + frame.height) / 2.0);
-    things::server(key, frame, stage.shot.trace.name(id), Color::Ink, stage.shot.status(id))
-        .shape(fitted(center, &wordings, frame.width - 6.0, color))
+    things::server(key, frame, view.shot.trace.name(id), Color::Ink, view.shot.status(id))
+        .shape(fitting_label(center, &wordings, frame.width - 6.0, color))
         .node(id)
 }
 
 /// Whether the coordinator has nothing to do, and neither the current event nor the story's text is
 /// about it.
-fn is_coordinator_idle(stage: &Stage<'_>) -> bool {
-    let shot = stage.shot;
+fn is_coordinator_idle(view: &View<'_>) -> bool {
+    let shot = view.shot;
     shot.status(COORDINATOR) == Status::Up
         && coordinator(shot.world).pending.is_empty()
         && shot.trace.record(shot.event).node != Some(COORDINATOR)
@@ -80,21 +86,21 @@ fn dimmed(mut server: Item) -> Item {
 }
 
 /// Returns the app server's state: usually the owner that its map gives for the highlighted cart.
-fn routing(stage: &Stage<'_>) -> State {
-    let (store, app) = (stage.store, app(stage.shot.world));
-    if stage.shot.has_cue(CACHE) {
+fn routing(view: &View<'_>) -> StatusLine {
+    let (store, app) = (view.store, app(view.shot.world));
+    if view.shot.has_cue(CACHE) {
         return (vec![format!("cache: cart {}", store.hashing.hot)], Color::Answer);
     }
-    let Some(key) = stage.subject().filter(|_| !stage.shows_crowd()) else {
+    let Some(key) = view.highlighted_cart().filter(|_| !view.shows_crowd()) else {
         let rate = store.settings.traffic;
-        if app.arrived == store.traffic_total() {
+        if app.traffic_generated == store.traffic_total() {
             return plain(&["the traffic has ended", "traffic ended"], Color::Soft);
         }
-        let long = format!("{} a second", many(rate, "request"));
+        let long = format!("{} a second", pluralize(rate, "request"));
         return (vec![long, format!("{rate} a second")], Color::Ink);
     };
     let (owner, count) = (letter(store.hashing.owner(app.map.nodes, key)), app.map.nodes.len());
-    if app.map != stage.map && !stage.shot.has_cue(NO_MOVE) {
+    if app.map != view.map && !view.shot.has_cue(NO_MOVE) {
         let long = format!("old map: {key} is on {owner}");
         (vec![long, format!("old map: {key} on {owner}"), "old map".to_string()], Color::Warn)
     } else if (store.settings.placement, store.settings.hashes) == (Placement::Mod, Hashes::Story) {
@@ -106,30 +112,30 @@ fn routing(stage: &Stage<'_>) -> State {
     }
 }
 
-fn membership(stage: &Stage<'_>) -> State {
-    let nodes = many(stage.map.nodes.len(), "node");
-    let change = stage.map.joined().map(|node| ("adding", node));
-    match change.or(stage.map.left().map(|node| ("removing", node))) {
-        Some((verb, node)) if !coordinator(stage.shot.world).pending.is_empty() => (
+fn membership(view: &View<'_>) -> StatusLine {
+    let nodes = pluralize(view.map.nodes.len(), "node");
+    let change = view.map.joined().map(|node| ("adding", node));
+    match change.or(view.map.left().map(|node| ("removing", node))) {
+        Some((verb, node)) if !coordinator(view.shot.world).pending.is_empty() => (
             vec![format!("{verb} {}", name(node)), format!("{verb} {}", letter(node))],
             color(node),
         ),
-        Some(_) if !stage.shot.has_cue(NO_MOVE) && !stage.shows_crowd() => {
+        Some(_) if !view.shot.has_cue(NO_MOVE) && !view.shows_crowd() => {
             (vec![format!("{nodes}, all Done"), nodes], Color::Soft)
         }
         _ => (vec![nodes], Color::Soft),
     }
 }
 
-fn is_spare(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> bool {
-    !stage.map.nodes.contains(id) && shard.stored().next().is_none()
+fn is_spare(view: &View<'_>, id: NodeId, shard: &Shard) -> bool {
+    !view.map.nodes.contains(id) && shard.stored().next().is_none()
 }
 
-fn node(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Item {
-    let (frame, status) = (stage.layout.node(id), stage.shot.status(id));
+fn node(view: &View<'_>, id: NodeId, shard: &Shard) -> Item {
+    let (frame, status) = (view.layout.node(id), view.shot.status(id));
     let key = format!("node-{}", letter(id));
     let title = if frame.width >= 92.0 { name(id) } else { letter(id).to_string() };
-    let mut item = if status == Status::Up && is_spare(stage, id, shard) {
+    let mut item = if status == Status::Up && is_spare(view, id, shard) {
         let outline = Shape::rect(frame, 12.0).hollow().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
         let title = Shape::label(frame.at(frame.width / 2.0, 16.0), title, 15.0).fill(Color::Soft);
         let spare = Item::new("spare", frame).shapes([outline, title]).backdrop();
@@ -142,24 +148,24 @@ fn node(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Item {
         // still reports an outage.
         item.children.retain(|child| child.is_backdrop);
     }
-    let foot = if stage.layout.is_narrow() { 21.0 } else { 26.0 };
-    let (wordings, ink) = state(stage, id, shard);
+    let foot = if view.layout.is_narrow() { 21.0 } else { 26.0 };
+    let (wordings, ink) = status_line(view, id, shard);
     let center = frame.at(frame.width / 2.0, frame.height - foot / 2.0 - 1.0);
-    let words = Item::of_text("state", fitted(center, &wordings, frame.width - 7.0, ink));
+    let words = Item::of_text("state", fitting_label(center, &wordings, frame.width - 7.0, ink));
     let height = frame.height - TITLE_HEIGHT - foot - 3.0;
     let area = frame.part(4.0, TITLE_HEIGHT + 2.0, frame.width - 8.0, height);
     let sizes: &[Size] =
-        if stage.layout.is_narrow() { &[Size::Tag] } else { &[Size::Full, Size::Tag] };
-    let carts =
-        shelve(&carts(stage, id, shard), sizes, area).unwrap_or_else(|| count(id, shard, area));
+        if view.layout.is_narrow() { &[Size::Tag] } else { &[Size::Full, Size::Tag] };
+    let carts = arrange_in_grid(&carts(view, id, shard), sizes, area)
+        .unwrap_or_else(|| cart_count_label(id, shard, area));
     item.children(carts).child(words).node(id)
 }
 
 /// Returns a label with the number of a node's carts. It is used when there is no room to draw each
 /// cart.
-fn count(id: NodeId, shard: &Shard, area: Rect) -> Vec<Item> {
+fn cart_count_label(id: NodeId, shard: &Shard, area: Rect) -> Vec<Item> {
     let count = shard.carts.len() as u64;
-    let wordings = [many(count, "cart"), count.to_string()];
+    let wordings = [pluralize(count, "cart"), count.to_string()];
     let words = text::first_fitting(&wordings, MIN_SIZE, area.width);
     let size = (area.width / 6.0).clamp(MIN_SIZE, 20.0);
     let label = Shape::label(area.center(), words, size).fit(area.width).fill(color(id));
@@ -168,9 +174,9 @@ fn count(id: NodeId, shard: &Shard, area: Rect) -> Vec<Item> {
 }
 
 /// Returns the carts that a node is waiting for. Carts created during the run are left out.
-fn incoming(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Vec<Key> {
-    let store = stage.store;
-    let is_coming = |key: &Key| shard.awaited(store, id, *key).is_some();
+fn incoming(view: &View<'_>, id: NodeId, shard: &Shard) -> Vec<Key> {
+    let store = view.store;
+    let is_coming = |key: &Key| shard.awaited_from(store, id, *key).is_some();
     store.hashing.carts.iter().copied().filter(is_coming).collect()
 }
 
@@ -179,34 +185,34 @@ fn outgoing(shard: &Shard) -> Vec<Key> {
 }
 
 /// Whether a node stores the cart `key` although its map names another owner.
-fn is_misplaced(stage: &Stage<'_>, id: NodeId, shard: &Shard, key: Key) -> bool {
-    shard.carts.contains_key(&key) && stage.store.hashing.owner(shard.map.nodes, key) != id
+fn is_misplaced(view: &View<'_>, id: NodeId, shard: &Shard, key: Key) -> bool {
+    shard.carts.contains_key(&key) && view.store.hashing.owner(shard.map.nodes, key) != id
 }
 
 /// Returns the cart that the shopper Ana last asked for, if this node answered with an empty cart
 /// and still does not store it.
-fn missed(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Option<Key> {
-    let visit = stage.visit.as_ref()?;
+fn missing_cart(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Key> {
+    let visit = view.visit.as_ref()?;
     let was_empty =
         matches!(visit.outcome, Outcome::Shown { by, items, .. } if by == id && items.is_empty());
     Some(visit.request.key).filter(|key| was_empty && !shard.carts.contains_key(key))
 }
 
-fn carts(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Vec<Cart> {
+fn carts(view: &View<'_>, id: NodeId, shard: &Shard) -> Vec<Cart> {
     let stored = shard.carts.keys().map(|&key| {
-        if stage.shot.has_cue(MISPLACED) && is_misplaced(stage, id, shard, key) {
+        if view.shot.has_cue(MISPLACED) && is_misplaced(view, id, shard, key) {
             return Cart { key, color: Color::Bad, style: Style::Filled };
         }
-        let is_new = stage.store.hashing.transfer(stage.map, key).is_some_and(|it| it.1 == id);
-        let is_subject = stage.subject() == Some(key);
-        let is_filled = is_subject || (is_new && !stage.shows_crowd());
-        let color = if is_subject && stage.shows_crowd() { Color::Bad } else { color(id) };
+        let is_new = view.store.hashing.transfer(view.map, key).is_some_and(|it| it.1 == id);
+        let is_subject = view.highlighted_cart() == Some(key);
+        let is_filled = is_subject || (is_new && !view.shows_crowd());
+        let color = if is_subject && view.shows_crowd() { Color::Bad } else { color(id) };
         Cart { key, color, style: if is_filled { Style::Filled } else { Style::Plain } }
     });
     let mut carts: Vec<Cart> = stored.collect();
     let ghosts = (outgoing(shard).into_iter().map(|key| (key, Color::Soft)))
-        .chain(incoming(stage, id, shard).into_iter().map(|key| (key, color(id))))
-        .chain(missed(stage, id, shard).map(|key| (key, Color::Bad)));
+        .chain(incoming(view, id, shard).into_iter().map(|key| (key, color(id))))
+        .chain(missing_cart(view, id, shard).map(|key| (key, Color::Bad)));
     for (key, color) in ghosts {
         if carts.iter().all(|cart| cart.key != key) {
             carts.push(Cart { key, color, style: Style::Dashed });
@@ -217,39 +223,42 @@ fn carts(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Vec<Cart> {
 }
 
 /// Returns the line at the bottom of a node.
-pub(super) fn state(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> State {
+pub(super) fn status_line(view: &View<'_>, id: NodeId, shard: &Shard) -> StatusLine {
     let moving = |long: &str, short: &str, keys: &[Key]| {
-        let what = match keys {
+        let description = match keys {
             [key] => key.to_string(),
-            _ => many(keys.len() as u64, "cart"),
+            _ => pluralize(keys.len() as u64, "cart"),
         };
-        vec![format!("{long} {what}"), format!("{short} {what}"), short.to_string()]
+        vec![format!("{long} {description}"), format!("{short} {description}"), short.to_string()]
     };
-    let (incoming, outgoing) = (incoming(stage, id, shard), outgoing(shard));
-    let is_stranded = |key: &Key| is_misplaced(stage, id, shard, *key);
-    if let Some(outage) = outage(stage, id) {
+    let (incoming, outgoing) = (incoming(view, id, shard), outgoing(shard));
+    let is_stranded = |key: &Key| is_misplaced(view, id, shard, *key);
+    if let Some(outage) = outage(view, id) {
         outage
     } else if !incoming.is_empty() {
         (moving("waiting for", "awaits", &incoming), Color::Warn)
     } else if !outgoing.is_empty() {
         (moving("handing off", "sends", &outgoing), Color::Soft)
-    } else if let Some(key) = missed(stage, id, shard) {
+    } else if let Some(key) = missing_cart(view, id, shard) {
         let long = format!("cart {key} is not here");
         (vec![long, format!("{key} not here"), format!("no {key}")], Color::Bad)
-    } else if is_spare(stage, id, shard) {
+    } else if is_spare(view, id, shard) {
         plain(&["not in use", "spare", "free"], Color::Soft)
-    } else if stage.shot.has_cue(MISPLACED) && shard.carts.keys().any(is_stranded) {
+    } else if view.shot.has_cue(MISPLACED) && shard.carts.keys().any(is_stranded) {
         let count = shard.carts.keys().filter(|key| is_stranded(key)).count() as u64;
-        (vec![format!("{} must move", many(count, "cart")), format!("{count} to move")], Color::Bad)
-    } else if let Some(key) = stage.subject().filter(is_stranded) {
+        (
+            vec![format!("{} must move", pluralize(count, "cart")), format!("{count} to move")],
+            Color::Bad,
+        )
+    } else if let Some(key) = view.highlighted_cart().filter(is_stranded) {
         (vec![format!("cart {key} is still here"), format!("still has {key}")], color(id))
-    } else if stage.store.settings.traffic > 0 && !stage.shot.has_cue(EVEN) {
-        let percent = (100.0 * load::Load::of(stage, id).served() / f64::from(CAPACITY)).round();
+    } else if view.store.settings.traffic > 0 && !view.shot.has_cue(EVEN) {
+        let percent = (100.0 * load::Load::of(view, id).served() / f64::from(CAPACITY)).round();
         if percent > 100.0 {
             return plain(&["overloaded", "too busy", "full"], Color::Bad);
         }
         (vec![format!("{}% busy", percent as u32), format!("{}%", percent as u32)], Color::Soft)
-    } else if shard.carts.is_empty() && stage.map.joined() == Some(id) {
+    } else if shard.carts.is_empty() && view.map.joined() == Some(id) {
         plain(&["new and empty", "empty", "new"], Color::Soft)
     } else {
         plain(&[""], Color::Soft)
@@ -257,30 +266,32 @@ pub(super) fn state(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> State {
 }
 
 /// Returns the chip above a node for the requests that wait for a cart or a map.
-fn held(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
-    let frame = stage.layout.node(id);
+fn held_requests_chip(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
+    let frame = view.layout.node(id);
     let requests: Vec<_> = shard.waiting.iter().filter_map(|(_, it)| it.request()).collect();
-    let what = match (requests.len(), &requests.first()?.item) {
+    let description = match (requests.len(), &requests.first()?.item) {
         (1, Some(item)) => format!("Add {item}"),
         (1, None) => format!("Get {}", requests[0].key),
         (count, _) => format!("{count} requests"),
     };
-    let fits = |words: &String| things::chip_width(words, Some(Sign::Wait)) <= frame.width;
-    let words = [format!("{what}: held"), what, requests.len().to_string()].into_iter().find(fits);
+    let fits = |label: &String| things::chip_width(label, Some(Sign::Wait)) <= frame.width;
+    let label = [format!("{description}: held"), description, requests.len().to_string()]
+        .into_iter()
+        .find(fits);
     let (key, center) = (format!("held-{}", letter(id)), frame.at(frame.width / 2.0, -17.0));
-    Some(things::chip(&key, center, &words.unwrap_or_default(), Color::Warn, Some(Sign::Wait)))
+    Some(things::chip(&key, center, &label.unwrap_or_default(), Color::Warn, Some(Sign::Wait)))
 }
 
 /// Returns the drawing of a node's request queue, which appears below the node. It leaves out the
 /// request that is being served.
-fn queue(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
+fn queue(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
     let waiting = shard.queue.len().saturating_sub(1);
-    if waiting == 0 || stage.shot.has_cue(CACHE) {
+    if waiting == 0 || view.shot.has_cue(CACHE) {
         return None;
     }
-    let node = stage.layout.node(id);
+    let node = view.layout.node(id);
     let (gap, tall, height) =
-        if stage.layout.is_narrow() { (4.0, 9.0, 29.0) } else { (7.0, 16.0, 38.0) };
+        if view.layout.is_narrow() { (4.0, 9.0, 29.0) } else { (7.0, 16.0, 38.0) };
     let frame = node.part(0.0, node.height + gap, node.width, height);
     let shown = waiting.min((frame.width / 12.0) as usize);
     let left = (frame.width - 12.0 * shown as f64) / 2.0;
@@ -290,8 +301,12 @@ fn queue(stage: &Stage<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
     };
     let wordings =
         [format!("{waiting} in the queue"), format!("{waiting} queued"), waiting.to_string()];
-    let words =
-        fitted(frame.at(frame.width / 2.0, height - 9.0), &wordings, frame.width, Color::Bad);
+    let words = fitting_label(
+        frame.at(frame.width / 2.0, height - 9.0),
+        &wordings,
+        frame.width,
+        Color::Bad,
+    );
     // The panel is an opaque background, so that a handoff's track does not run through the words.
     let panel = words.as_text().map(|text| Shape::rect(text.bounds().grown(2.0), 4.0));
     let item = Item::new(format!("queue-{}", letter(id)), frame);

@@ -1,11 +1,11 @@
 //! Draws the people who send requests: either one shopper, Ana, or a crowd. Ana is drawn with a
 //! phone, whose screen shows her latest request and its result.
 
-use super::{CACHE, Stage, fitted};
+use super::{CACHE, View, fitting_label};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Track};
-use crate::lesson::{Shot, many};
-use crate::patterns::kit::words::capital;
+use crate::lesson::{Shot, pluralize};
+use crate::patterns::kit::words::capitalize;
 use crate::patterns::sharding::Sharding;
 use crate::patterns::sharding::message::{BOOK, Items, Note, Origin, Request, contents};
 use crate::patterns::sharding::placement::APP;
@@ -15,7 +15,7 @@ use crate::sim::{NodeId, Status};
 const ANA: (Color, Outfit) = (Color::Id(3), Outfit::Casual);
 
 /// One of Ana's requests, with its outcome so far.
-pub(super) struct Visit<'s> {
+pub(super) struct ShopperRequest<'s> {
     pub(super) request: &'s Request,
     pub(super) outcome: Outcome<'s>,
     /// The items that the phone showed for this cart before.
@@ -24,7 +24,7 @@ pub(super) struct Visit<'s> {
 
 #[derive(Copy, Clone)]
 pub(super) enum Outcome<'s> {
-    Open,
+    Pending,
     /// `missing` is a confirmed item that the answer lacks.
     Shown {
         by: NodeId,
@@ -34,8 +34,11 @@ pub(super) enum Outcome<'s> {
     NoAnswer,
 }
 
-impl<'s> Visit<'s> {
-    pub(super) fn latest(store: &Sharding, shot: &Shot<'s, Sharding>) -> Option<Visit<'s>> {
+impl<'s> ShopperRequest<'s> {
+    pub(super) fn latest(
+        store: &Sharding,
+        shot: &Shot<'s, Sharding>,
+    ) -> Option<ShopperRequest<'s>> {
         let notes = shot.notes();
         let (start, request) = notes.iter().enumerate().rev().find_map(|(at, it)| match &it.2 {
             Note::Asked { request, .. } if request.origin == Origin::Shopper => Some((at, request)),
@@ -55,30 +58,36 @@ impl<'s> Visit<'s> {
         let outcome = match answers(after).find(|(it, ..)| it.id == request.id) {
             Some((_, by, items)) => {
                 let added = answers(before).filter_map(|(it, ..)| it.item.as_deref());
-                let first = store.hashing.is_stocked(request.key).then_some(BOOK);
+                let first = store.hashing.is_initial_cart(request.key).then_some(BOOK);
                 let missing = first.into_iter().chain(added).find(|item| !items.contains(*item));
                 Outcome::Shown { by, items, missing }
             }
-            None if is_open => Outcome::Open,
+            None if is_open => Outcome::Pending,
             None => Outcome::NoAnswer,
         };
-        Some(Visit { request, outcome, earlier: answers(before).next_back().map(|it| it.2) })
+        Some(ShopperRequest {
+            request,
+            outcome,
+            earlier: answers(before).next_back().map(|it| it.2),
+        })
     }
 
     /// Returns the wordings of the phone's status line, the longest first, and its color.
     fn status(&self) -> (Vec<String>, Color) {
         let (long, short, color) = match (self.outcome, &self.request.item) {
-            (Outcome::Open, Some(item)) => (format!("Adding {item}"), "Adding".into(), Color::Warn),
-            (Outcome::Open, None) => ("Loading".into(), String::new(), Color::Warn),
+            (Outcome::Pending, Some(item)) => {
+                (format!("Adding {item}"), "Adding".into(), Color::Warn)
+            }
+            (Outcome::Pending, None) => ("Loading".into(), String::new(), Color::Warn),
             (Outcome::NoAnswer, _) => ("No answer".into(), String::new(), Color::Bad),
             (Outcome::Shown { items, missing, .. }, _) if items.is_empty() => {
                 ("Cart is empty".into(), String::new(), missing.map_or(Color::Soft, |_| Color::Bad))
             }
             (Outcome::Shown { missing: Some(item), .. }, _) => {
-                (format!("{} is gone", capital(item)), "Item is gone".into(), Color::Bad)
+                (format!("{} is gone", capitalize(item)), "Item is gone".into(), Color::Bad)
             }
             (Outcome::Shown { items, .. }, _) => {
-                (capital(&contents(items)), many(items.len() as u64, "item"), Color::Answer)
+                (capitalize(&contents(items)), pluralize(items.len() as u64, "item"), Color::Answer)
             }
         };
         (vec![long, short], color)
@@ -89,25 +98,25 @@ impl<'s> Visit<'s> {
     }
 }
 
-pub(super) fn items(stage: &Stage<'_>) -> Vec<Item> {
-    let (frame, app) = (stage.layout.shopper, stage.layout.app);
-    let main = if stage.shows_crowd() {
-        crowd(stage)
+pub(super) fn items(view: &View<'_>) -> Vec<Item> {
+    let (frame, app) = (view.layout.shopper, view.layout.app);
+    let main = if view.shows_crowd() {
+        crowd(view)
     } else {
-        phone(stage.store, stage.visit.as_ref(), frame)
+        phone(view.store, view.visit.as_ref(), frame)
     };
     let mut items = vec![main.part_of(APP)];
-    if !stage.layout.is_narrow() {
+    if !view.layout.is_narrow() {
         let end = app.at(0.0, app.height * 0.6);
         items.push(Track::from(Point::new(frame.right(), end.y)).line_to(end).idle("connection"));
-        if !stage.shows_crowd() {
-            items.push(ana(stage.visit.as_ref(), frame.at(-32.0, frame.height * 0.58)));
+        if !view.shows_crowd() {
+            items.push(ana(view.visit.as_ref(), frame.at(-32.0, frame.height * 0.58)));
         }
     }
     items
 }
 
-fn ana(visit: Option<&Visit<'_>>, feet: Point) -> Item {
+fn ana(visit: Option<&ShopperRequest<'_>>, feet: Point) -> Item {
     let mood = match visit.map(|visit| visit.status().1) {
         Some(Color::Bad) => Mood::Sad,
         Some(Color::Answer) => Mood::Glad,
@@ -118,11 +127,11 @@ fn ana(visit: Option<&Visit<'_>>, feet: Point) -> Item {
 
 /// Returns Ana's phone. If `frame` is not tall enough for the picture of a cart, the phone shows
 /// only text.
-fn phone(store: &Sharding, visit: Option<&Visit<'_>>, frame: Rect) -> Item {
-    let key = visit.map_or(store.hashing.ana, |visit| visit.request.key);
-    let title = if key == store.hashing.ana { "Ana’s cart:" } else { "Cart" };
+fn phone(store: &Sharding, visit: Option<&ShopperRequest<'_>>, frame: Rect) -> Item {
+    let key = visit.map_or(store.hashing.ana_cart, |visit| visit.request.key);
+    let title = if key == store.hashing.ana_cart { "Ana’s cart:" } else { "Cart" };
     let (status, color) =
-        visit.map_or_else(|| (vec!["Not opened".to_string()], Color::Soft), Visit::status);
+        visit.map_or_else(|| (vec!["Not opened".to_string()], Color::Soft), ShopperRequest::status);
     let is_tall = frame.height > 100.0;
     let screen = if is_tall {
         frame.part(6.0, 15.0, frame.width - 12.0, frame.height - 23.0)
@@ -130,7 +139,7 @@ fn phone(store: &Sharding, visit: Option<&Visit<'_>>, frame: Rect) -> Item {
         frame.grown(-3.0)
     };
     let line = |y: f64, wordings: &[String], color| {
-        fitted(screen.at(screen.width / 2.0, y), wordings, screen.width - 2.0, color)
+        fitting_label(screen.at(screen.width / 2.0, y), wordings, screen.width - 2.0, color)
     };
     let glass = Shape::rect(screen, 9.0).stroke(Color::Edge, 1.0);
     let item = Item::new("shopper", frame).shapes([
@@ -148,10 +157,10 @@ fn phone(store: &Sharding, visit: Option<&Visit<'_>>, frame: Rect) -> Item {
 }
 
 /// Returns the large cart on the phone, with a box for each of its first three items.
-fn basket(visit: Option<&Visit<'_>>, center: Point, scale: f64) -> Item {
+fn basket(visit: Option<&ShopperRequest<'_>>, center: Point, scale: f64) -> Item {
     let (items, is_adding) = match visit {
-        Some(Visit { outcome: Outcome::Shown { items, .. }, .. }) => (Some(*items), false),
-        Some(Visit { outcome: Outcome::Open, request, earlier }) => {
+        Some(ShopperRequest { outcome: Outcome::Shown { items, .. }, .. }) => (Some(*items), false),
+        Some(ShopperRequest { outcome: Outcome::Pending, request, earlier }) => {
             (*earlier, request.item.is_some())
         }
         _ => (None, false),
@@ -187,11 +196,11 @@ fn basket(visit: Option<&Visit<'_>>, center: Point, scale: f64) -> Item {
 
 /// Returns the crowd of shoppers that stands for the generated traffic. They complain once a queue
 /// has built up.
-fn crowd(stage: &Stage<'_>) -> Item {
-    let longest = shards(stage.shot.world).map(|(_, shard)| shard.queue.len()).max();
-    let is_slow = longest > Some(3) && !stage.shot.has_cue(CACHE);
+fn crowd(view: &View<'_>) -> Item {
+    let longest = shards(view.shot.world).map(|(_, shard)| shard.queue.len()).max();
+    let is_slow = longest > Some(3) && !view.shot.has_cue(CACHE);
     let (mood, color) = if is_slow { (Mood::Sad, Color::Bad) } else { (Mood::Glad, Color::Ink) };
-    let (name, long, short) = match (stage.subject(), is_slow) {
+    let (name, long, short) = match (view.highlighted_cart(), is_slow) {
         (Some(key), false) => {
             ("Mia’s fans", format!("Let’s all look at\nMia’s cart, {key}!"), format!("Open {key}!"))
         }
@@ -203,9 +212,10 @@ fn crowd(stage: &Stage<'_>) -> Item {
         (None, false) => ("Shoppers", "We each open\nour own cart.".into(), "Browsing".into()),
         (None, true) => ("Shoppers", "The store is slow!".into(), "Too slow!".into()),
     };
-    let phone = stage.layout.shopper;
-    if stage.layout.room == Room::Narrow {
-        let line = |y, words: &str, color| fitted(phone.at(51.0, y), &[words], phone.width, color);
+    let phone = view.layout.shopper;
+    if view.layout.room == Room::Narrow {
+        let line =
+            |y, text: &str, color| fitting_label(phone.at(51.0, y), &[text], phone.width, color);
         return Item::new("shopper", phone).shapes([
             Shape::rect(phone, 12.0).tinted(color),
             line(16.0, name, Color::Soft),
@@ -219,7 +229,7 @@ fn crowd(stage: &Stage<'_>) -> Item {
             .backdrop()
     };
     Item::new("shopper", frame)
-        .shape(fitted(frame.at(90.0, 134.0), &[name], frame.width, Color::Soft))
+        .shape(fitting_label(frame.at(90.0, 134.0), &[name], frame.width, Color::Soft))
         .child(things::bubble(
             "speech",
             frame.part(0.0, 0.0, 180.0, 52.0),
@@ -235,7 +245,7 @@ pub(in crate::patterns::sharding) fn poster(
     store: &Sharding,
     shot: &Shot<'_, Sharding>,
 ) -> Vec<Item> {
-    let visit = Visit::latest(store, shot);
+    let visit = ShopperRequest::latest(store, shot);
     let slot = Rect::new(6.0, 8.0, 150.0, 34.0);
     vec![
         things::bubble("speech", slot, "Where is my book?", Color::Bad, Tail::Down),

@@ -7,13 +7,14 @@ use crate::link::Link;
 use crate::patterns::sharding::Sharding;
 use crate::patterns::sharding::guarantees::{FRESH, KEPT, MINIMAL, SETTLED};
 use crate::patterns::sharding::message::Note;
-use crate::patterns::sharding::placement::{Nodes, letter};
+use crate::patterns::sharding::placement::{NodeSet, letter};
 use crate::patterns::testing::{
-    assert_no_violations, breaks, experiment, holds, mean, metric, notes, predicted, run,
+    assert_holds, assert_no_violations, assert_violated, experiment, mean, metric, notes,
+    predicted, run,
 };
 use crate::run::Trace;
 
-fn played(id: &str) -> Trace {
+fn run_experiment(id: &str) -> Trace {
     run::<Sharding>(experiment::<Sharding>(id))
 }
 
@@ -29,9 +30,9 @@ fn handoffs(id: &str) -> Vec<(char, char, Vec<u16>)> {
 
 #[test]
 fn mod_n_moves_nine_carts_and_six_of_them_between_old_nodes() {
-    let trace = played("careful-mod");
+    let trace = run_experiment("careful-mod");
     assert_no_violations(&trace);
-    breaks(&trace, MINIMAL);
+    assert_violated(&trace, MINIMAL);
     let needless = handoffs("careful-mod").into_iter().filter(|(_, to, _)| *to != 'D');
     assert_eq!((metric(&trace, "moved"), needless.flat_map(|it| it.2).count()), (Some(9.0), 6));
 }
@@ -61,27 +62,27 @@ fn with_one_point_the_new_node_relieves_only_one_node() {
 #[test]
 fn a_crash_costs_an_answer_but_no_cart() {
     for id in ["crash-in-move", "no-replication"] {
-        let trace = played(id);
+        let trace = run_experiment(id);
         assert_no_violations(&trace);
-        holds(&trace, SETTLED);
+        assert_holds(&trace, SETTLED);
         assert_eq!([count(&trace, "gives-up"), count(&trace, "answered")], [1, 1], "{id}");
     }
 }
 
 #[test]
 fn only_a_hot_key_builds_a_queue() {
-    let slowest = |id| metric(&played(id), "slowest_ms").expect("an answer");
+    let slowest = |id| metric(&run_experiment(id), "slowest_ms").expect("an answer");
     assert!(slowest("hot-key") > 600.0 && slowest("even-traffic") < 300.0);
 }
 
 #[test]
 fn each_broken_rule_loses_what_its_experiment_says() {
-    let stale = played("stale-map");
-    breaks(&stale, FRESH);
+    let stale = run_experiment("stale-map");
+    assert_violated(&stale, FRESH);
     assert_eq!(["C", "D"].map(|it| row(&stale, it, "cart 63").expect("a cart")), ["tea", "book"]);
     for (id, left) in [("answer-early", Some("book")), ("delete-early", None)] {
-        let trace = played(id);
-        breaks(&trace, KEPT);
+        let trace = run_experiment(id);
+        assert_violated(&trace, KEPT);
         assert_eq!(row(&trace, "D", "cart 63").as_deref(), left, "{id}");
     }
 }
@@ -120,7 +121,7 @@ fn more_points_never_fail_the_exercise_that_fewer_points_solve() {
         for vnodes in 1..=256 {
             let link = format!("sharding?nodes={nodes}&vnodes={vnodes}&carts=1000");
             let store = Sharding::new(&Sharding::params().resolve(&Link::parse(&link).params).0);
-            let grown = Nodes::first(nodes + 1);
+            let grown = NodeSet::first(nodes + 1);
             let is_fair = grown.iter().all(|node| store.hashing.owned(grown, node).count() <= most);
             assert_eq!(is_fair, vnodes >= enough, "{link}");
         }

@@ -9,9 +9,10 @@ use super::algorithm::{Line, RULES};
 use super::guarantees::SETTLED;
 use crate::lesson::Entry;
 use crate::link::Link;
-use crate::patterns::testing::support::{self, chance, pick};
+use crate::patterns::testing::support::{self, pick, seeded_rng};
 use crate::patterns::testing::{
-    assert_no_violations, holds, is_upheld, keeps_promises, metric, promised, rules, run, times_of,
+    assert_holds, assert_no_violations, is_upheld, measure_and_check, metric, promised, rules, run,
+    times_of,
 };
 use crate::run::Trace;
 use crate::sim::End;
@@ -40,7 +41,7 @@ fn the_checker_finds_the_shortest_run_without_each_rule() {
 #[test]
 fn every_line_is_listed_fits_and_runs() {
     for query in ["", "placement=mod", "off=keep-until-ack"] {
-        rules::lists_every_line::<Sharding, Line>(query);
+        rules::assert_every_line_listed::<Sharding, Line>(query);
     }
     let late_map = "skip=all&do=0.delay.K-D.1.90ms~1ms.join.K.D~2ms.leave.K.A~30ms.view.R.63";
     rules::every_line_runs::<Sharding>("", &[late_map]);
@@ -49,13 +50,13 @@ fn every_line_is_listed_fits_and_runs() {
 /// Returns the link of a small store with random joins, leaves and requests. All of them happen
 /// early in the run, so that they overlap with the first moves of carts.
 fn busy_store(number: u64) -> Link {
-    let mut rng = chance(0x5a4d, number);
+    let mut rng = seeded_rng(0x5a4d, number);
     let nodes = 2 + below(&mut rng, 3);
     let settings = ["", "", "placement=mod", "vnodes=1", "traffic=5&hot=50%", "vnodes=8&carts=70"];
-    let weather = ["", "", "loss=20%&dup=20%", "loss=50%", "latency=exponential&dup=30%"];
-    let (settings, weather) = (pick(&mut rng, &settings), pick(&mut rng, &weather));
+    let network = ["", "", "loss=20%&dup=20%", "loss=50%", "latency=exponential&dup=30%"];
+    let (settings, network) = (pick(&mut rng, &settings), pick(&mut rng, &network));
     let mut link =
-        Link::parse(&format!("sharding?nodes={nodes}&{settings}&{weather}&seed={number}"));
+        Link::parse(&format!("sharding?nodes={nodes}&{settings}&{network}&seed={number}"));
     for item in 0..10 {
         let node = ["A", "B", "C", "D", "E"][below(&mut rng, nodes + 1) as usize];
         let key = pick(&mut rng, &[63, 63, 55, 13, 7]);
@@ -80,9 +81,9 @@ fn random_faults_break_no_promised_guarantee() {
     for number in 0..2_000 {
         let base = busy_store(number);
         let nodes: usize = base.param("nodes").and_then(|it| it.parse().ok()).expect("a size");
-        let mut rng = chance(0x5a4e, number);
-        let link = support::disturbed(&lesson, &base, &samples[nodes - 2], 12, &mut rng);
-        settled += u32::from(is_upheld(&keeps_promises::<Sharding>(&link), SETTLED));
+        let mut rng = seeded_rng(0x5a4e, number);
+        let link = support::with_random_acts(&lesson, &base, &samples[nodes - 2], 12, &mut rng);
+        settled += u32::from(is_upheld(&measure_and_check::<Sharding>(&link), SETTLED));
     }
     assert!(settled > 500, "only {settled} runs finished their moves");
 }
@@ -93,7 +94,7 @@ fn a_move_survives_a_restart_of_any_node_at_any_time() {
         for ms in (205..600).step_by(60) {
             let trace = run::<Sharding>(&format!("do={ms}ms.crash.{node}~900ms.restart.{node}"));
             assert_no_violations(&trace);
-            holds(&trace, SETTLED);
+            assert_holds(&trace, SETTLED);
             assert!(row(&trace, "D", "cart 63").is_some_and(|items| items.contains("book")));
         }
     }
@@ -113,7 +114,7 @@ fn changes_wait_their_turn_and_impossible_ones_are_rejected() {
     );
     assert_eq!([count(&trace, "rejects"), count(&trace, "postpones")], [3, 2]);
     assert_eq!(row(&trace, "K", "map").as_deref(), Some("version 3: A, B"));
-    holds(&trace, SETTLED);
+    assert_holds(&trace, SETTLED);
 }
 
 #[test]

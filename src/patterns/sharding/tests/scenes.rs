@@ -108,7 +108,7 @@ fn a_basket_slides_along_with_its_number() {
         stage::scene(&trace, event, Room::Wide, &Direction::default()).expect("a scene")
     });
     // Cart 47 moves one place to the left on Node A once cart 38 is gone.
-    let places = [0.0, 0.25, 1.0].map(|time| {
+    let positions = [0.0, 0.25, 1.0].map(|time| {
         let frame = stage::frame(&before, &after, time);
         let carts = &frame.item("node-A").expect("a node").children;
         let cart = carts.iter().find(|it| it.key == "cart-47").expect("a cart");
@@ -116,5 +116,5 @@ fn a_basket_slides_along_with_its_number() {
         assert!((at.x - cart.bounds.x).abs() < 0.01, "at {time}");
         at.x
     });
-    assert!(places[2] < places[0]);
+    assert!(positions[2] < positions[0]);
 }

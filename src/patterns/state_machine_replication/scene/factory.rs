@@ -4,7 +4,7 @@ use super::SceneContext;
 use super::plant::{Condition, Plant};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign, things};
-use crate::patterns::state_machine_replication::machine::{Ask, Sensed};
+use crate::patterns::state_machine_replication::machine::{Action, Quantity};
 use crate::patterns::state_machine_replication::text::names;
 
 /// SVG path of a gear of radius 10.
@@ -22,7 +22,7 @@ const HEAT: &str = "M-7-81c-6-6 6-12 0-18M5-81c-6-6 6-12 0-18M17-81c-6-6 6-12 0-
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let layout = &ctx.layout;
     let drawing = body(layout.machine, layout.machine_scale, &ctx.plant);
-    let label = plate("state", layout.plate, ctx.plant.condition());
+    let label = condition_label("state", layout.machine_label, ctx.plant.condition());
     let machine = Item::new("machine", drawing.bounds.union(label.bounds));
     let x = layout.machine.x - 36.0 * layout.machine_scale;
     let ends = layout.sensors.iter().map(|frame| frame.center().y);
@@ -56,7 +56,9 @@ pub(super) fn body(at: Point, scale: f64, plant: &Plant) -> Item {
     let bounds = Rect::new(corner.x, corner.y, 142.0 * scale, 144.0 * scale);
     let effect = match condition {
         Condition::Overheating => Some(vec![part(HEAT).stroke(Color::Bad, 2.4 * scale)]),
-        Condition::ShutDown => Some(sign(condition, spot(-16.0, -6.0), 1.9 * scale).to_vec()),
+        Condition::ShutDown => {
+            Some(condition_icon(condition, spot(-16.0, -6.0), 1.9 * scale).to_vec())
+        }
         Condition::Running | Condition::Slowed => None,
     };
     Item::new("body", bounds)
@@ -77,7 +79,7 @@ pub(super) fn body(at: Point, scale: f64, plant: &Plant) -> Item {
 }
 
 /// Returns the icon for a state of the machine.
-pub(super) fn sign(condition: Condition, at: Point, scale: f64) -> [Shape; 2] {
+pub(super) fn condition_icon(condition: Condition, at: Point, scale: f64) -> [Shape; 2] {
     let color = condition.color();
     let part = |d: &'static str| Shape::path(at, d).scaled(scale);
     let hole = |d: &'static str, width: f64| part(d).stroke(Color::Panel, width * scale);
@@ -90,13 +92,13 @@ pub(super) fn sign(condition: Condition, at: Point, scale: f64) -> [Shape; 2] {
 }
 
 /// Returns a label for a state of the machine, with its icon if there is room.
-pub(super) fn plate(key: &str, frame: Rect, condition: Condition) -> Item {
+pub(super) fn condition_label(key: &str, frame: Rect, condition: Condition) -> Item {
     let (color, has_sign) = (condition.color(), frame.width > 110.0);
     let center = frame.center().offset(if has_sign { 11.0 } else { 0.0 }, 0.0);
-    let words = Shape::label(center, condition.word(), 15.0).fit(frame.width - 36.0);
-    let icon = sign(condition, frame.at(18.0, frame.height / 2.0), 0.9);
+    let label = Shape::label(center, condition.word(), 15.0).fit(frame.width - 36.0);
+    let icon = condition_icon(condition, frame.at(18.0, frame.height / 2.0), 0.9);
     Item::new(key, frame)
-        .shapes([Shape::rect(frame, 6.0).tinted(color), words.fill(color)])
+        .shapes([Shape::rect(frame, 6.0).tinted(color), label.fill(color)])
         .shapes(icon.into_iter().filter(|_| has_sign))
 }
 
@@ -104,10 +106,10 @@ pub(super) fn plate(key: &str, frame: Rect, condition: Condition) -> Item {
 /// hourglass while it waits for the reply.
 fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let id = ctx.raft.sensor(number);
-    let (asked, outage) = (ctx.plant.asked[id.index()], things::outage(ctx.shot.status(id)));
+    let (asked, outage) = (ctx.plant.last_request[id.index()], things::outage(ctx.shot.status(id)));
     let (value, color) = match (outage, asked) {
         (Some((word, color, _)), _) => (word.to_string(), color),
-        (None, Some(Ask::Alert)) => (names::request(Ask::Alert), Color::Bad),
+        (None, Some(Action::Alert)) => (names::request(Action::Alert), Color::Bad),
         (None, Some(ask)) => (names::request(ask), Color::Ink),
         (None, None) => ("no reading".to_string(), Color::Soft),
     };
@@ -130,7 +132,7 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     ]);
     if !ctx.layout.is_narrow() {
         let at = frame.at(18.0, frame.height / 2.0);
-        let probe = Shape::path(at, probe(asked)).stroke(color, 1.6);
+        let probe = Shape::path(at, sensor_icon(asked)).stroke(color, 1.6);
         item = item.shape(outage.map_or(probe, |(.., sign)| sign.shape(at, color, 1.0)));
     }
     let is_open = ctx.shot.world.node(id).client().is_some_and(|client| client.open.is_some());
@@ -140,10 +142,12 @@ fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
 }
 
 /// Returns the icon for the quantity that a sensor measured last.
-fn probe(asked: Option<Ask>) -> &'static str {
+fn sensor_icon(asked: Option<Action>) -> &'static str {
     match asked {
-        Some(Ask::Reading(Sensed::Vibration, _)) => "M-10 0h3l3-8 5 16 4-12 2 4h3",
-        Some(Ask::Reading(Sensed::Energy, _)) => "M-4-10v5M4-10v5M-7-5h14v4a7 7 0 0 1-14 0zM0 6v5",
+        Some(Action::Reading(Quantity::Vibration, _)) => "M-10 0h3l3-8 5 16 4-12 2 4h3",
+        Some(Action::Reading(Quantity::Energy, _)) => {
+            "M-4-10v5M4-10v5M-7-5h14v4a7 7 0 0 1-14 0zM0 6v5"
+        }
         Some(_) => "M-3 2v-10a3 3 0 0 1 6 0v10a5.5 5.5 0 1 1-6 0zM0 7V-4",
         None => "M-9 5a9 9 0 1 1 18 0zM0 3l4-7",
     }

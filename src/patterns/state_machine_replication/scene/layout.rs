@@ -38,7 +38,7 @@ pub(super) struct Layout {
     pub machine: Point,
     pub machine_scale: f64,
     /// The label under the machine.
-    pub plate: Rect,
+    pub machine_label: Rect,
     pub sensors: Vec<Rect>,
     pub grid: Grid,
     /// The centers of the three participants that observe the cluster: the event stream, the
@@ -82,7 +82,7 @@ impl Layout {
             ring,
             machine,
             machine_scale,
-            plate,
+            machine_label: plate,
             sensors: (0..raft.sensors).map(|at| sensor(at, raft.sensors, room)).collect(),
             grid: grid(raft, room),
             listeners: listeners.map(|(x, y)| Point::new(x, y)),
@@ -94,7 +94,7 @@ impl Layout {
     }
 
     /// Returns the minimum track length on which the eye can follow a message.
-    pub fn shortest(&self) -> f64 {
+    pub fn min_track_length(&self) -> f64 {
         if self.is_narrow() { 66.0 } else { 96.0 }
     }
 
@@ -146,7 +146,8 @@ impl Layout {
             Track::from(start).curve_to(start.toward(control, 0.67), end.toward(control, 0.67), end)
         };
         let mut best: Option<(usize, Track)> = None;
-        for track in BENDS.into_iter().map(bent).filter(|it| it.length() >= self.shortest()) {
+        for track in BENDS.into_iter().map(bent).filter(|it| it.length() >= self.min_track_length())
+        {
             let samples = (1..16).map(|step| track.at(f64::from(step) / 16.0));
             let hits = samples.map(|point| self.obstacles_at(point, [from, to])).sum();
             if hits == 0 {
@@ -164,7 +165,8 @@ impl Layout {
         let dot = Rect::around(point, 0.0, 0.0);
         let is_near = |it: &&Point| it.distance(point) < self.radius + 14.0 && !ends.contains(it);
         let is_outside = !self.room.area().grown(-6.0).contains(dot);
-        let is_hidden = self.grid.frame.contains(dot) || point.x < self.plate.right() - 16.0;
+        let is_hidden =
+            self.grid.frame.contains(dot) || point.x < self.machine_label.right() - 16.0;
         2 * self.nodes.iter().filter(is_near).count()
             + 4 * usize::from(is_outside)
             + usize::from(is_hidden)
@@ -182,10 +184,10 @@ fn ring_of(count: u16, ring: Rect) -> Vec<Point> {
     let angle = |at: u16| 270.0 + (2.0 - f64::from(at)) * 360.0 / f64::from(count);
     let unit: Vec<Point> = (0..count).map(|at| Point::default().polar(1.0, angle(at))).collect();
     let (right, low) = unit.iter().fold((0.0, 0.0), |(x, y), it| (it.x.max(x), it.y.max(y)));
-    let place = |it: &Point| {
+    let position = |it: &Point| {
         ring.at(ring.width * (it.x + 1.0) / (right + 1.0), ring.height * (it.y / low + 1.0) / 2.0)
     };
-    unit.iter().map(place).collect()
+    unit.iter().map(position).collect()
 }
 
 /// Returns the frame of the sensor with the 0-based index `at`. The first half of the `count`

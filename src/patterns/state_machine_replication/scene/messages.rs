@@ -1,11 +1,11 @@
 //! Draws messages: important ones as capsules (rounded boxes with a label), and routine traffic as
 //! dots.
 
-use super::network::Crack;
-use super::tally::{self, Count};
-use super::{GUIDED, SceneContext, cue, listeners, term_color};
-use crate::draw::{Cargo, Color, Flight, Progress, Scene, Track};
-use crate::lesson::Sent;
+use super::network::PartitionLine;
+use super::status_lines::{self, ReplicaCount};
+use super::{GUIDED, SceneContext, cue, observers, term_color};
+use crate::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
+use crate::lesson::SentMessage;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::log::Entry;
 use crate::patterns::state_machine_replication::message::Message;
@@ -20,20 +20,20 @@ const DRAWN_MAX: usize = 80;
 
 pub(super) fn add_messages(
     ctx: &SceneContext<'_>,
-    counts: &[Count],
-    crack: Option<&Crack>,
+    counts: &[ReplicaCount],
+    crack: Option<&PartitionLine>,
     scene: &mut Scene,
 ) {
     let flights = ctx.shot.flights().into_iter().rev();
     let flights = flights.filter(|(flight, sent)| is_relevant(ctx, *flight, sent)).take(DRAWN_MAX);
     let mut all: Vec<_> = flights.map(|it| (cargo(ctx, counts, &it.1), it.0, it.1)).collect();
     // A chapter has one focus, so routine traffic is hidden while a labeled message is shown.
-    let is_news = |cargo: &Cargo, flight: &Flight| {
+    let is_labeled = |cargo: &CapsuleContent, flight: &Flight| {
         !cargo.label.is_empty() && flight.progress != Progress::Arrived
     };
-    let has_news = all.iter().any(|(cargo, flight, _)| is_news(cargo, flight));
+    let has_labeled = all.iter().any(|(cargo, flight, _)| is_labeled(cargo, flight));
     let is_still = ctx.shot.has_cue(cue::STEPS_DOWN) || ctx.shot.has_cue(cue::OVERWRITTEN);
-    if is_still || (ctx.shot.has_cue(GUIDED) && has_news) {
+    if is_still || (ctx.shot.has_cue(GUIDED) && has_labeled) {
         all.retain(|(cargo, ..)| !cargo.label.is_empty());
     }
     for (cargo, flight, sent) in all {
@@ -47,7 +47,7 @@ pub(super) fn add_messages(
             // cut track already shows where it ends.
             Some(_) if is_lost && is_dot => {}
             Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), cargo),
-            Some(share) if is_dot && flight.is_under_way() => {
+            Some(share) if is_dot && flight.is_in_transit() => {
                 let rest = ((1.0 - share) * track.length() + 16.0).min(track.length());
                 scene.send(flight, track.resting_before_end(rest), cargo);
             }
@@ -61,15 +61,15 @@ pub(super) fn add_messages(
 /// Returns whether a message is worth drawing. Lost messages would pile up, so most are drawn only
 /// at the instant of their loss. Two kinds stay in view a little longer: AppendEntries with
 /// entries, and requests to a crashed node.
-fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &Sent<'_, Raft>) -> bool {
-    let is_hidden = |id: NodeId| id >= ctx.raft.stream() && !listeners::is_shown(ctx, id);
+fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &SentMessage<'_, Raft>) -> bool {
+    let is_hidden = |id: NodeId| id >= ctx.raft.stream() && !observers::is_shown(ctx, id);
     if is_hidden(sent.from) || is_hidden(sent.to) {
         return false;
     }
     if flight.progress != Progress::Lost {
         let is_late_vote = matches!(sent.message, Message::Voted { .. })
             && ctx.shot.has_cue(GUIDED)
-            && flight.is_under_way()
+            && flight.is_in_transit()
             && ctx.leaders().any(|it| it.0 == sent.to);
         return !is_late_vote;
     }
@@ -86,7 +86,7 @@ fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &Sent<'_, Raft>) ->
 /// Returns the beginning of `track`, up to the fraction `share` of its length. The result is never
 /// shorter than the minimum track length.
 fn shortened(ctx: &SceneContext<'_>, track: &Track, share: f64) -> Track {
-    let share = share.max(ctx.layout.shortest() / track.length());
+    let share = share.max(ctx.layout.min_track_length() / track.length());
     let points = (1..=12).map(|step| track.at(share * f64::from(step) / 12.0));
     points.fold(Track::from(track.at(0.0)), Track::line_to)
 }
@@ -94,10 +94,10 @@ fn shortened(ctx: &SceneContext<'_>, track: &Track, share: f64) -> Track {
 /// Returns whether a message stays in view after it has arrived. With the cue `OVERWRITTEN`, only
 /// the AppendEntries messages that overwrite a log stay. Without that cue, only replies to the
 /// operator stay, and only in runs without replication.
-fn lingers(ctx: &SceneContext<'_>, sent: &Sent<'_, Raft>) -> bool {
+fn lingers(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Raft>) -> bool {
     if ctx.shot.has_cue(cue::OVERWRITTEN) {
         let is_append = matches!(sent.message, Message::Append { .. });
-        return is_append && tally::removed(ctx).iter().any(|it| it.0 == sent.to);
+        return is_append && status_lines::removed(ctx).iter().any(|it| it.0 == sent.to);
     }
     let is_reply = matches!(sent.message, Message::Reply { .. });
     is_reply && !ctx.is_replicated() && sent.to == ctx.raft.operators()
@@ -119,12 +119,16 @@ fn add_lingering(ctx: &SceneContext<'_>, scene: &mut Scene) {
     }
 }
 
-fn plain(label: impl Into<String>) -> Cargo {
+fn plain(label: impl Into<String>) -> CapsuleContent {
     let label = label.into();
-    Cargo::new(label.clone(), label)
+    CapsuleContent::new(label.clone(), label)
 }
 
-fn cargo(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Cargo {
+fn cargo(
+    ctx: &SceneContext<'_>,
+    counts: &[ReplicaCount],
+    sent: &SentMessage<'_, Raft>,
+) -> CapsuleContent {
     let kind = names::kind(sent.message);
     match sent.message {
         Message::Vote { round: Round::Pre, .. }
@@ -135,23 +139,29 @@ fn cargo(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Car
         | Message::Event { .. }
             if ctx.shot.has_cue(GUIDED) =>
         {
-            Cargo::default()
+            CapsuleContent::default()
         }
         Message::Vote { round: Round::Pre, .. } => plain(kind),
         Message::Vote { round: Round::Real, .. } if ctx.shot.has_cue(GUIDED) => plain("Vote?"),
-        Message::Vote { round: Round::Real, .. } => Cargo::new(kind, "Vote?"),
-        Message::Voted { answer: Answer::No, .. } => Cargo::new(kind, "No").colored(Color::Bad),
-        Message::Voted { round: Round::Pre, .. } => Cargo::new(kind, "Yes"),
-        Message::Voted { .. } => Cargo::new(format!("Vote for {}", letter(sent.to)), "Vote"),
-        Message::Append { prev, entries, .. } => append(ctx, counts, sent, prev.index, entries),
-        Message::Accepted { matched, .. } => stored(ctx, counts, sent, *matched),
+        Message::Vote { round: Round::Real, .. } => CapsuleContent::new(kind, "Vote?"),
+        Message::Voted { answer: Answer::No, .. } => {
+            CapsuleContent::new(kind, "No").colored(Color::Bad)
+        }
+        Message::Voted { round: Round::Pre, .. } => CapsuleContent::new(kind, "Yes"),
+        Message::Voted { .. } => {
+            CapsuleContent::new(format!("Vote for {}", letter(sent.to)), "Vote")
+        }
+        Message::Append { prev, entries, .. } => {
+            append_cargo(ctx, counts, sent, prev.index, entries)
+        }
+        Message::Accepted { matched, .. } => accepted_cargo(ctx, counts, sent, *matched),
         // Round 0 marks the rejection of a message from an earlier term. A log mismatch echoes the
         // message's round instead.
         Message::Rejected { term, round: 0, .. } if is_newer(ctx, *term, sent.to) => {
-            Cargo::new(format!("Rejected: term {term}"), "No").colored(Color::Bad)
+            CapsuleContent::new(format!("Rejected: term {term}"), "No").colored(Color::Bad)
         }
-        Message::Rejected { .. } => Cargo::new("Log mismatch", "No").colored(Color::Warn),
-        Message::Install { .. } => Cargo::new(kind, "Snapshot"),
+        Message::Rejected { .. } => CapsuleContent::new("Log mismatch", "No").colored(Color::Warn),
+        Message::Install { .. } => CapsuleContent::new(kind, "Snapshot"),
         Message::Request { ask, .. } => plain(names::request(*ask)),
         Message::Reply { view, .. } => plain(view.status.to_string()),
         Message::Redirect { leader: Some(leader), .. } => plain(format!("Ask {}", letter(*leader))),
@@ -167,7 +177,7 @@ fn cargo(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>) -> Car
         Message::Published { .. }
         | Message::Reported { .. }
         | Message::Taken { .. }
-        | Message::Noted { .. } => Cargo::default(),
+        | Message::Noted { .. } => CapsuleContent::default(),
     }
 }
 
@@ -178,21 +188,21 @@ fn is_newer(ctx: &SceneContext<'_>, term: u32, than: NodeId) -> bool {
 /// Returns the capsule for AppendEntries, with a tile for its entries. Of the messages in one
 /// broadcast, only the one that travels farthest also shows the name "AppendEntries". In a chapter,
 /// no capsule shows the name, so that all of them look alike.
-fn append(
+fn append_cargo(
     ctx: &SceneContext<'_>,
-    counts: &[Count],
-    sent: &Sent<'_, Raft>,
+    counts: &[ReplicaCount],
+    sent: &SentMessage<'_, Raft>,
     previous: u32,
     entries: &[Entry],
-) -> Cargo {
-    let Some(last) = entries.last() else { return Cargo::default() };
+) -> CapsuleContent {
+    let Some(last) = entries.last() else { return CapsuleContent::default() };
     let record = ctx.shot.trace.record(sent.sent_by);
     let is_unreachable = ctx.is_down(sent.to) || ctx.shot.is_cut(sent.from, sent.to);
     let is_ahead = counts.iter().any(|it| it.leader == sent.from && it.index <= previous);
     if (record.kind == RecordKind::Timer && is_unreachable)
         || (is_ahead && ctx.shot.has_cue(GUIDED))
     {
-        return Cargo::default();
+        return CapsuleContent::default();
     }
     let tile = match entries.len() {
         _ if lingers(ctx, sent) => format!("{}'s log", letter(sent.from)),
@@ -211,13 +221,18 @@ fn append(
         return plain(tile).colored(color);
     }
     let cells = vec![(tile.clone(), color)];
-    Cargo { cells, ..Cargo::new(names::kind(sent.message), tile).colored(color) }
+    CapsuleContent { cells, ..CapsuleContent::new(names::kind(sent.message), tile).colored(color) }
 }
 
 /// Returns the capsule for a successful AppendEntries response. The log table shows how many copies
 /// of one particular entry the leader has counted. The capsule gets a label only if it reports a
 /// new copy of that entry.
-fn stored(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>, matched: u32) -> Cargo {
+fn accepted_cargo(
+    ctx: &SceneContext<'_>,
+    counts: &[ReplicaCount],
+    sent: &SentMessage<'_, Raft>,
+    matched: u32,
+) -> CapsuleContent {
     let record = ctx.shot.trace.record(sent.sent_by);
     let has_written =
         record.kind == RecordKind::Forced || record.notes.iter().any(|it| it.fact == "appends");
@@ -225,7 +240,7 @@ fn stored(ctx: &SceneContext<'_>, counts: &[Count], sent: &Sent<'_, Raft>, match
     let entry = ctx.shot.world.node(sent.to).server().and_then(|leader| leader.log.get(matched));
     match entry.filter(|_| has_written && is_counted) {
         Some(_) if ctx.shot.has_cue(GUIDED) => plain("stored"),
-        Some(entry) => Cargo::new(format!("{} stored", names::entry(entry)), "stored"),
-        None => Cargo::default(),
+        Some(entry) => CapsuleContent::new(format!("{} stored", names::entry(entry)), "stored"),
+        None => CapsuleContent::default(),
     }
 }

@@ -3,7 +3,7 @@
 
 mod factory;
 mod layout;
-mod listeners;
+mod observers;
 mod messages;
 mod network;
 mod node;
@@ -11,7 +11,7 @@ mod plant;
 mod remarks;
 mod row;
 mod table;
-mod tally;
+mod status_lines;
 #[cfg(test)]
 mod tests;
 
@@ -22,7 +22,7 @@ use super::voters::Voters;
 use super::{Raft, Replication};
 use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape, text::MIN_SIZE};
 use crate::lesson::Shot;
-use crate::patterns::kit::words::many;
+use crate::patterns::kit::words::pluralize;
 use crate::sim::{NodeId, Status};
 use layout::Layout;
 use plant::{Condition, Plant};
@@ -58,15 +58,15 @@ pub(super) fn draw(raft: &Raft, shot: &Shot<'_, Raft>, room: Room) -> Option<Sce
     let layout = Layout::new(raft, room)?;
     let (plant, voters) = (Plant::of(raft, shot), raft.latest_voters(shot.world));
     let ctx = SceneContext { raft, shot, layout, plant, voters };
-    let counts = tally::counts(&ctx);
+    let counts = status_lines::counts(&ctx);
     let mut scene = Scene::new(room);
     scene.items.extend(factory::items(&ctx));
     scene.items.extend(ctx.servers().map(|(id, server)| node::node(&ctx, id, server)));
     scene.items.extend(node::timer_label(&ctx));
     scene.add(table::table(&ctx, &counts));
-    scene.items.extend(listeners::items(&ctx));
+    scene.items.extend(observers::items(&ctx));
     scene.items.extend(remarks::item(&ctx));
-    let crack = network::Crack::of(&ctx);
+    let crack = network::PartitionLine::of(&ctx);
     network::add_tracks(&ctx, &counts, crack.as_ref(), &mut scene);
     messages::add_messages(&ctx, &counts, crack.as_ref(), &mut scene);
     scene.summary = ctx.summary();
@@ -84,7 +84,7 @@ pub(super) fn poster(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Item> {
         items.push(Item::of_text(format!("says-{}", id.0), says.fill(Color::Soft)));
         let frame = Rect::new(170.0, y + 8.0, 118.0, 28.0);
         let condition = Condition::from(server.machine.view.status);
-        items.push(factory::plate(&format!("answer-{}", id.0), frame, condition));
+        items.push(factory::condition_label(&format!("answer-{}", id.0), frame, condition));
     }
     items
 }
@@ -114,23 +114,28 @@ impl<'s> SceneContext<'s> {
     }
 
     /// Returns whether `id` is a server that is running and not halted for repair.
-    fn works(&self, id: NodeId) -> bool {
+    fn is_working(&self, id: NodeId) -> bool {
         let server = self.shot.world.node(id).server();
         self.shot.status(id) == Status::Up && server.is_some_and(|it| it.role != Role::Halted)
     }
 
     /// Returns whether `id` is connected to a working majority of `voters`.
     fn reaches_majority(&self, id: NodeId, voters: Voters) -> bool {
-        let is_reached = |it: &NodeId| self.works(*it) && (*it == id || !self.shot.is_cut(id, *it));
+        let is_reached =
+            |it: &NodeId| self.is_working(*it) && (*it == id || !self.shot.is_cut(id, *it));
         voters.iter().filter(is_reached).count() >= voters.majority()
     }
 
     fn verdict(&self) -> (String, Color) {
         let (all, majority) = (self.voters.count(), self.voters.majority());
-        if !self.voters.iter().any(|id| self.works(id) && self.reaches_majority(id, self.voters)) {
+        if !self
+            .voters
+            .iter()
+            .any(|id| self.is_working(id) && self.reaches_majority(id, self.voters))
+        {
             return ("No majority: cannot commit".to_string(), Color::Bad);
         }
-        let failures = many((all - majority) as u64, "failure");
+        let failures = pluralize((all - majority) as u64, "failure");
         (format!("Majority: {majority} of {all}, tolerates {failures}"), Color::Answer)
     }
 

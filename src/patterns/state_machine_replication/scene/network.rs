@@ -1,25 +1,25 @@
 //! Draws the connections between participants, both those in use and those that are cut. Also draws
 //! the jagged line that marks a partition.
 
-use super::tally::Count;
-use super::{BACKGROUND, SceneContext, cue, listeners};
+use super::status_lines::ReplicaCount;
+use super::{BACKGROUND, SceneContext, cue, observers};
 use crate::draw::{Color, Dash, Item, Point, Rect, Scene, Shape, Sign, Track, things};
-use crate::patterns::kit::words::many;
+use crate::patterns::kit::words::pluralize;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::state::Role;
 use crate::sim::NodeId;
 
 /// A line across the ring that separates the two sides of a partition.
-pub(super) struct Crack {
+pub(super) struct PartitionLine {
     ends: [Point; 2],
     /// Whether the partition has healed, and is drawn only for a chapter's recap.
     is_past: bool,
 }
 
-impl Crack {
+impl PartitionLine {
     /// Returns the partition line, if the nodes are split into two groups that a single line across
     /// the ring can separate.
-    pub fn of(ctx: &SceneContext<'_>) -> Option<Crack> {
+    pub fn of(ctx: &SceneContext<'_>) -> Option<PartitionLine> {
         let (raft, world, nodes) = (ctx.raft, ctx.shot.world, &ctx.layout.nodes);
         let is_past = ctx.shot.has_cue(cue::RECAP);
         // After the partition has healed, no connection is cut. So identify the nodes of the
@@ -38,7 +38,7 @@ impl Crack {
             (is_far(id) != is_far(next)).then(|| nodes[id.index()].toward(nodes[next.index()], 0.5))
         });
         let ends: [Point; 2] = gaps.collect::<Vec<_>>().try_into().ok()?;
-        ((is_split || is_past) && raft.nodes > 2).then_some(Crack { ends, is_past })
+        ((is_split || is_past) && raft.nodes > 2).then_some(PartitionLine { ends, is_past })
     }
 
     fn is_left(&self, point: Point) -> bool {
@@ -102,16 +102,16 @@ impl Crack {
             let detail = match (self.is_past, count >= ctx.voters.majority()) {
                 (true, true) => "commits".to_string(),
                 (true, false) => "waits".to_string(),
-                (false, _) => many(count as u64, if is_partial { "voter" } else { "node" }),
+                (false, _) => pluralize(count as u64, if is_partial { "voter" } else { "node" }),
             };
-            let words = format!("{name}: {detail}");
-            let chip = |at: Point| things::chip(&format!("side-{side}"), at, &words, color, None);
+            let label = format!("{name}: {detail}");
+            let chip = |at: Point| things::chip(&format!("side-{side}"), at, &label, color, None);
             let is_free = |chip: &Item| {
                 let mut solid = scene.items.iter().filter(|it| !it.is_backdrop);
                 !solid.any(|it| it.bounds.overlaps(chip.bounds))
             };
-            let places = corners.into_iter().map(|(x, y)| Point::new(x, y));
-            let found = places.filter(|at| self.is_left(*at) == side).map(chip).find(is_free);
+            let positions = corners.into_iter().map(|(x, y)| Point::new(x, y));
+            let found = positions.filter(|at| self.is_left(*at) == side).map(chip).find(is_free);
             scene.items.extend(found);
         }
     }
@@ -130,7 +130,7 @@ fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
     let (number, y) = if end.y < layout.nodes[nearest.index()].y {
         (1, upper.bottom() + 6.0)
     } else {
-        (2, (layout.plate.bottom() + lower.y) / 2.0)
+        (2, (layout.machine_label.bottom() + lower.y) / 2.0)
     };
     let is_beyond = ctx.shot.is_cut(nearest, ctx.raft.sensor(number));
     (is_beyond && end.x < layout.ring.center().x).then_some(y)
@@ -138,8 +138,8 @@ fn beside_sensor(ctx: &SceneContext<'_>, end: Point) -> Option<f64> {
 
 pub(super) fn add_tracks(
     ctx: &SceneContext<'_>,
-    counts: &[Count],
-    crack: Option<&Crack>,
+    counts: &[ReplicaCount],
+    crack: Option<&PartitionLine>,
     scene: &mut Scene,
 ) {
     for (a, b) in pairs(ctx, crack) {
@@ -180,7 +180,7 @@ pub(super) fn add_tracks(
 }
 
 /// Returns the connections to draw, each with the lower id first.
-fn pairs(ctx: &SceneContext<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)> {
+fn pairs(ctx: &SceneContext<'_>, crack: Option<&PartitionLine>) -> Vec<(NodeId, NodeId)> {
     let (raft, mut pairs) = (ctx.raft, Vec::new());
     for (id, server) in ctx.servers() {
         match &server.role {
@@ -195,9 +195,9 @@ fn pairs(ctx: &SceneContext<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)>
         pairs.extend(raft.others(id).filter(is_cut).map(|other| (id, other)));
     }
     let clients = (1..=raft.sensors).map(|number| raft.sensor(number)).chain([raft.operators()]);
-    for id in clients.filter(|id| *id != raft.operators() || listeners::is_shown(ctx, *id)) {
+    for id in clients.filter(|id| *id != raft.operators() || observers::is_shown(ctx, *id)) {
         let Some(client) = ctx.shot.world.node(id).client() else { continue };
-        let has_asked = ctx.plant.asked[id.index()].is_some();
+        let has_asked = ctx.plant.last_request[id.index()].is_some();
         if !ctx.is_replicated() {
             let is_wired = id != raft.operators() || has_asked;
             pairs.extend(raft.listeners(id).filter(|_| is_wired).map(|node| (node, id)));
@@ -206,12 +206,12 @@ fn pairs(ctx: &SceneContext<'_>, crack: Option<&Crack>) -> Vec<(NodeId, NodeId)>
         }
     }
     let stream = raft.stream();
-    if listeners::is_shown(ctx, stream) {
+    if observers::is_shown(ctx, stream) {
         let cut_off = ctx.leaders().filter(|(id, _)| ctx.shot.is_cut(*id, stream));
         pairs.extend(cut_off.map(|(id, _)| (id, stream)));
         for id in [raft.database(), raft.operators()] {
             let is_drawn = !ctx.layout.is_narrow() || ctx.shot.is_cut(stream, id);
-            pairs.extend((is_drawn && listeners::is_shown(ctx, id)).then_some((stream, id)));
+            pairs.extend((is_drawn && observers::is_shown(ctx, id)).then_some((stream, id)));
         }
     }
     let mut unique = Vec::new();

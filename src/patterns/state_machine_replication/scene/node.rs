@@ -2,13 +2,13 @@
 
 use super::layout::SMALL;
 use super::plant::Condition;
-use super::{BACKGROUND, SceneContext, TIMER, remarks, tally, term_color};
+use super::{BACKGROUND, SceneContext, TIMER, remarks, status_lines, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
-use crate::patterns::state_machine_replication::lease::lasts;
+use crate::patterns::state_machine_replication::lease::lease_duration;
 use crate::patterns::state_machine_replication::state::{Health, Role, Server};
 use crate::patterns::state_machine_replication::text::letter;
-use crate::patterns::state_machine_replication::voters::{Seat, Voters};
+use crate::patterns::state_machine_replication::voters::{MembershipStatus, Voters};
 use crate::sim::NodeId;
 use crate::sim::time::TRUE_RATE_PPM;
 
@@ -29,10 +29,10 @@ pub(super) fn role(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'st
         Role::PreCandidate(_) if ctx.voters.has(id) => ("timed out", Color::Warn),
         Role::PreCandidate(_) | Role::Follower(_) => {
             match ctx.raft.membership_status(ctx.shot.world, id) {
-                Seat::Votes => (FOLLOWER, Color::Soft),
-                Seat::Copies => ("joining", Color::Request),
-                Seat::StandsBy => ("standby", Color::Soft),
-                Seat::Removed => ("removed", Color::Warn),
+                MembershipStatus::Votes => (FOLLOWER, Color::Soft),
+                MembershipStatus::Copies => ("joining", Color::Request),
+                MembershipStatus::StandsBy => ("standby", Color::Soft),
+                MembershipStatus::Removed => ("removed", Color::Warn),
             }
         }
     }
@@ -63,8 +63,8 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
     item = item.shapes([disc, name.fill(if outage.is_some() { color } else { Color::Ink })]);
     if has_term {
         let wordings = [format!("term {term}"), term.to_string()];
-        let words = text::first_fitting(&wordings, MIN_SIZE, 2.0 * radius + 4.0);
-        let label = Shape::text(center.offset(0.0, radius / 4.0 + 5.0), words, MIN_SIZE);
+        let wording = text::first_fitting(&wordings, MIN_SIZE, 2.0 * radius + 4.0);
+        let label = Shape::text(center.offset(0.0, radius / 4.0 + 5.0), wording, MIN_SIZE);
         let label = if radius < 30.0 { label } else { label.bold() };
         let label = label.anchor(Anchor::Middle).fill(color);
         item = item.child(Item::of_text(format!("term-{term}"), label));
@@ -75,7 +75,7 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
     let size = 0.6 + radius / 40.0;
     let disk = Sign::Disk.shape(corner(-1.0), Color::Bad, 1.0).fill(Color::Bad.tint());
     item = item
-        .children(ring(ctx, id, server).map(|(key, arc)| marked(key, arc)))
+        .children(countdown_arc(ctx, id, server).map(|(key, arc)| marked(key, arc)))
         .children(crown(ctx, id, server))
         .children(outage.map(|(word, _, sign)| marked(word, sign.shape(corner(1.0), color, size))))
         .children(is_damaged.then(|| marked("damaged", disk)))
@@ -87,7 +87,11 @@ pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item 
 
 /// Returns the key and the shape of the arc around a node. The arc shows how much remains of the
 /// node's election timeout, or of a leader's lease.
-fn ring(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<(&'static str, Shape)> {
+fn countdown_arc(
+    ctx: &SceneContext<'_>,
+    id: NodeId,
+    server: &Server,
+) -> Option<(&'static str, Shape)> {
     let (center, radius) = (ctx.layout.nodes[id.index()], ctx.layout.radius);
     let arc = |left: f64, color: Color| {
         let width = if radius > SMALL { 4.0 } else { 3.0 };
@@ -98,8 +102,8 @@ fn ring(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<(&'static
         // Draw no arc for these roles. A full arc would contradict the label “timed out”.
         Role::Halted | Role::PreCandidate(_) => None,
         Role::Leader(_) => {
-            let whole = lasts(ctx.raft.election, ctx.raft.drift).as_ms();
-            let left = tally::lease_left(ctx, id, server)?.as_ms() / whole;
+            let whole = lease_duration(ctx.raft.election, ctx.raft.drift).as_ms();
+            let left = status_lines::lease_left(ctx, id, server)?.as_ms() / whole;
             Some(("lease", arc(left.min(1.0), Color::Answer)))
         }
         Role::Follower(_) | Role::Candidate(_) => {
@@ -135,13 +139,13 @@ fn label(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<Item> {
     let center = ctx.layout.nodes[id.index()].offset(0.0, ctx.layout.radius + 16.0);
     let size = if ctx.layout.radius >= 30.0 && color != Color::Soft { 15.0 } else { MIN_SIZE };
     let frame = Rect::around(center, text::width(word, size) + 4.0, 16.0);
-    let words = if color == Color::Soft {
+    let caption = if color == Color::Soft {
         Shape::text(center.offset(0.0, 0.36 * size), word, size).anchor(Anchor::Middle)
     } else {
         Shape::label(center, word, size)
     };
     let plate = Shape::rect(frame, 6.0).solid(BACKGROUND);
-    Some(Item::new(format!("role-{word}"), frame).shapes([plate, words.fill(color)]))
+    Some(Item::new(format!("role-{word}"), frame).shapes([plate, caption.fill(color)]))
 }
 
 /// Returns the line below a node's role: the votes of a candidate or a new leader, or else the
@@ -151,18 +155,19 @@ fn second_line(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Option<It
         return None;
     }
     let center = ctx.layout.nodes[id.index()].offset(0.0, ctx.layout.radius + 32.5);
-    if let Some(votes) = tally::votes(ctx, server).filter(|_| ctx.layout.room == Room::Wide) {
-        return Some(pips(center, votes, ctx.raft.voters(server)));
+    if let Some(votes) = status_lines::votes(ctx, server).filter(|_| ctx.layout.room == Room::Wide)
+    {
+        return Some(vote_dots(center, votes, ctx.raft.voters(server)));
     }
     let rate = ctx.shot.world.slot(id).clock.rate_ppm();
-    let words = Shape::label(center, format!("clock {}%", rate / 10_000), MIN_SIZE);
-    let clock = Item::of_text("clock", words.fill(Color::Warn));
+    let label = Shape::label(center, format!("clock {}%", rate / 10_000), MIN_SIZE);
+    let clock = Item::of_text("clock", label.fill(Color::Warn));
     (rate != TRUE_RATE_PPM && ctx.layout.room.area().contains(clock.bounds)).then_some(clock)
 }
 
 /// Returns a row of small circles, one for each voter. `votes` is the number of filled circles. A
 /// vertical bar marks how many circles make a majority.
-fn pips(center: Point, votes: usize, voters: Voters) -> Item {
+fn vote_dots(center: Point, votes: usize, voters: Voters) -> Item {
     let (count, majority) = (voters.count(), voters.majority());
     let frame = Rect::around(center, 14.0 * count as f64 + 8.0, 15.0);
     let pip = |at: usize| {
@@ -183,7 +188,7 @@ pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
     let lowest = ctx.layout.nodes.iter().reduce(|low, it| if it.y > low.y { it } else { low });
     let center = lowest.filter(|_| ctx.shot.has_cue(TIMER))?;
     let start = center.polar(ctx.layout.radius + 8.0, 110.0);
-    let words = Shape::text(start.offset(24.0, 19.0), "election timer", MIN_SIZE).bold();
+    let label = Shape::text(start.offset(24.0, 19.0), "election timer", MIN_SIZE).bold();
     let line = Shape::path(start, "M0 0l14 14h6").stroke(Color::Soft, 1.2);
-    Some(Item::of_text("timer-label", words.fill(Color::Soft)).shape(line))
+    Some(Item::of_text("timer-label", label.fill(Color::Soft)).shape(line))
 }

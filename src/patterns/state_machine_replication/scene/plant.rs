@@ -8,7 +8,7 @@
 use crate::draw::Color;
 use crate::lesson::Shot;
 use crate::patterns::state_machine_replication::Raft;
-use crate::patterns::state_machine_replication::machine::{Ask, Status, Turn, View};
+use crate::patterns::state_machine_replication::machine::{Action, Occurrence, Status, View};
 use crate::patterns::state_machine_replication::message::{Item, Note};
 use crate::sim::{Span, Time};
 
@@ -53,7 +53,7 @@ impl Condition {
 
 /// The latest update that the operator received.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum News {
+pub(super) enum OperatorUpdate {
     /// An event from the stream.
     Event(Item),
     /// A stale reply to a read: the machine never had the reported state while the read was
@@ -74,64 +74,74 @@ pub(super) struct Plant {
     /// The angle of the large gear, in degrees.
     pub angle: f64,
     /// The last request of each client, indexed by node id.
-    pub asked: Vec<Option<Ask>>,
+    pub last_request: Vec<Option<Action>>,
     /// Number of times that each client has sent its last request, indexed by node id. Following a
     /// redirect does not count.
     pub tries: Vec<u32>,
-    pub news: Option<News>,
+    pub update: Option<OperatorUpdate>,
 }
 
 impl Plant {
     pub fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> Plant {
         let (cast, operator) = (shot.world.slots().len(), raft.operators());
         let (view, asked, tries) = (View::default(), vec![None; cast], vec![0; cast]);
-        let mut plant =
-            Plant { view, hot_since: None, overheated: None, angle: 0.0, asked, tries, news: None };
+        let mut plant = Plant {
+            view,
+            hot_since: None,
+            overheated: None,
+            angle: 0.0,
+            last_request: asked,
+            tries,
+            update: None,
+        };
         let (mut applied, mut since) = (vec![0; cast], Time(0));
         // For each `Status`, whether the machine has had it since the operator's last request.
         let mut had = [false; 3];
         for (event, who, note) in shot.notes() {
             match note {
                 Note::Asked { ask, .. } => {
-                    plant.asked[who.index()] = Some(*ask);
+                    plant.last_request[who.index()] = Some(*ask);
                     plant.tries[who.index()] = 1;
-                    if *ask == Ask::Alert {
+                    if *ask == Action::Alert {
                         plant.hot_since.get_or_insert(shot.trace.record(*event).time);
                     }
                     if *who == operator {
-                        (had, plant.news) = ([false; 3], None);
+                        (had, plant.update) = ([false; 3], None);
                         had[plant.view.status as usize] = true;
                     }
                 }
                 Note::AsksAgain { .. } => plant.tries[who.index()] += 1,
-                Note::Applied { request, turn: Turn::First, .. }
+                Note::Applied { request, turn: Occurrence::First, .. }
                     if request.sequence > applied[request.client.index()] =>
                 {
                     applied[request.client.index()] = request.sequence;
                     let time = shot.trace.record(*event).time;
-                    plant.turn(time.since(std::mem::replace(&mut since, time)).as_ms());
+                    plant.turn_gears(time.since(std::mem::replace(&mut since, time)).as_ms());
                     plant.view = plant.view.after(request.ask);
-                    if request.ask == Ask::Alert {
+                    if request.ask == Action::Alert {
                         plant.overheated = plant.hot_since.take().map(|start| time.since(start));
                     }
                     had[plant.view.status as usize] = true;
                 }
                 Note::Answered { ask, view: View { status, .. }, .. } if *who == operator => {
-                    let is_stale = *ask == Ask::Read && !had[*status as usize];
-                    plant.news = Some(if is_stale { News::Stale } else { News::Reply }(*status));
+                    let is_stale = *ask == Action::Read && !had[*status as usize];
+                    plant.update =
+                        Some(if is_stale { OperatorUpdate::Stale } else { OperatorUpdate::Reply }(
+                            *status,
+                        ));
                 }
                 Note::Contradicted { first, view, .. }
                     if *who == operator && first.status != view.status =>
                 {
-                    plant.news = Some(News::Contradiction(first.status, view.status));
+                    plant.update = Some(OperatorUpdate::Contradiction(first.status, view.status));
                 }
                 Note::Took { item, .. } if *who == operator => {
-                    plant.news = Some(News::Event(*item))
+                    plant.update = Some(OperatorUpdate::Event(*item))
                 }
                 _ => {}
             }
         }
-        plant.turn(shot.now().since(since).as_ms());
+        plant.turn_gears(shot.now().since(since).as_ms());
         plant
     }
 
@@ -142,7 +152,7 @@ impl Plant {
         }
     }
 
-    fn turn(&mut self, ms: f64) {
+    fn turn_gears(&mut self, ms: f64) {
         self.angle += match self.view.status {
             Status::Running => ms,
             Status::Slowed => ms / 4.0,

@@ -133,7 +133,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
         (lines, 21.0, Rect { y: table.bottom() + 9.0, ..table })
     };
     let frame = Rect { height: 12.0 + pitch * lines.len() as f64, ..frame };
-    let words = lines.iter().enumerate().map(|(at, line)| {
+    let labels = lines.iter().enumerate().map(|(at, line)| {
         let center = frame.at(frame.width / 2.0, 6.0 + pitch * (at as f64 + 0.5));
         match at {
             _ if is_narrow => Shape::label(center, line, MIN_SIZE).fill(Color::Request),
@@ -142,5 +142,5 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
         }
     });
     let card = Shape::rect(frame, 8.0).tinted(Color::Request).stroke(Color::Request, 1.0);
-    Some(Item::new("remark", frame).shape(card).shapes(words))
+    Some(Item::new("remark", frame).shape(card).shapes(labels))
 }

@@ -4,12 +4,12 @@
 use super::cue::OVERWRITTEN;
 use super::node::CROWN;
 use super::plant::Condition;
-use super::tally::Count;
+use super::status_lines::ReplicaCount;
 use super::{SceneContext, factory, term_color};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
-use crate::patterns::state_machine_replication::log::{Entry, Log, What};
-use crate::patterns::state_machine_replication::machine::Ask;
+use crate::patterns::state_machine_replication::log::{Entry, Log, Payload};
+use crate::patterns::state_machine_replication::machine::Action;
 use crate::patterns::state_machine_replication::state::{Role, Server};
 use crate::patterns::state_machine_replication::text::{letter, letters, names};
 use crate::sim::NodeId;
@@ -53,7 +53,7 @@ impl Window {
     }
 
     /// Returns the right edge of the column of this index.
-    pub fn edge(&self, index: u32) -> f64 {
+    pub fn right_edge(&self, index: u32) -> f64 {
         self.left + (f64::from(index + 1) - f64::from(self.first)) * self.cell
     }
 }
@@ -73,7 +73,7 @@ pub(super) fn row(
     window: &Window,
     (id, server): (NodeId, &Server),
     removed: Option<(u32, &[Entry])>,
-    counts: &[Count],
+    counts: &[ReplicaCount],
 ) -> Item {
     let grid = &ctx.layout.grid;
     let y = grid.cells.y + f64::from(id.0) * grid.pitch;
@@ -88,14 +88,14 @@ pub(super) fn row(
         row = row.child(Item::new("crown", frame).shape(crown).backdrop());
     }
     let cells = Rect { x: grid.cells.x, width: grid.cells.width, ..frame };
-    let struck = removed.filter(|_| ctx.shot.has_cue(OVERWRITTEN));
-    let tiles = tiles(ctx, window, cells, (id, server), struck);
+    let overwritten = removed.filter(|_| ctx.shot.has_cue(OVERWRITTEN));
+    let tiles = tiles(ctx, window, cells, (id, server), overwritten);
     let opacity = if is_down { 0.5 } else { 1.0 };
     row = row.child(Item { opacity, ..Item::new("log", cells).children(tiles) });
     let checked = counts.iter().filter(|it| it.is_current && it.stored.contains(&id));
     for count in checked.filter(|it| window.indexes().contains(&it.index)) {
         let radius = (grid.pitch / 6.4).max(4.5);
-        let at = Point::new(window.edge(count.index) - 4.0, y + 2.5);
+        let at = Point::new(window.right_edge(count.index) - 4.0, y + 2.5);
         let check =
             Item::new(format!("stored-{}-{}", count.leader.0, count.index), frame).shapes([
                 Shape::circle(at, radius).fill(Color::Answer).stroke(Color::Panel, 1.0),
@@ -112,12 +112,12 @@ fn tiles(
     window: &Window,
     cells: Rect,
     (id, server): (NodeId, &Server),
-    struck: Option<(u32, &[Entry])>,
+    overwritten: Option<(u32, &[Entry])>,
 ) -> Vec<Item> {
     let (log, committed) = (ctx.log_of(id, server), ctx.shot.world.history().committed());
     let span = |from: u32, to: u32| Rect {
-        x: window.edge(from - 1),
-        width: window.edge(to) - window.edge(from - 1),
+        x: window.right_edge(from - 1),
+        width: window.right_edge(to) - window.right_edge(from - 1),
         ..cells
     };
     let (base, last) = (log.base().index, log.last().index);
@@ -136,7 +136,7 @@ fn tiles(
         tiles.push(snapshot(span(window.first, base), base));
     }
     for index in window.indexes() {
-        let (entry, entry_state) = match struck.filter(|(from, _)| index >= *from) {
+        let (entry, entry_state) = match overwritten.filter(|(from, _)| index >= *from) {
             Some((from, entries)) => (entries.get((index - from) as usize), EntryState::Removed),
             None if !ctx.is_replicated() || log.get(index) == committed.get(index as usize - 1) => {
                 (log.get(index), EntryState::Committed)
@@ -147,7 +147,7 @@ fn tiles(
         let key = format!("entry-{index}-{}", entry.term);
         tiles.push(tile(key, span(index, index), entry, entry_state));
     }
-    if let Some((from, entries)) = struck {
+    if let Some((from, entries)) = overwritten {
         let (next, end) = (from + entries.len() as u32, window.indexes().end - 1);
         let wordings = ["overwritten".to_string(), String::new()];
         let is_visible = window.indexes().contains(&next);
@@ -157,11 +157,11 @@ fn tiles(
 }
 
 fn remark(frame: Rect, wordings: &[String], color: Color) -> Item {
-    let words = text::first_fitting(wordings, MIN_SIZE, frame.width - 8.0);
-    let words = Shape::label(frame.at(6.0, frame.height / 2.0), words, MIN_SIZE);
-    let words = words.anchor(Anchor::Start).fill(color);
+    let label = text::first_fitting(wordings, MIN_SIZE, frame.width - 8.0);
+    let label = Shape::label(frame.at(6.0, frame.height / 2.0), label, MIN_SIZE);
+    let label = label.anchor(Anchor::Start).fill(color);
     Item::new("remark", frame)
-        .shapes([Shape::rect(frame.grown(-1.0), 0.0).solid(Color::Panel), words])
+        .shapes([Shape::rect(frame.grown(-1.0), 0.0).solid(Color::Panel), label])
 }
 
 fn inner(cell: Rect) -> Rect {
@@ -172,10 +172,10 @@ fn inner(cell: Rect) -> Rect {
 fn snapshot(frame: Rect, last: u32) -> Item {
     let long = format!("snapshot up to {last}");
     let wordings = [long.as_str(), "snapshot", "saved", ""];
-    let words = text::first_fitting(&wordings, MIN_SIZE, frame.width - 6.0);
+    let label = text::first_fitting(&wordings, MIN_SIZE, frame.width - 6.0);
     Item::new("snapshot", frame).shapes([
         Shape::rect(inner(frame), 5.0).fill(Color::METAL).stroke(Color::Ink, 1.3),
-        Shape::label(frame.center(), words, MIN_SIZE),
+        Shape::label(frame.center(), label, MIN_SIZE),
     ])
 }
 
@@ -200,16 +200,16 @@ fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item
     let first = text::first_fitting(&wordings, MIN_SIZE, room);
     let second = match entry.what {
         _ if is_dense || cell.height < 32.0 || entry.term == 0 => String::new(),
-        What::Voters(voters) => letters(voters).replace(' ', ""),
-        What::Noop | What::Apply(_) => format!("term {}", entry.term),
+        Payload::Voters(voters) => letters(voters).replace(' ', ""),
+        Payload::Noop | Payload::Apply(_) => format!("term {}", entry.term),
     };
     let has_second = !second.is_empty() && text::width(&second, MIN_SIZE) <= cell.width - 1.0;
-    let line = |words: &str, shift: f64| {
+    let line = |label: &str, shift: f64| {
         let at = cell.center().offset(0.0, 4.8 + shift);
-        Shape::text(at, words, MIN_SIZE).anchor(Anchor::Middle).fill(color)
+        Shape::text(at, label, MIN_SIZE).anchor(Anchor::Middle).fill(color)
     };
     let first = line(first, if has_second { -7.0 } else { 0.0 });
-    let is_alert = matches!(entry.what, What::Apply(request) if request.ask == Ask::Alert);
+    let is_alert = matches!(entry.what, Payload::Apply(request) if request.ask == Action::Alert);
     let stroke = [cell.at(5.0, cell.height - 5.0), cell.at(cell.width - 5.0, 5.0)];
     Item::new(key, cell)
         .shapes([outline, if is_alert { first.bold() } else { first }])
@@ -229,8 +229,12 @@ fn state(ctx: &SceneContext<'_>, frame: Rect, (id, server): (NodeId, &Server)) -
     } else if server.role == Role::Halted {
         ("unknown", Color::Bad, vec![Sign::Cross.shape(at, Color::Bad, scale)])
     } else {
-        (condition.word(), condition.color(), factory::sign(condition, at, scale).to_vec())
+        (
+            condition.word(),
+            condition.color(),
+            factory::condition_icon(condition, at, scale).to_vec(),
+        )
     };
-    let words = Shape::label(at.offset(18.0, 0.0), word, 15.0).anchor(Anchor::Start).fill(color);
-    Item::new(word, frame).shapes(shapes).shapes((!ctx.is_replicated()).then_some(words))
+    let label = Shape::label(at.offset(18.0, 0.0), word, 15.0).anchor(Anchor::Start).fill(color);
+    Item::new(word, frame).shapes(shapes).shapes((!ctx.is_replicated()).then_some(label))
 }

@@ -2,14 +2,14 @@
 //! footer shows counts, such as a candidate's votes or the copies of an entry.
 
 use super::cue::OVERWRITTEN;
-use super::plant::News;
+use super::plant::OperatorUpdate;
 use super::row::{self, Window};
-use super::tally::{self, Count, Line};
+use super::status_lines::{self, ReplicaCount, StatusLine};
 use super::{BACKGROUND, SceneContext};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, things};
 
-pub(super) fn table(ctx: &SceneContext<'_>, counts: &[Count]) -> Item {
+pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
     let (frame, window) = (ctx.layout.grid.frame, Window::of(ctx));
     let title = match (ctx.is_replicated(), window.is_dense) {
         _ if ctx.layout.is_narrow() => "",
@@ -17,7 +17,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[Count]) -> Item {
         (true, false) => "Logs",
         (true, true) => "Log terms",
     };
-    let is_contradicted = matches!(ctx.plant.news, Some(News::Contradiction(..)));
+    let is_contradicted = matches!(ctx.plant.update, Some(OperatorUpdate::Contradiction(..)));
     let border = if is_contradicted { Color::Bad } else { Color::Edge };
     let mut table = things::inset("logs", frame, title, border);
     table.shapes.retain(|shape| shape.as_text().is_none_or(|text| !text.content.is_empty()));
@@ -25,7 +25,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[Count]) -> Item {
         table = table.child(slots(ctx, &window)).children(column(ctx, &window, counts));
     }
     table = table.children(headings(ctx, &window));
-    let removed = tally::removed(ctx);
+    let removed = status_lines::removed(ctx);
     let rows = ctx.servers().map(|(id, server)| {
         let removed = removed.iter().find(|it| it.0 == id).map(|it| (it.1, it.2));
         row::row(ctx, &window, (id, server), removed, counts)
@@ -38,10 +38,10 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[Count]) -> Item {
 }
 
 /// Returns the highlight behind the column of the entry whose copies a leader is counting.
-fn column(ctx: &SceneContext<'_>, window: &Window, counts: &[Count]) -> Option<Item> {
+fn column(ctx: &SceneContext<'_>, window: &Window, counts: &[ReplicaCount]) -> Option<Item> {
     let count = counts.iter().find(|it| it.is_current && window.indexes().contains(&it.index))?;
     let cells = ctx.layout.grid.cells;
-    let x = window.edge(count.index - 1);
+    let x = window.right_edge(count.index - 1);
     let frame = Rect::new(x, cells.y - 17.0, window.cell, cells.height + 18.0);
     let color = if count.is_committed { Color::Answer } else { Color::Warn };
     let tint = Item::new("column", frame).shape(Shape::rect(frame, 7.0).solid(color));
@@ -66,9 +66,9 @@ fn slots(ctx: &SceneContext<'_>, window: &Window) -> Item {
 
 fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
     let (frame, cells) = (ctx.layout.grid.frame, ctx.layout.grid.cells);
-    let heading = |words: String, x: f64| {
-        let text = Shape::text(Point::new(x, cells.y - 4.0), words.clone(), MIN_SIZE);
-        Item::of_text(format!("heading-{words}"), text.anchor(Anchor::Middle).fill(Color::Soft))
+    let heading = |title: String, x: f64| {
+        let text = Shape::text(Point::new(x, cells.y - 4.0), title.clone(), MIN_SIZE);
+        Item::of_text(format!("heading-{title}"), text.anchor(Anchor::Middle).fill(Color::Soft))
     };
     let state = heading("State".to_string(), (cells.right() + frame.right()) / 2.0);
     if !ctx.is_replicated() {
@@ -81,7 +81,7 @@ fn headings(ctx: &SceneContext<'_>, window: &Window) -> Vec<Item> {
     // Three-digit indexes fit above narrow columns only if most columns are unlabeled.
     let is_crowded = window.is_dense && window.indexes().end > 100;
     let labeled = window.indexes().filter(|index| !is_crowded || (index - window.first) % 3 == 1);
-    let middle = |index: u32| window.edge(index) - window.cell / 2.0;
+    let middle = |index: u32| window.right_edge(index) - window.cell / 2.0;
     headings.extend(labeled.map(|index| heading(index.to_string(), middle(index))));
     headings
 }
@@ -94,9 +94,9 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
     if last == 0 || last + 1 < window.first {
         return None;
     }
-    let removed = tally::removed(ctx);
+    let removed = status_lines::removed(ctx);
     let mut item = Item::new("commit-line", grid.frame).backdrop();
-    let (mut previous, mut y) = (window.edge(last), grid.cells.y);
+    let (mut previous, mut y) = (window.right_edge(last), grid.cells.y);
     let bar = |frame: Rect| Shape::rect(frame.grown(1.2), 1.2).solid(Color::Ink);
     let mut top = y - 14.0;
     if !title.is_empty() {
@@ -114,7 +114,8 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
             let differs = log.get(*index).is_some_and(|it| *it != committed[*index as usize - 1]);
             differs || (is_struck && ctx.shot.has_cue(OVERWRITTEN))
         };
-        let x = window.edge((window.first..=last).find(conflicts).map_or(last, |index| index - 1));
+        let x = window
+            .right_edge((window.first..=last).find(conflicts).map_or(last, |index| index - 1));
         item = item.shapes([
             bar(Rect::new(x.min(previous), y, (x - previous).abs(), 0.0)),
             bar(Rect::new(x, y, 0.0, grid.pitch)),
@@ -126,7 +127,7 @@ fn commit_line(ctx: &SceneContext<'_>, window: &Window, title: &str) -> Option<I
 
 /// Returns up to two status lines for the area below the logs. The narrow layout has room for only
 /// one row, which is split in half if there are two leaders.
-fn footer(ctx: &SceneContext<'_>, counts: &[Count]) -> Vec<Item> {
+fn footer(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Vec<Item> {
     let (frame, cells) = (ctx.layout.grid.frame, ctx.layout.grid.cells);
     let (height, gap, margin) = match ctx.layout.room {
         Room::Wide => (25.0, 4.0, 46.0),
@@ -142,20 +143,20 @@ fn footer(ctx: &SceneContext<'_>, counts: &[Count]) -> Vec<Item> {
     let slot = |at: f64| {
         Rect::new(frame.x + margin + at * step.x, cells.bottom() + gap + at * step.y, width, height)
     };
-    let lines = tally::lines(ctx, counts).into_iter().take(shown);
+    let lines = status_lines::lines(ctx, counts).into_iter().take(shown);
     lines.zip([0.0, 1.0]).map(|(line, at)| footer_line(&line, slot(at))).collect()
 }
 
-fn footer_line(line: &Line, slot: Rect) -> Item {
-    let pill = Rect { width: things::chip_width(&line.figure, Some(line.sign)), ..slot };
-    let wordings = Vec::from_iter(line.words.iter().map(String::as_str).chain([""]));
-    let words = text::first_fitting(&wordings, MIN_SIZE, slot.width - pill.width - 8.0);
-    let words = Shape::label(pill.at(pill.width + 8.0, slot.height / 2.0), words, MIN_SIZE);
+fn footer_line(line: &StatusLine, slot: Rect) -> Item {
+    let pill = Rect { width: things::chip_width(&line.figure, Some(line.icon)), ..slot };
+    let wordings = Vec::from_iter(line.wordings.iter().map(String::as_str).chain([""]));
+    let label = text::first_fitting(&wordings, MIN_SIZE, slot.width - pill.width - 8.0);
+    let label = Shape::label(pill.at(pill.width + 8.0, slot.height / 2.0), label, MIN_SIZE);
     let figure = Shape::label(pill.center().offset(9.0, 0.0), line.figure.clone(), MIN_SIZE);
     Item::new(line.key.clone(), slot).shapes([
         Shape::rect(pill, 7.0).tinted(line.color).stroke(line.color, 1.0),
-        line.sign.shape(pill.at(14.0, slot.height / 2.0), line.color, 0.75),
+        line.icon.shape(pill.at(14.0, slot.height / 2.0), line.color, 0.75),
         figure.fill(line.color).counting(),
-        words.anchor(Anchor::Start).fill(line.color),
+        label.anchor(Anchor::Start).fill(line.color),
     ])
 }

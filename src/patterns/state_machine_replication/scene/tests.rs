@@ -31,14 +31,14 @@ fn first(query: &str, fact: &str) -> Scene {
     at(&trace, events(&trace, fact).next().expect(fact))
 }
 
-fn words(item: &Item) -> String {
+fn text_of(item: &Item) -> String {
     item.texts().iter().map(|text| text.content.as_str()).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the text of a top-level item, or of a row of the table.
-fn shown(scene: &Scene, key: &str) -> String {
+fn item_text(scene: &Scene, key: &str) -> String {
     let mut rows = scene.item("logs").expect("the table").children.iter();
-    words(scene.item(key).or_else(|| rows.find(|row| row.key == key)).expect(key))
+    text_of(scene.item(key).or_else(|| rows.find(|row| row.key == key)).expect(key))
 }
 
 /// Returns the words in the State column of the log table, one for each node.
@@ -84,8 +84,12 @@ fn every_part_shows_the_machine_and_the_roles_that_its_text_states_in_every_room
     ] {
         for room in Room::ALL {
             let scene = part(id, room);
-            assert_eq!(shown(&scene, "machine"), machine, "{id}");
-            assert!(shown(&scene, node).contains(role), "{id} {room:?}: {}", shown(&scene, node));
+            assert_eq!(item_text(&scene, "machine"), machine, "{id}");
+            assert!(
+                item_text(&scene, node).contains(role),
+                "{id} {room:?}: {}",
+                item_text(&scene, node)
+            );
         }
     }
 }
@@ -104,7 +108,7 @@ fn the_larger_rooms_spell_out_counts_and_retries() {
         ("consistency-first", "remark", "4 tries, but the ALERT is applied once"),
     ] {
         for room in [Room::Wide, Room::Presenting] {
-            let words = shown(&part(id, room), key);
+            let words = item_text(&part(id, room), key);
             assert!(words.contains(expected), "{id} {room:?}: {words}");
         }
     }
@@ -133,10 +137,10 @@ fn the_durations_in_the_texts_are_those_of_the_runs() {
 fn the_offered_runs_commit_the_alert_during_the_partition_and_only_once() {
     let runs = STORYBOARD.chapters[2].parts.last().expect("a part").runs;
     let scene = first(runs[0].1, "machine-stops");
-    assert!(scene.item("crack").is_some() && shown(&scene, "machine") == "shut down");
+    assert!(scene.item("crack").is_some() && item_text(&scene, "machine") == "shut down");
     let trace = run::<Raft>(runs[1].1);
     assert_eq!(events(&trace, "answers-again").count(), 1);
-    assert_eq!(shown(&at(&trace, trace.last()), "row-C").matches("ALERT").count(), 1);
+    assert_eq!(item_text(&at(&trace, trace.last()), "row-C").matches("ALERT").count(), 1);
 }
 
 #[test]
@@ -155,7 +159,7 @@ fn each_variant_shows_its_own_state() {
         ("read-index", "takes-read", "logs", "1 of 5 confirm C for a read"),
         ("subscribers", "machine-slows", "machine", "slowed"),
     ] {
-        let words = shown(&first(experiment(id), fact), key);
+        let words = item_text(&first(experiment(id), fact), key);
         assert!(words.contains(expected), "{id}: {words}");
     }
 }
@@ -165,7 +169,7 @@ fn a_stale_read_is_marked_at_the_operator() {
     for (query, is_stale) in [(lease::SLOW_LEADER, true), (lease::SLOW_LEADER_ALLOWED, false)] {
         let trace = run::<Raft>(query);
         let scene = at(&trace, events(&trace, "read-answered").next_back().expect("a read"));
-        assert_eq!(shown(&scene, "operator").contains("stale read"), is_stale, "{query}");
+        assert_eq!(item_text(&scene, "operator").contains("stale read"), is_stale, "{query}");
     }
 }
 
@@ -173,8 +177,8 @@ fn a_stale_read_is_marked_at_the_operator() {
 fn the_logs_of_figure_7_are_shown_whole_as_in_the_paper() {
     let trace = run::<Raft>(paper::FIGURE_7);
     let scene = at(&trace, events(&trace, "leads").next_back().expect("an election"));
-    assert_eq!(shown(&scene, "row-F"), "F 1 1 1 2 2 2 3 3 3 3 3");
-    assert_eq!(shown(&scene, "row-G"), "G 1 1 1 4 4 5 5 6 6 6 8");
+    assert_eq!(item_text(&scene, "row-F"), "F 1 1 1 2 2 2 3 3 3 3 3");
+    assert_eq!(item_text(&scene, "row-G"), "G 1 1 1 4 4 5 5 6 6 6 8");
 }
 
 #[test]
@@ -183,7 +187,7 @@ fn the_machine_stays_reset_when_a_restarted_node_replays_the_alert() {
     let trace = run::<Raft>(script);
     let replay = events(&trace, "machine-stops").next_back().expect("a replay");
     assert!(replay > events(&trace, "restarts").next().expect("a restart"));
-    assert_eq!(shown(&at(&trace, replay), "machine"), "running");
+    assert_eq!(item_text(&at(&trace, replay), "machine"), "running");
 }
 
 #[test]

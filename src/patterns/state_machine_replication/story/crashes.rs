@@ -5,23 +5,23 @@
 
 use super::{Now, cluster, name};
 use crate::lesson::Beat;
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::kit::story::part;
 use crate::patterns::state_machine_replication::algorithm::disabled_rule_names;
-use crate::patterns::state_machine_replication::ending::{reaches_majority, working};
 use crate::patterns::state_machine_replication::guarantees;
-use crate::patterns::state_machine_replication::history::Wrong;
-use crate::patterns::state_machine_replication::log::{Entry, What};
-use crate::patterns::state_machine_replication::machine::{Request, Turn};
+use crate::patterns::state_machine_replication::history::Violation;
+use crate::patterns::state_machine_replication::log::{Entry, Payload};
+use crate::patterns::state_machine_replication::machine::{Occurrence, Request};
 use crate::patterns::state_machine_replication::message::{Item, Message, Note, Source};
 use crate::patterns::state_machine_replication::state::{Health, Server};
+use crate::patterns::state_machine_replication::termination::{reaches_majority, working_server};
 use crate::patterns::state_machine_replication::text::story::{
-    self as text, CaughtUp, Duplicate, Inherits, LogOnDisk, OnDisk, Others, Replays,
+    self as text, CaughtUp, Duplicate, InheritedEntries, LogOnDisk, OnDisk, ReplayMode, Survivors,
 };
-use crate::patterns::state_machine_replication::text::{PHRASES, without};
+use crate::patterns::state_machine_replication::text::{PHRASES, rule_off_effect};
 use crate::patterns::state_machine_replication::{Line, Mistake, Raft, Replication};
-use crate::sim::{Envelope, Journey, Loss, NodeId, Scope, Status, When};
+use crate::sim::{DeliveryStatus, Envelope, Loss, NodeId, Scope, Status, When};
 
 /// Maximum number of messages that `recent_messages_to` examines, starting with the run's newest.
 const RECENT_MESSAGES: usize = 5_000;
@@ -33,7 +33,7 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
         all.push(part("too-few", too_few));
     }
     let restarts = part("restart", restart);
-    all.push(restarts.asking(text::HOW_WILL_IT_CATCH_UP, has_one_leader, catch_up_method));
+    all.push(restarts.asking(text::CATCH_UP_QUESTION, has_one_leader, catch_up_method));
     if is_replicated {
         all.push(part("caught-up", caught_up));
     }
@@ -52,12 +52,12 @@ pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
 pub(super) fn failover_parts() -> [Beat<Raft>; 3] {
     [
         part("leader-crash", leader_crash).asking(
-            text::WHAT_WILL_SURVIVE,
+            text::SURVIVAL_QUESTION,
             |_| true,
             surviving_entries,
         ),
         part("takes-over", takes_over),
-        part("goes-on", goes_on),
+        part("goes-on", new_leader_commits),
     ]
 }
 
@@ -69,7 +69,7 @@ fn node_crashed(now: &Now<'_>) -> Option<NodeId> {
 /// Returns the number of working voters: those that are running and not waiting for repair.
 fn working_voters(now: &Now<'_>) -> usize {
     let voters = now.protocol.latest_voters(now.world);
-    voters.iter().filter(|id| working(now.world, *id).is_some()).count()
+    voters.iter().filter(|id| working_server(now.world, *id).is_some()).count()
 }
 
 /// Returns how much of a server's state is on its disk when it crashes.
@@ -94,16 +94,17 @@ fn on_disk(server: &Server) -> OnDisk {
 
 /// Classifies the nodes that survive a crash, by how many are working and whether they are
 /// connected.
-fn others(now: &Now<'_>) -> Others {
+fn survivors(now: &Now<'_>) -> Survivors {
     let (up, voters) = (working_voters(now), now.protocol.latest_voters(now.world));
-    let could_lead =
-        |id: NodeId| working(now.world, id).is_some() && reaches_majority(now.world, id, voters);
+    let could_lead = |id: NodeId| {
+        working_server(now.world, id).is_some() && reaches_majority(now.world, id, voters)
+    };
     match now.protocol.replication {
-        _ if now.protocol.nodes == 1 => Others::None,
-        Replication::None => Others::ForThemselves(up),
-        Replication::Raft if up < voters.majority() => Others::TooFew(up),
-        Replication::Raft if voters.iter().any(could_lead) => Others::Majority(up),
-        Replication::Raft => Others::Separated(up),
+        _ if now.protocol.nodes == 1 => Survivors::None,
+        Replication::None => Survivors::Unreplicated(up),
+        Replication::Raft if up < voters.majority() => Survivors::TooFew(up),
+        Replication::Raft if voters.iter().any(could_lead) => Survivors::Majority(up),
+        Replication::Raft => Survivors::Separated(up),
     }
 }
 
@@ -115,10 +116,11 @@ fn others(now: &Now<'_>) -> Others {
 fn crash_of(now: &Now<'_>, leader: bool) -> Option<String> {
     let who = node_crashed(now)?;
     let server = now.world.node(who).server()?;
-    let (others, led) = (others(now), server.lead().map(|_| server.term));
+    let (others, led) = (survivors(now), server.lead().map(|_| server.term));
     let is_replicated = now.protocol.replication == Replication::Raft;
     let cluster = cluster(now, now.protocol.latest_voters(now.world));
-    let is_vacancy = led.is_some() && matches!(others, Others::Majority(_) | Others::Separated(_));
+    let is_vacancy =
+        led.is_some() && matches!(others, Survivors::Majority(_) | Survivors::Separated(_));
     (is_vacancy == leader)
         .then(|| text::crash((who, led), on_disk(server), is_replicated, (others, cluster)))
 }
@@ -169,18 +171,18 @@ fn takes_over(now: &Now<'_>) -> Option<String> {
     let (_, before) = history.leaders.iter().rev().find(|(earlier, _)| **earlier < term)?;
     let committed = history.committed().len();
     let answered_only_those = now.protocol.is_enabled(Line::CommittedOnly)
-        && !history.wrong.contains_key(&Wrong::Applied);
+        && !history.wrong.contains_key(&Violation::Applied);
     let inherits = match (has_all_committed(now, who), answered_only_those) {
-        (true, true) => Inherits::Everything,
-        (true, false) => Inherits::Committed,
-        (false, _) => Inherits::NotAll,
+        (true, true) => InheritedEntries::Everything,
+        (true, false) => InheritedEntries::Committed,
+        (false, _) => InheritedEntries::NotAll,
     };
     (*before != who).then(|| text::takes_over(who, term, committed, inherits))
 }
 
 /// Matches when a leader other than the run's first one commits a client request. The request's
 /// entry must be from this leader's own term.
-fn goes_on(now: &Now<'_>) -> Option<String> {
+fn new_leader_commits(now: &Now<'_>) -> Option<String> {
     let (who, term, last, entries) = now.notes().find_map(|(who, note)| match note {
         Note::Committed { index, term, entries } => Some((who, *term, *index, entries)),
         _ => None,
@@ -189,12 +191,12 @@ fn goes_on(now: &Now<'_>) -> Option<String> {
     now.world.history().leaders.first_key_value().filter(|(first, _)| **first < term)?;
     let first = last + 1 - entries.len() as u32;
     let (index, request) = (first..).zip(entries).find_map(|(index, entry)| match entry.what {
-        What::Apply(request) if entry.term == term => Some((index, request)),
+        Payload::Apply(request) if entry.term == term => Some((index, request)),
         _ => None,
     })?;
     let client = name(now, request.client);
     let unresponsive = unresponsive_node(now, &request).filter(|id| *id != who);
-    Some(text::goes_on(who, term, index, (request.ask, &client), unresponsive))
+    Some(text::new_leader_commits(who, term, index, (request.ask, &client), unresponsive))
 }
 
 /// Returns the node that the client tried first, if that node never replied.
@@ -233,13 +235,13 @@ fn restart(now: &Now<'_>) -> Option<String> {
             let server = now.world.node(who).server()?;
             let base = server.log.base().index;
             let (term, at_once) = match now.protocol.replication {
-                Replication::Raft => (Some(*term), Replays::AtOnce),
-                Replication::None => (None, Replays::Again),
+                Replication::Raft => (Some(*term), ReplayMode::AtOnce),
+                Replication::None => (None, ReplayMode::Again),
             };
             let replays = match *entries {
-                0 => Replays::Nothing,
+                0 => ReplayMode::Nothing,
                 _ if server.applied > base => at_once,
-                _ => Replays::WhenCommitted,
+                _ => ReplayMode::WhenCommitted,
             };
             Some(text::restart(who, term, *entries as usize, base, replays))
         }
@@ -273,7 +275,7 @@ fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
     let applied = |id: NodeId| now.world.node(id).server().map(|it| it.applied);
     let index = applied(who).filter(|index| Some(*index) == applied(*leader))?;
     let is_missed =
-        |flight: &Envelope<Raft>| matches!(flight.journey, Journey::Lost(_, Loss::Down));
+        |flight: &Envelope<Raft>| matches!(flight.journey, DeliveryStatus::Lost(_, Loss::Down));
     recent_messages_to(now, who).any(is_missed).then_some(index)
 }
 
@@ -297,10 +299,10 @@ fn caught_up(now: &Now<'_>) -> Option<String> {
         false => CaughtUp::ByLog,
     };
     let status = |id: NodeId| Some(now.world.node(id).server()?.machine.view.status);
-    let mine = status(who)?;
+    let own_status = status(who)?;
     let mut up = now.protocol.servers().filter(|id| now.world.is_up(*id));
-    let is_everywhere = up.all(|id| status(id) == Some(mine));
-    Some(text::caught_up(who, index, how, mine, is_everywhere))
+    let is_everywhere = up.all(|id| status(id) == Some(own_status));
+    Some(text::caught_up(who, index, how, own_status, is_everywhere))
 }
 
 fn unreadable(now: &Now<'_>) -> Option<String> {
@@ -324,7 +326,7 @@ fn repeated(now: &Now<'_>) -> Option<String> {
         let (request, how) = match note {
             Note::Duplicate { request } => (request, Duplicate::InLog),
             Note::Replies { request, source: Source::Session } => (request, Duplicate::Answered),
-            Note::Applied { request, turn: Turn::Again, index } => {
+            Note::Applied { request, turn: Occurrence::Again, index } => {
                 (request, Duplicate::Skipped(*index))
             }
             _ => return None,
@@ -349,7 +351,7 @@ fn broken_rule(now: &Now<'_>) -> Option<String> {
         is_promised.then_some((guarantee.name, why))
     });
     let (name, why) = broken?;
-    let title = said_of(name, PHRASES.guarantees).title;
-    let off: Vec<&str> = disabled_rule_names(now.protocol).map(without).collect();
+    let title = phrase_by_id(name, PHRASES.guarantees).title;
+    let off: Vec<&str> = disabled_rule_names(now.protocol).map(rule_off_effect).collect();
     Some(text::broken_rule(title, &why, &off))
 }

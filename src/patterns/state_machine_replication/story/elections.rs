@@ -10,7 +10,7 @@ use crate::patterns::state_machine_replication::message::{Message, Note, Timer, 
 use crate::patterns::state_machine_replication::rules::{Refusal, Round};
 use crate::patterns::state_machine_replication::state::Role;
 use crate::patterns::state_machine_replication::text::story::{
-    self as text, NoWinner, Refused, Rejects, Stands, StepDownReason,
+    self as text, CampaignStart, NoWinner, RefusalReason, Refusals, StepDownReason,
 };
 use crate::patterns::state_machine_replication::voters::Voters;
 use crate::patterns::state_machine_replication::{Line, Raft};
@@ -19,7 +19,7 @@ use crate::sim::{Effect, NodeId, Status};
 pub(super) fn parts() -> [Beat<Raft>; 2] {
     let several = |now: &Now<'_>| now.protocol.nodes > 1;
     [
-        part("stands", stands).asking(text::WHO_WILL_LEAD, several, election_outcome),
+        part("stands", campaigns).asking(text::ELECTION_QUESTION, several, election_outcome),
         part("leads", leads),
     ]
 }
@@ -43,16 +43,16 @@ pub(super) fn voters_of(now: &Now<'_>, who: NodeId) -> Option<Voters> {
     now.world.node(who).server().map(|server| now.protocol.voters(server))
 }
 
-fn stands(now: &Now<'_>) -> Option<String> {
+fn campaigns(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Stands { term, round } => {
             let how = match (now.protocol.nodes, round) {
-                (1, _) => Stands::Alone,
-                _ if voters_of(now, who)?.iter().eq([who]) => Stands::OnlyVoter,
-                (_, Round::Pre) => Stands::AsksFirst,
-                (_, Round::Real) => Stands::AtOnce,
+                (1, _) => CampaignStart::Alone,
+                _ if voters_of(now, who)?.iter().eq([who]) => CampaignStart::OnlyVoter,
+                (_, Round::Pre) => CampaignStart::PreVote,
+                (_, Round::Real) => CampaignStart::AtOnce,
             };
-            Some(text::stands(who, *term, how))
+            Some(text::campaigns(who, *term, how))
         }
         _ => None,
     })
@@ -71,8 +71,9 @@ fn election_outcome(now: &Now<'_>) -> Option<usize> {
     let first_leader = || now.world.history().leaders.first_key_value().map(|(_, who)| *who);
     now.notes().find_map(|(who, note)| match note {
         Note::Leads { .. } => {
-            let is_it = first_leader() == Some(who) && first_candidate(now) == Some(who);
-            Some(if is_it { THIS_NODE } else { ANOTHER_NODE })
+            let is_first_candidate =
+                first_leader() == Some(who) && first_candidate(now) == Some(who);
+            Some(if is_first_candidate { THIS_NODE } else { ANOTHER_NODE })
         }
         Note::SplitVote { .. } => Some(NO_WINNER),
         _ => None,
@@ -104,7 +105,7 @@ fn no_winner(now: &Now<'_>) -> Option<String> {
     if now.world.history().leaders.contains_key(&term) {
         return None;
     }
-    let mut refused = Refused::default();
+    let mut refused = Refusals::default();
     for voter in voters_of(now, who)?.iter() {
         match now.world.history().refusal(who, term, voter) {
             Some(Refusal::Voted(_)) => refused.voted.push(voter),
@@ -124,16 +125,18 @@ fn rejected(now: &Now<'_>) -> Option<String> {
         Note::Refuses { candidate, why, term } => {
             let voter = now.world.node(who).server()?;
             let why = match why {
-                Refusal::OldTerm => Rejects::LaterTerm,
-                Refusal::HearsLeader if voter.lead().is_some() => Rejects::Leads,
-                Refusal::HearsLeader => Rejects::HearsLeader,
-                Refusal::Restarted => Rejects::Restarted,
-                Refusal::Voted(other) => Rejects::Voted(*other),
-                Refusal::LogBehind if voter.vouches() > voter.log.last() => Rejects::LostLogAhead,
-                Refusal::LogBehind if now.protocol.preserves_committed_entries() => {
-                    Rejects::LogBehind
+                Refusal::OldTerm => RefusalReason::LaterTerm,
+                Refusal::HearsLeader if voter.lead().is_some() => RefusalReason::Leads,
+                Refusal::HearsLeader => RefusalReason::HearsLeader,
+                Refusal::Restarted => RefusalReason::Restarted,
+                Refusal::Voted(other) => RefusalReason::Voted(*other),
+                Refusal::LogBehind if voter.vouches() > voter.log.last() => {
+                    RefusalReason::LostLogAhead
                 }
-                Refusal::LogBehind => Rejects::LogBehindOnly,
+                Refusal::LogBehind if now.protocol.preserves_committed_entries() => {
+                    RefusalReason::LogBehind
+                }
+                Refusal::LogBehind => RefusalReason::LogBehindOnly,
             };
             Some(text::rejected(who, *candidate, (*term, round), why))
         }

@@ -8,18 +8,20 @@ use super::{Now, cluster, name};
 use crate::lesson::Beat;
 use crate::patterns::kit::story::part;
 use crate::patterns::state_machine_replication::guarantees::voters_before;
-use crate::patterns::state_machine_replication::history::Wrong;
-use crate::patterns::state_machine_replication::log::{Entry, Position, What};
+use crate::patterns::state_machine_replication::history::Violation;
+use crate::patterns::state_machine_replication::log::{Entry, Payload, Position};
 use crate::patterns::state_machine_replication::message::{Message, Note, Why};
 use crate::patterns::state_machine_replication::state::Server;
-use crate::patterns::state_machine_replication::text::story::{self as text, Commits, Fresh, Lost};
+use crate::patterns::state_machine_replication::text::story::{
+    self as text, AppendOutcome, CommitBasis, TruncationEffect,
+};
 use crate::patterns::state_machine_replication::voters::Voters;
 use crate::patterns::state_machine_replication::{Line, Raft};
-use crate::sim::{Event, Journey, NodeId};
+use crate::sim::{DeliveryStatus, Event, NodeId};
 
 pub(super) fn parts(raft: &Raft) -> Vec<Beat<Raft>> {
     let mut all = vec![
-        part("appends", appends).asking(text::WHEN_WILL_IT_ACT, waits_for_others, apply_timing),
+        part("appends", appends).asking(text::APPLY_TIME_QUESTION, waits_for_others, apply_timing),
         part("commits", commits),
     ];
     if raft.nodes > 1 {
@@ -67,16 +69,16 @@ fn appends(now: &Now<'_>) -> Option<String> {
         Message::Append { prev, entries, .. } => prev.index + entries.len() as u32 >= index,
         _ => false,
     };
-    let gets_it = |to: &NodeId| {
+    let receives_entry = |to: &NodeId| {
         let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
         sent.any(|flight| flight.name.to == *to && carries(&flight.message))
     };
-    let receivers: Vec<NodeId> = now.protocol.others(who).filter(gets_it).collect();
+    let receivers: Vec<NodeId> = now.protocol.others(who).filter(receives_entry).collect();
     let server = now.world.node(who).server()?;
     let fresh = match (server.applied >= index, server.commit >= index) {
-        (false, _) => Fresh::NotApplied,
-        (true, true) => Fresh::Alone,
-        (true, false) => Fresh::AtOnce,
+        (false, _) => AppendOutcome::NotApplied,
+        (true, true) => AppendOutcome::Alone,
+        (true, false) => AppendOutcome::AtOnce,
     };
     let others = now.protocol.others(who).count();
     Some(text::appends(who, (ask, index), (&receivers, others), fresh))
@@ -123,7 +125,7 @@ pub(super) fn order(now: &Now<'_>) -> Option<String> {
     })?;
     let server = now.world.node(who).server()?;
     let entry = server.log.get(index - 1)?;
-    let What::Apply(before) = entry.what else { return None };
+    let Payload::Apply(before) = entry.what else { return None };
     // Also consult the global history, because a new leader may not know yet that an earlier leader
     // committed the entry.
     let is_committed = server.commit >= index - 1
@@ -136,7 +138,7 @@ pub(super) fn order(now: &Now<'_>) -> Option<String> {
 }
 
 fn has_request(entries: &[Entry]) -> bool {
-    entries.iter().any(|entry| matches!(entry.what, What::Apply(_)))
+    entries.iter().any(|entry| matches!(entry.what, Payload::Apply(_)))
 }
 
 fn commits(now: &Now<'_>) -> Option<String> {
@@ -161,11 +163,11 @@ fn commits(now: &Now<'_>) -> Option<String> {
     let have = copies(now, voters, index, server.log.term(index)?);
     let replicas = replicas.unwrap_or(voters.majority()).min(have);
     let commits = match now.protocol.nodes {
-        1 => Commits::Alone,
-        _ if voters.iter().eq([who]) => Commits::OnlyVoter,
-        _ if have < voters.majority() => Commits::TooEarly(have),
-        _ if now.protocol.preserves_committed_entries() => Commits::ForGood(replicas),
-        _ => Commits::Perhaps(replicas),
+        1 => CommitBasis::Alone,
+        _ if voters.iter().eq([who]) => CommitBasis::OnlyVoter,
+        _ if have < voters.majority() => CommitBasis::TooEarly(have),
+        _ if now.protocol.preserves_committed_entries() => CommitBasis::Safe(replicas),
+        _ => CommitBasis::Unprotected(replicas),
     };
     Some(text::commits(who, index, cluster(now, voters), commits))
 }
@@ -204,28 +206,31 @@ fn lacks(now: &Now<'_>) -> Option<String> {
 fn is_in_flight(now: &Now<'_>, to: NodeId, at: Position) -> bool {
     let brings = |message: &Message| match message {
         Message::Append { prev, entries, .. } => {
-            let place = at.index.checked_sub(prev.index + 1);
-            let entry = place.and_then(|place| entries.get(place as usize));
+            let offset = at.index.checked_sub(prev.index + 1);
+            let entry = offset.and_then(|offset| entries.get(offset as usize));
             entry.is_some_and(|entry| entry.term == at.term)
         }
         _ => false,
     };
     now.flights.iter().any(|flight| {
-        let has_ended = matches!(flight.journey, Journey::Arrived(_) | Journey::Lost(..));
+        let has_ended =
+            matches!(flight.journey, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..));
         flight.name.to == to && !has_ended && brings(&flight.message)
     })
 }
 
 /// Classifies the consequences of truncating `entries`, which started at index `from`.
-fn lost(now: &Now<'_>, from: u32, entries: &[Entry]) -> Lost {
+fn truncation_effect(now: &Now<'_>, from: u32, entries: &[Entry]) -> TruncationEffect {
     let committed = now.world.history().committed();
     let mut both = entries.iter().zip(committed.get(from as usize - 1..).unwrap_or_default());
     match (both.any(|(cut, kept)| cut == kept), now.protocol.is_enabled(Line::CommittedOnly)) {
-        (true, _) => Lost::Committed,
-        (false, true) if now.world.history().wrong.contains_key(&Wrong::Applied) => Lost::Disputed,
+        (true, _) => TruncationEffect::Committed,
+        (false, true) if now.world.history().wrong.contains_key(&Violation::Applied) => {
+            TruncationEffect::Disputed
+        }
         // A node that applies only committed entries cannot have applied the truncated ones.
-        (false, true) => Lost::Uncommitted,
-        (false, false) => Lost::Applied,
+        (false, true) => TruncationEffect::Uncommitted,
+        (false, false) => TruncationEffect::Applied,
     }
 }
 
@@ -233,7 +238,13 @@ fn cut(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Cut { from, entries } => {
             let is_replaced = now.world.node(who).server()?.log.last().index >= *from;
-            Some(text::cut(who, entries.len(), *from, is_replaced, lost(now, *from, entries)))
+            Some(text::cut(
+                who,
+                entries.len(),
+                *from,
+                is_replaced,
+                truncation_effect(now, *from, entries),
+            ))
         }
         _ => None,
     })

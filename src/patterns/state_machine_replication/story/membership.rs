@@ -9,8 +9,8 @@ use super::Now;
 use crate::lesson::Beat;
 use crate::patterns::kit::story::part;
 use crate::patterns::state_machine_replication::Raft;
-use crate::patterns::state_machine_replication::log::What;
-use crate::patterns::state_machine_replication::message::{Course, Note};
+use crate::patterns::state_machine_replication::log::Payload;
+use crate::patterns::state_machine_replication::message::{ChangeStatus, Note};
 use crate::patterns::state_machine_replication::text::story as text;
 use crate::patterns::state_machine_replication::voters::{Change, Voters};
 use crate::sim::NodeId;
@@ -21,7 +21,7 @@ pub(super) fn parts() -> [Beat<Raft>; 3] {
 
 fn copies(now: &Now<'_>) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
-        Note::Reconfigures { change: Change::Add(new), course: Course::CopiesFirst } => {
+        Note::Reconfigures { change: Change::Add(new), course: ChangeStatus::CopiesFirst } => {
             let leader = now.world.node(who).server()?;
             Some(text::copies(*new, who, leader.log.last().index))
         }
@@ -39,7 +39,7 @@ fn changed(now: &Now<'_>) -> Option<(NodeId, Voters, u32, Option<NodeId>)> {
             let (index, _) = server.log.voters().filter(|(_, last)| last == voters)?;
             let earlier = server.log.entries().iter().take((index - server.log.first()) as usize);
             let before = earlier.rev().find_map(|entry| match entry.what {
-                What::Voters(voters) => Some(voters),
+                Payload::Voters(voters) => Some(voters),
                 _ => None,
             });
             let before = before.or(server.snapshot.machine.voters.0);

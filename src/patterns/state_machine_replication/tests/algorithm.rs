@@ -41,16 +41,16 @@ fn a_mistake_is_equivalent_to_disabling_its_line() {
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("");
     let first = |fact: &str| {
-        let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-        (0..=trace.last()).find(is_it).unwrap_or_else(|| panic!("no node announces {fact}"))
+        let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+        (0..=trace.last()).find(has_fact).unwrap_or_else(|| panic!("no node announces {fact}"))
     };
-    let at = |fact: &str| rules::lit(&trace, first(fact));
+    let at = |fact: &str| rules::highlighted_lines(&trace, first(fact));
     assert_eq!(at("asks-first").1, "ask-first");
     assert_eq!(at("leads").1, "empty-entry");
     assert_eq!(at("takes-request").1, "on-request");
     assert_eq!(at("answers"), (vec!["committed-only", "own-term", "answer"], "answer"));
     assert_eq!(at("takes-read").1, "ask-before-read");
-    assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
+    assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
 /// Without replication, none of Raft's rules applies, so switching one off changes nothing.
@@ -68,8 +68,8 @@ fn the_listing_follows_the_settings() {
     assert!(listing("election=200ms").shows("random-timeout", "200ms, 400ms"));
     assert!(listing("snapshot=7").shows("snapshot", "7"));
     assert!(!text("snapshot=off").to_lowercase().contains("snapshot"));
-    assert_eq!(listing("prevote=off").switch("ask-first"), Some(false));
-    assert_eq!(listing("mistake=truncate").switch("cut-on-conflict"), Some(false));
+    assert_eq!(listing("prevote=off").is_switched_on("ask-first"), Some(false));
+    assert_eq!(listing("mistake=truncate").is_switched_on("cut-on-conflict"), Some(false));
     assert!(text("force=off").contains("keep votedFor through a crash"));
     assert!(text("reads=lease").contains("leaseEnd") && !text("").contains("leaseEnd"));
     let alone = text("replication=none");
@@ -91,8 +91,9 @@ fn check_quorum_is_highlighted_only_when_the_leader_steps_down() {
         let mut notes = trace.record(*at).notes.iter();
         notes.any(|note| note.fact == "steps-down")
     };
-    let is_lit = |at: &u32| rules::lit(&trace, *at).0.contains(&"quorum-check");
+    let is_highlighted =
+        |at: &u32| rules::highlighted_lines(&trace, *at).0.contains(&"quorum-check");
     let gone: Vec<u32> = (0..=trace.last()).filter(steps_down).collect();
-    let lit: Vec<u32> = (0..=trace.last()).filter(is_lit).collect();
-    assert_eq!((gone.len(), &gone), (1, &lit));
+    let highlighted: Vec<u32> = (0..=trace.last()).filter(is_highlighted).collect();
+    assert_eq!((gone.len(), &gone), (1, &highlighted));
 }

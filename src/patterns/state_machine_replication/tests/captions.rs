@@ -18,20 +18,20 @@ use crate::sim::NodeId;
 use crate::sim::random::{Random, Tag, below};
 use std::collections::BTreeSet;
 
-const CALM: &str = "latency=constant&skip=all";
+const BASE_QUERY: &str = "latency=constant&skip=all";
 /// Number of steps, from the start of each nemesis run, whose captions are checked.
 const STEPS: u32 = 1_500;
 
 /// Returns the text of part `id`, if the run reached it.
 fn part(more: &str, id: &str) -> Option<String> {
-    let mut parts = run(&format!("{CALM}&{more}")).beats.into_iter();
+    let mut parts = run(&format!("{BASE_QUERY}&{more}")).beats.into_iter();
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 
 #[track_caller]
-fn assert_part_contains(more: &str, id: &str, words: &str) {
+fn assert_part_contains(more: &str, id: &str, expected: &str) {
     let text = part(more, id).unwrap_or_else(|| panic!("{id} does not occur: {more}"));
-    assert!(text.contains(words), "{more}: {text}");
+    assert!(text.contains(expected), "{more}: {text}");
 }
 
 #[test]
@@ -50,10 +50,10 @@ fn a_lease_that_expires_before_the_answers_arrive_is_not_announced() {
 
 /// Returns the wording that `text::no_winner` uses for one reason of refusal, without any node
 /// names. `refused` takes a voter, and returns that voter's refusal for this reason.
-fn reason(refused: impl Fn(NodeId) -> text::Refused) -> String {
+fn reason(refused: impl Fn(NodeId) -> text::Refusals) -> String {
     let [one, other] = [(NodeId(0), NodeId(1)), (NodeId(2), NodeId(3))].map(|(who, voter)| {
         let lost = |refused| text::no_winner(who, 1, text::NoWinner::TimedOut, &refused);
-        difference(&lost(refused(voter)), &lost(text::Refused::default())).to_string()
+        difference(&lost(refused(voter)), &lost(text::Refusals::default())).to_string()
     });
     common_suffix(&one, &other).to_string()
 }
@@ -62,8 +62,8 @@ fn reason(refused: impl Fn(NodeId) -> text::Refused) -> String {
 fn a_lost_election_names_the_reasons_that_the_voters_gave() {
     let removed = "nodes=3&prevote=off&check_quorum=off&do=400ms.remove.C.A";
     let narrated = part(removed, "no-winner").expect("the removed node stands");
-    let behind = reason(|voter| text::Refused { voted: Vec::new(), log_behind: vec![voter] });
-    let voted = reason(|voter| text::Refused { voted: vec![voter], log_behind: Vec::new() });
+    let behind = reason(|voter| text::Refusals { voted: Vec::new(), log_behind: vec![voter] });
+    let voted = reason(|voter| text::Refusals { voted: vec![voter], log_behind: Vec::new() });
     assert!(narrated.contains(&behind) && !narrated.contains(&voted), "{narrated}");
     assert_part_contains("prevote=off&election_most=150ms", "no-winner", &voted);
 }
@@ -82,7 +82,7 @@ fn a_single_voter_is_singular() {
 
 #[test]
 fn a_repair_without_effect_says_so() {
-    let trace = run(&format!("{CALM}&do=400ms.repair.A"));
+    let trace = run(&format!("{BASE_QUERY}&do=400ms.repair.A"));
     let name = trace.name(NodeId(0));
     let is_shown = |words: &str| trace.records.iter().any(|record| record.text.contains(words));
     assert!(is_shown(&needs_no_repair(name)));

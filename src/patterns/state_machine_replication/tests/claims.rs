@@ -4,15 +4,15 @@ use super::{Played, announces, has_part, link, run};
 use crate::lesson::Latency;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::guarantees::*;
-use crate::patterns::state_machine_replication::machine::{Ask, Sensed, Status};
+use crate::patterns::state_machine_replication::machine::{Action, Quantity, Status};
 use crate::patterns::state_machine_replication::measures;
 use crate::patterns::state_machine_replication::message::{Item, Note, Source, Why};
 use crate::patterns::state_machine_replication::text::card as words;
 use crate::patterns::testing::{
-    assert_no_violations, breaks, holds, mean, metric, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, mean, metric, promised, standing,
 };
 use crate::run::Trace;
-use crate::run::trace::{Bar, Standing};
+use crate::run::trace::{Bar, PropertyStatus};
 use crate::sim::NodeId;
 
 const E: NodeId = NodeId(4);
@@ -58,8 +58,8 @@ fn commits(to: u32) -> impl Fn(&Note) -> bool {
 
 /// Whether `note` reports that a retried alert was answered from the session table, which holds
 /// each client's last request.
-fn alert_again(note: &Note) -> bool {
-    matches!(note, Note::Replies { request, source: Source::Session } if request.ask == Ask::Alert)
+fn is_repeated_alert(note: &Note) -> bool {
+    matches!(note, Note::Replies { request, source: Source::Session } if request.ask == Action::Alert)
 }
 
 #[test]
@@ -67,18 +67,18 @@ fn the_default_link_plays_the_scenario() {
     let story = Played::new("");
     let trace = &story.trace;
     assert_no_violations(trace);
-    let asks = |number: u32, ask: Ask| {
+    let asks = |number: u32, ask: Action| {
         move |note: &Note| {
             matches!(note, Note::Asked { op, ask: asked }
             if (op.number, *asked) == (number, ask))
         }
     };
     story.time("C", |note| *note == Note::Leads { term: 1 });
-    story.time("S1", asks(1, Ask::Reading(Sensed::Temperature, 71)));
-    story.time("S1", asks(2, Ask::Alert));
+    story.time("S1", asks(1, Action::Reading(Quantity::Temperature, 71)));
+    story.time("S1", asks(2, Action::Alert));
     story.time(
         "C",
-        |note| matches!(note, Note::TakesUp { request, index: 3 } if request.ask == Ask::Alert),
+        |note| matches!(note, Note::TakesUp { request, index: 3 } if request.ask == Action::Alert),
     );
     story.time("C", commits(3));
     for node in ["A", "B", "C", "D", "E"] {
@@ -90,20 +90,21 @@ fn the_default_link_plays_the_scenario() {
             if it.status == Status::ShutDown)
     });
     story.time("OP", replies_shut_down(1));
-    assert!(matches!(standing(trace, STOPPED), Standing::Reached(_)));
+    assert!(matches!(standing(trace, STOPPED), PropertyStatus::Reached(_)));
     assert_eq!(log(trace, "E", 1_100), "1 1 1 1");
     // The leader crashes, another node takes over with all entries, and a reading is committed.
     let leads = story.all(|note| *note == Note::Leads { term: 2 });
     assert_eq!(leads.len(), 1);
-    assert!(story.time("S1", asks(3, Ask::Reading(Sensed::Temperature, 64))) < leads[0]);
+    assert!(story.time("S1", asks(3, Action::Reading(Quantity::Temperature, 64))) < leads[0]);
     let third = |note: &Note| matches!(note, Note::Answered { op, .. } if op.number == 3);
     assert!(story.time("S1", third) > leads[0]);
     assert_eq!(log(trace, "E", 10_000), "1 1 1 1 2 2");
     assert!(["leader-crash", "takes-over", "goes-on"].iter().all(|part| has_part(trace, part)));
     assert!(has_part(trace, "order"));
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let asked: Vec<_> = came.filter_map(|part| part.predict.as_ref()).collect();
-    let answers: Vec<_> = asked.iter().filter_map(|puzzle| puzzle.answer).map(|it| it.0).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let asked: Vec<_> = occurred.filter_map(|part| part.predict.as_ref()).collect();
+    let answers: Vec<_> =
+        asked.iter().filter_map(|question| question.answer).map(|it| it.0).collect();
     assert_eq!(answers, [0, 1, 1, 0, 0], "five questions, and how the story answers them");
 }
 
@@ -119,7 +120,7 @@ fn claim_1_without_replication_nodes_diverge() {
     // A client that asks both nodes sees two different states, which violates linearizability.
     assert!(announces(&trace, "answered-otherwise"));
     assert!(has_part(&trace, "two-answers"));
-    let why = breaks(&trace, LINEARIZABLE);
+    let why = assert_violated(&trace, LINEARIZABLE);
     assert!(why.contains("answered: running after 0 alerts"), "{why}");
 }
 
@@ -128,8 +129,8 @@ fn claim_2_the_same_order_everywhere() {
     let Played { trace, notes } = experiment("same-order");
     assert_no_violations(&trace);
     let order = |id: u16| -> Vec<Note> {
-        let mine = notes.iter().filter(|(_, who, _)| who.0 == id).map(|(.., note)| note);
-        mine.filter(|note| matches!(note, Note::Applied { .. })).cloned().collect()
+        let own_notes = notes.iter().filter(|(_, who, _)| who.0 == id).map(|(.., note)| note);
+        own_notes.filter(|note| matches!(note, Note::Applied { .. })).cloned().collect()
     };
     let first = order(0);
     assert_eq!(first.len(), 4, "{first:?}");
@@ -147,7 +148,7 @@ fn claim_3_a_leader_crashes_and_no_alert_is_lost() {
     let leaders = crash.all(|note| *note == Note::Leads { term: 2 });
     assert_eq!(leaders.len(), 1);
     assert!(leaders[0] > 396_000 && leaders[0] < 800_000, "{leaders:?}");
-    assert!(crash.has(alert_again));
+    assert!(crash.has(is_repeated_alert));
     assert!(crash.time("S1", replies_shut_down(1)) > leaders[0]);
     assert!(all_shut_down(&crash.trace));
 }
@@ -231,12 +232,12 @@ fn claim_7_a_lost_log_needs_manual_repair() {
 #[test]
 fn claim_8_a_duplicate_request_is_applied_once() {
     let again = experiment("answer-lost");
-    assert!(again.has(alert_again));
+    assert!(again.has(is_repeated_alert));
     let twice = experiment("alert-twice");
     assert!(announces(&twice.trace, "has-request"));
     for trace in [again.trace, twice.trace] {
         assert_no_violations(&trace);
-        holds(&trace, ONCE);
+        assert_holds(&trace, ONCE);
         let card = trace.stage().card(trace.last(), trace.node("A").unwrap());
         let alerts = card.rows.iter().find(|row| row.name == words::ALERTS).expect("a row");
         assert_eq!(alerts.value, "1");
@@ -300,7 +301,7 @@ fn claim_11_every_mistake_breaks_a_property() {
         ("ask-before-read", LINEARIZABLE),
     ] {
         let trace = run(link(id));
-        breaks(&trace, property);
+        assert_violated(&trace, property);
         assert!(promised(&trace, property).is_ok(), "{id}: a rule was broken, not a bound");
         assert!(has_part(&trace, "broken-rule"), "{id}");
     }
@@ -340,12 +341,13 @@ fn claim_14_subscribers_get_what_is_committed_in_order() {
     assert_no_violations(&down.trace);
     let taken = |code: &str| -> Vec<(u32, Item)> {
         let who = down.trace.node(code).unwrap();
-        let mine = down.notes.iter().filter(|(_, by, _)| *by == who);
-        mine.filter_map(|(.., note)| match note {
-            Note::Took { number, item } => Some((*number, *item)),
-            _ => None,
-        })
-        .collect()
+        let own_notes = down.notes.iter().filter(|(_, by, _)| *by == who);
+        own_notes
+            .filter_map(|(.., note)| match note {
+                Note::Took { number, item } => Some((*number, *item)),
+                _ => None,
+            })
+            .collect()
     };
     let database = taken("DB");
     assert!(database.iter().map(|(number, _)| *number).eq(1..=4), "{database:?}");

@@ -7,16 +7,16 @@
 
 use super::harness::TestNode;
 use crate::patterns::state_machine_replication::log::{Log, Position};
-use crate::patterns::state_machine_replication::machine::{Ask, Machine};
+use crate::patterns::state_machine_replication::machine::{Action, Machine};
 use crate::patterns::state_machine_replication::message::{Message, Snapshot, Timer};
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
-use crate::patterns::state_machine_replication::state::{Pace, Role, Sent};
+use crate::patterns::state_machine_replication::state::{ProbeSent, ProgressState, Role};
 use crate::sim::{Effect, Input, NodeId, Span};
 use std::rc::Rc;
 
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
-const CALM: &str = "nodes=3&force=off&prevote=off&check_quorum=off&snapshot=off";
+const BASE_QUERY: &str = "nodes=3&force=off&prevote=off&check_quorum=off&snapshot=off";
 
 fn at(term: u32, index: u32) -> Position {
     Position::new(term, index)
@@ -56,7 +56,7 @@ fn a_higher_term_in_any_message_makes_a_node_a_follower() {
         (Message::Rejected { term: 3, at: 1, hint: at(0, 0), round: 0 }, None),
         (Message::Install { term: 3, snapshot: Rc::default(), round: 0 }, Some(B)),
     ] {
-        for mut node in in_every_role(CALM) {
+        for mut node in in_every_role(BASE_QUERY) {
             let before = format!("{:?}", node.server().role);
             node.receive(B, message.clone());
             let server = node.server();
@@ -68,7 +68,7 @@ fn a_higher_term_in_any_message_makes_a_node_a_follower() {
 
 #[test]
 fn prevote_changes_no_term() {
-    for mut node in in_every_role(CALM) {
+    for mut node in in_every_role(BASE_QUERY) {
         let role = node.server().role.clone();
         node.receive(B, Message::Vote { term: 3, last: at(9, 9), round: Round::Pre });
         assert_eq!((node.server().term, &node.server().role), (2, &role));
@@ -80,7 +80,7 @@ fn prevote_changes_no_term() {
 #[test]
 fn messages_with_a_stale_term_have_no_effect() {
     // `TestRejectStaleTermMessage`: the sender learns the current term, and nothing else happens.
-    for mut node in in_every_role(CALM) {
+    for mut node in in_every_role(BASE_QUERY) {
         let before = (node.server().role.clone(), node.terms());
         node.receive(B, append(1, at(0, 0), &[1, 1], 2));
         let sent = node.sent_to(B);
@@ -98,7 +98,7 @@ fn messages_with_a_stale_term_have_no_effect() {
 fn a_candidate_follows_the_leader_of_its_term() {
     // `TestCandidateFallback`.
     for term in [2, 3] {
-        for mut node in in_every_role(CALM).into_iter().take(3) {
+        for mut node in in_every_role(BASE_QUERY).into_iter().take(3) {
             node.receive(C, append(term, at(1, 1), &[], 0));
             assert_eq!(node.server().role, Role::Follower(Some(C)));
             assert_eq!(node.server().term, term);
@@ -124,7 +124,7 @@ fn only_a_granted_vote_or_a_current_leader_resets_the_election_timer() {
         ),
         ("a snapshot", Message::Install { term: 2, snapshot: Rc::default(), round: 0 }, true),
     ] {
-        let mut node = TestNode::new(CALM, 2, &[1]);
+        let mut node = TestNode::new(BASE_QUERY, 2, &[1]);
         node.receive(B, message);
         assert_eq!(node.armed(Timer::Election), set, "{what}");
     }
@@ -132,7 +132,7 @@ fn only_a_granted_vote_or_a_current_leader_resets_the_election_timer() {
 
 #[test]
 fn nothing_is_answered_before_it_is_on_disk() {
-    let slow = CALM.replace("force=off", "force=5ms");
+    let slow = BASE_QUERY.replace("force=off", "force=5ms");
     for (what, message, answer) in [
         ("a vote", vote(3, at(1, 1)), voted(3, Answer::Yes)),
         ("no vote, in a new term", vote(3, at(0, 0)), voted(3, Answer::No)),
@@ -162,7 +162,7 @@ fn nothing_is_answered_before_it_is_on_disk() {
 
 #[test]
 fn a_node_counts_its_own_vote_and_entry_only_once_durable() {
-    let slow = CALM.replace("force=off", "force=5ms");
+    let slow = BASE_QUERY.replace("force=off", "force=5ms");
     let mut node = TestNode::new(&slow, 1, &[1]);
     node.step(Input::Timer(Timer::Election));
     assert_eq!((node.sent_to(B), node.sent_to(C)), (vec![], vec![]), "its vote is not on disk");
@@ -184,7 +184,7 @@ fn a_node_counts_its_own_vote_and_entry_only_once_durable() {
 #[test]
 fn a_late_self_vote_is_ignored_when_another_node_leads() {
     // `TestCandidateSelfVoteAfterLostElection`.
-    let slow = CALM.replace("force=off", "force=5ms");
+    let slow = BASE_QUERY.replace("force=off", "force=5ms");
     let mut node = TestNode::new(&slow, 1, &[]);
     node.step(Input::Timer(Timer::Election));
     node.receive(B, append(2, at(0, 0), &[], 0));
@@ -211,7 +211,7 @@ fn append_responses_update_match_index_and_next_index() {
         (accepted(2), Some(2), 4, Some(2)),
         (accepted(0), Some(0), 4, Some(0)),
     ] {
-        let mut node = TestNode::leader(CALM, 1, &[1, 1]);
+        let mut node = TestNode::leader(BASE_QUERY, 1, &[1, 1]);
         node.receive(B, answer.clone());
         let peer = node.server().lead().map(|lead| lead.peers[&B]);
         assert_eq!(peer.map(|peer| (peer.matched, peer.next)), Some((matched, next)), "{answer}");
@@ -224,14 +224,14 @@ fn append_responses_update_match_index_and_next_index() {
 }
 
 fn request(sequence: u32) -> Message {
-    Message::Request { sequence, ask: Ask::Alert }
+    Message::Request { sequence, ask: Action::Alert }
 }
 
 #[test]
 fn heartbeats_advance_the_commit_index_and_never_lower_it() {
     // `TestHandleHeartbeat`.
     for (commit, expected) in [(3, 3), (1, 2)] {
-        let mut node = TestNode::new(CALM, 3, &[1, 2, 3]);
+        let mut node = TestNode::new(BASE_QUERY, 3, &[1, 2, 3]);
         node.receive(B, append(3, at(2, 2), &[], 2));
         assert_eq!(node.server().commit, 2);
         node.receive(B, append(3, at(3, 3), &[], commit));
@@ -241,9 +241,9 @@ fn heartbeats_advance_the_commit_index_and_never_lower_it() {
 
 #[test]
 fn a_leader_probes_then_streams() {
-    let mut node = TestNode::leader(CALM, 2, &[1, 1]);
+    let mut node = TestNode::leader(BASE_QUERY, 2, &[1, 1]);
     let pace = |node: &TestNode, id| node.server().lead().map(|lead| lead.peers[&id]);
-    assert_eq!(pace(&node, B).map(|peer| peer.pace), Some(Pace::Probe(Sent::Yes)));
+    assert_eq!(pace(&node, B).map(|peer| peer.pace), Some(ProgressState::Probe(ProbeSent::Yes)));
     // Until the leader knows where the logs diverge, it sends one message at a time.
     node.receive(NodeId(3), request(1));
     assert_eq!(node.sent_to(B), []);
@@ -251,7 +251,7 @@ fn a_leader_probes_then_streams() {
     let Some(Message::Append { prev, entries, .. }) = node.sent_to(B).pop() else { panic!() };
     assert_eq!((prev, entries.len()), (at(1, 1), 3));
     node.receive(B, Message::Accepted { term: 2, matched: 4, round: 0 });
-    assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 5)));
+    assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((ProgressState::Stream, 5)));
     assert_eq!(node.server().commit, 4);
     // Once the logs match, the leader sends new entries without waiting for acknowledgments.
     node.receive(NodeId(4), request(1));
@@ -261,21 +261,21 @@ fn a_leader_probes_then_streams() {
     assert_eq!(prev, at(2, 5));
     // A stale rejection of entries that have since been accepted changes nothing.
     node.receive(B, Message::Rejected { term: 2, at: 2, hint: at(1, 1), round: 0 });
-    assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 7)));
+    assert_eq!(pace(&node, B).map(|peer| (peer.pace, peer.next)), Some((ProgressState::Stream, 7)));
 }
 
 #[test]
 fn a_read_waits_for_an_entry_of_the_term_and_for_a_majority() {
     // `TestReadOnlyForNewLeader`.
-    let mut node = TestNode::leader(CALM, 2, &[1]);
+    let mut node = TestNode::leader(BASE_QUERY, 2, &[1]);
     let client = NodeId(5);
-    node.receive(client, Message::Request { sequence: 1, ask: Ask::Read });
+    node.receive(client, Message::Request { sequence: 1, ask: Action::Read });
     let round = node.server().lead().map_or(0, |lead| lead.round);
     node.receive(B, Message::Accepted { term: 2, matched: 1, round });
     assert_eq!(node.sent_to(client), [], "it does not know what is committed");
     node.receive(B, Message::Accepted { term: 2, matched: 2, round });
     assert_eq!(node.sent_to(client).len(), 1);
-    node.receive(client, Message::Request { sequence: 2, ask: Ask::Read });
+    node.receive(client, Message::Request { sequence: 2, ask: Action::Read });
     node.receive(B, Message::Accepted { term: 2, matched: 2, round });
     assert_eq!(node.sent_to(client), [], "that answer is of an earlier round");
     node.receive(C, Message::Rejected { term: 2, at: 1, hint: at(0, 0), round: round + 1 });
@@ -284,7 +284,7 @@ fn a_read_waits_for_an_entry_of_the_term_and_for_a_majority() {
 
 #[test]
 fn a_duplicate_request_is_logged_once() {
-    let mut node = TestNode::leader(CALM, 2, &[]);
+    let mut node = TestNode::leader(BASE_QUERY, 2, &[]);
     let client = NodeId(3);
     node.receive(client, request(1)).receive(client, request(1));
     assert_eq!(node.terms(), [2, 2]);
@@ -295,7 +295,7 @@ fn a_duplicate_request_is_logged_once() {
     assert_eq!((node.sent_to(client).len(), node.terms().len()), (1, 2), "from the session");
     assert_eq!(node.server().machine.view.alerts, 1);
     // A follower redirects the client.
-    let mut node = TestNode::new(CALM, 2, &[]);
+    let mut node = TestNode::new(BASE_QUERY, 2, &[]);
     node.receive(client, request(1));
     assert_eq!(node.sent_to(client), [Message::Redirect { sequence: 1, leader: None }]);
     node.receive(C, append(2, at(0, 0), &[], 0)).receive(client, request(1));
@@ -314,7 +314,7 @@ fn a_snapshot_is_installed_only_if_it_is_past_the_commit_index() {
         (&[1, 1, 1, 1], at(2, 3), 3, &[]),
         (&[1, 1, 1, 1], at(1, 1), 2, &[1, 1, 1, 1]),
     ] {
-        let mut node = TestNode::new(CALM, 2, terms);
+        let mut node = TestNode::new(BASE_QUERY, 2, terms);
         let before = terms.len().min(2) as u32;
         node.receive(B, append(2, at(1, before), &[], if last.index < 2 { before } else { 0 }));
         let message = Message::Install { term: 2, snapshot: snapshot(last), round: 3 };
@@ -330,7 +330,7 @@ fn a_snapshot_is_installed_only_if_it_is_past_the_commit_index() {
 #[test]
 fn a_follower_that_is_too_far_behind_gets_a_snapshot() {
     // `TestProvideSnap`.
-    let query = CALM.replace("snapshot=off", "snapshot=1");
+    let query = BASE_QUERY.replace("snapshot=off", "snapshot=1");
     let mut node = TestNode::leader(&query, 2, &[]);
     node.receive(B, Message::Accepted { term: 2, matched: 1, round: 0 });
     assert_eq!(node.server().log.base(), at(2, 1));
@@ -339,12 +339,12 @@ fn a_follower_that_is_too_far_behind_gets_a_snapshot() {
     assert!(matches!(node.sent_to(C)[..], [Message::Install { .. }]), "{:?}", node.sent_to(C));
     node.receive(C, Message::Accepted { term: 2, matched: 1, round: 1 });
     let peer = node.server().lead().map(|lead| lead.peers[&C]);
-    assert_eq!(peer.map(|peer| (peer.pace, peer.next)), Some((Pace::Stream, 2)));
+    assert_eq!(peer.map(|peer| (peer.pace, peer.next)), Some((ProgressState::Stream, 2)));
 }
 
 #[test]
 fn check_quorum_makes_an_isolated_leader_step_down() {
-    let query = CALM.replace("check_quorum=off", "check_quorum=on");
+    let query = BASE_QUERY.replace("check_quorum=off", "check_quorum=on");
     let mut node = TestNode::leader(&query, 2, &[]);
     node.step(Input::Timer(Timer::Quorum));
     assert!(node.server().lead().is_some(), "everybody has just voted");

@@ -11,14 +11,16 @@ use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::{LEASE_RULES, RULES};
 use crate::patterns::state_machine_replication::guarantees::{ALONE, LINEARIZABLE};
-use crate::patterns::state_machine_replication::lease::lasts;
+use crate::patterns::state_machine_replication::lease::lease_duration;
 use crate::patterns::state_machine_replication::log::Position;
-use crate::patterns::state_machine_replication::machine::{Ask, Status as Machine};
+use crate::patterns::state_machine_replication::machine::{Action, Status as Machine};
 use crate::patterns::state_machine_replication::message::{Command, Message, Note, Timer};
 use crate::patterns::state_machine_replication::rules::Refusal;
 use crate::patterns::state_machine_replication::text::card as words;
 use crate::patterns::state_machine_replication::text::story;
-use crate::patterns::testing::{assert_no_violations, breaks, holds, metric, promised, rules};
+use crate::patterns::testing::{
+    assert_holds, assert_no_violations, assert_violated, metric, promised, rules,
+};
 use crate::run::Trace;
 use crate::run::limits::limits;
 use crate::sim::random::{Tag, below};
@@ -32,7 +34,8 @@ const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 const OPERATOR: NodeId = NodeId(6);
 
-const CALM: &str = "nodes=3&sensors=1&force=off&snapshot=off&prevote=off&workload=idle&reads=lease";
+const BASE_QUERY: &str =
+    "nodes=3&sensors=1&force=off&snapshot=off&prevote=off&workload=idle&reads=lease";
 
 fn accepted(matched: u32, round: u32) -> Message {
     Message::Accepted { term: 2, matched, round }
@@ -41,7 +44,7 @@ fn accepted(matched: u32, round: u32) -> Message {
 /// Returns Node A, elected for term 2 at 10 s on its monotonic clock, with its first entry
 /// committed.
 fn leader(more: &str) -> TestNode {
-    let mut node = TestNode::leader(&format!("{CALM}{more}"), 2, &[]);
+    let mut node = TestNode::leader(&format!("{BASE_QUERY}{more}"), 2, &[]);
     node.receive(B, accepted(1, 0));
     assert_eq!(node.server().commit, 1);
     node
@@ -49,7 +52,7 @@ fn leader(more: &str) -> TestNode {
 
 /// Sends a read, and returns its read index if it was served from the lease.
 fn read(node: &mut TestNode, sequence: u32) -> Option<u32> {
-    node.receive(OPERATOR, Message::Request { sequence, ask: Ask::Read });
+    node.receive(OPERATOR, Message::Request { sequence, ask: Action::Read });
     let index = node.effects.iter().find_map(|effect| match effect {
         Effect::Note(Note::ReadsAlone { index, .. }) => Some(*index),
         _ => None,
@@ -89,7 +92,7 @@ fn a_lease_expires_at_the_computed_time() {
         (50_001, 33, 33_500),
         (2_000_000, 1, 1_980_000),
     ] {
-        assert_eq!(lasts(Span(election), slower), Span(expected), "{election} {slower}");
+        assert_eq!(lease_duration(Span(election), slower), Span(expected), "{election} {slower}");
     }
 }
 
@@ -104,7 +107,7 @@ fn a_read_is_answered_at_the_last_committed_entry() {
     for expected in [11, 21, 31, 41, 51, 61] {
         for _ in 0..10 {
             sequence += 1;
-            node.receive(NodeId(3), Message::Request { sequence, ask: Ask::Alert });
+            node.receive(NodeId(3), Message::Request { sequence, ask: Action::Alert });
             node.receive(B, accepted(sequence + 1, 1));
         }
         assert_eq!(read(&mut node, expected), Some(expected));
@@ -115,7 +118,7 @@ fn a_read_is_answered_at_the_last_committed_entry() {
 /// not know what is committed, even if a majority follows it.
 #[test]
 fn a_new_leader_reads_nothing_before_it_has_committed_an_entry() {
-    let mut node = TestNode::leader(CALM, 2, &[1]);
+    let mut node = TestNode::leader(BASE_QUERY, 2, &[1]);
     node.step(Input::Timer(Timer::Heartbeat));
     // Node B follows the leader but lacks the entry of term 1.
     let (at, hint) = (1, Position::default());
@@ -140,7 +143,7 @@ fn a_response_to_an_earlier_term_confirms_no_round() {
     };
     for reads in ["lease", "index"] {
         let mut node =
-            TestNode::new(&CALM.replace("reads=lease", &format!("reads={reads}")), 5, &[]);
+            TestNode::new(&BASE_QUERY.replace("reads=lease", &format!("reads={reads}")), 5, &[]);
         let round =
             node.receive(C, late.clone()).sent_to(C).into_iter().find_map(
                 |message| match message {
@@ -196,10 +199,10 @@ fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
     assert_eq!(text, story::late_lease((C, 400_000), (NodeId(3), 2), Machine::ShutDown));
     assert_eq!(late(&allowed), None);
     for guarantee in [ALONE, LINEARIZABLE] {
-        breaks(&slow, guarantee);
+        assert_violated(&slow, guarantee);
         let why = promised(&slow, guarantee).expect_err("no lease can promise that");
         assert!(why.contains("60% slower"), "{why}");
-        holds(&allowed, guarantee);
+        assert_holds(&allowed, guarantee);
         assert_eq!(promised(&allowed, guarantee), Ok(()));
     }
     assert_no_violations(&allowed);
@@ -211,13 +214,13 @@ fn disabling_a_lease_rule_allows_a_stale_read() {
         let query = link(rule.line);
         let trace = run(query);
         for guarantee in [ALONE, LINEARIZABLE] {
-            breaks(&trace, guarantee);
+            assert_violated(&trace, guarantee);
             assert_eq!(promised(&trace, guarantee), Ok(()), "{}", rule.line);
         }
         assert!(has_part(&trace, "broken-rule"), "{}", rule.line);
         let kept = run(&query.replace(&format!("&off={}", rule.line), ""));
         assert_no_violations(&kept);
-        holds(&kept, LINEARIZABLE);
+        assert_holds(&kept, LINEARIZABLE);
     }
 }
 
@@ -309,7 +312,7 @@ fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
         interventions.push(fault(0, Fault::Clock(id, 0, rate)));
     }
     for read in 0..45 {
-        let read = (Time((200 + read * 30) * 1_000), Command::Ask(Ask::Read));
+        let read = (Time((200 + read * 30) * 1_000), Command::Ask(Action::Read));
         interventions.push((read.0, Intervention::Command(raft.operators(), read.1)));
     }
     for episode in 0..4 {

@@ -7,7 +7,7 @@
 
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::rules::{
-    Fit, append_entries, conflict_hint, next_index,
+    AppendCheck, append_entries, conflict_hint, next_index,
 };
 
 fn at(term: u32, index: u32) -> Position {
@@ -28,8 +28,8 @@ fn check_append(
     let entries = Log::of_terms(entries).entries().to_vec();
     let fit = append_entries(&log, commit, prev, &entries, leader_commit);
     let found = match fit {
-        Fit::Mismatch(_) => None,
-        Fit::Matches { replace_from, matched, commit } => {
+        AppendCheck::Mismatch(_) => None,
+        AppendCheck::Matches { replace_from, matched, commit } => {
             if let Some(from) = replace_from {
                 log.replace(from, &entries[(from - prev.index) as usize - 1..]);
             }
@@ -98,12 +98,13 @@ fn entries_covered_by_a_snapshot_are_skipped() {
     let log = Log::new(at(1, 3), entries);
     let more = |terms: &[u32]| Log::of_terms(terms).entries().to_vec();
     let fit = |prev, terms: &[u32]| append_entries(&log, 3, prev, &more(terms), 9);
-    let matches = |replace_from, matched, commit| Fit::Matches { replace_from, matched, commit };
+    let matches =
+        |replace_from, matched, commit| AppendCheck::Matches { replace_from, matched, commit };
     assert_eq!(fit(at(1, 1), &[1]), matches(None, 2, 3), "all of it is in the snapshot");
     assert_eq!(fit(at(1, 1), &[1, 1, 2]), matches(None, 4, 4));
     assert_eq!(fit(at(1, 2), &[1, 3]), matches(Some(4), 4, 4), "and the rest conflicts");
     assert_eq!(fit(at(1, 3), &[2, 2, 2]), matches(Some(6), 6, 6));
-    assert_eq!(fit(at(2, 6), &[2]), Fit::Mismatch(at(2, 5)));
+    assert_eq!(fit(at(2, 6), &[2]), AppendCheck::Mismatch(at(2, 5)));
 }
 
 #[test]
@@ -128,8 +129,10 @@ fn the_first_conflicting_entry_is_found() {
         let prev = at(log.term(first - 1).unwrap_or(0), first - 1);
         let entries = Log::of_terms(terms).entries().to_vec();
         match append_entries(&log, 0, prev, &entries, 0) {
-            Fit::Matches { replace_from, .. } => assert_eq!(replace_from, expected, "{terms:?}"),
-            Fit::Mismatch(hint) => panic!("{terms:?}: {hint}"),
+            AppendCheck::Matches { replace_from, .. } => {
+                assert_eq!(replace_from, expected, "{terms:?}")
+            }
+            AppendCheck::Mismatch(hint) => panic!("{terms:?}: {hint}"),
         }
     }
 }
@@ -174,8 +177,8 @@ fn a_mismatch_returns_a_hint() {
     // `TestFollowerCheckMsgApp`: the log is 1 2.
     let log = Log::of_terms(&[1, 2]);
     let hint = |prev| match append_entries(&log, 0, prev, &[], 0) {
-        Fit::Mismatch(hint) => Some(hint),
-        Fit::Matches { .. } => None,
+        AppendCheck::Mismatch(hint) => Some(hint),
+        AppendCheck::Matches { .. } => None,
     };
     for (prev, expected) in [
         (at(0, 0), None),
@@ -192,7 +195,7 @@ fn a_mismatch_returns_a_hint() {
 fn backtracking_skips_whole_terms() {
     // `TestFastLogRejection`, with extra rows. Each row has the leader's log, the follower's log,
     // the follower's hint, and the position after which the leader resumes.
-    for (leader, follower, hint, go_on) in [
+    for (leader, follower, hint, resume_after) in [
         (&[1, 2, 2, 4, 4, 4, 4][..], &[1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3][..], at(3, 7), at(2, 3)),
         (&[1, 2, 2, 3, 4, 4, 4, 5], &[1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3], at(3, 8), at(3, 4)),
         (&[1, 1, 1, 1], &[1, 2, 2, 4], at(1, 1), at(1, 1)),
@@ -209,9 +212,12 @@ fn backtracking_skips_whole_terms() {
     ] {
         let (leader, follower) = (Log::of_terms(leader), Log::of_terms(follower));
         let last = leader.last();
-        assert_eq!(append_entries(&follower, 0, last, &[], 0), Fit::Mismatch(hint));
-        assert_eq!(conflict_hint(&leader, hint), go_on, "{hint}");
-        assert_eq!(next_index(&leader, last.index, hint, 0), (go_on.index + 1).min(last.index));
+        assert_eq!(append_entries(&follower, 0, last, &[], 0), AppendCheck::Mismatch(hint));
+        assert_eq!(conflict_hint(&leader, hint), resume_after, "{hint}");
+        assert_eq!(
+            next_index(&leader, last.index, hint, 0),
+            (resume_after.index + 1).min(last.index)
+        );
     }
 }
 

@@ -3,17 +3,19 @@
 
 use super::harness::TestNode;
 use super::{Played, announces, has_part, link, raft, run};
-use crate::lesson::{AnyLesson, Entry as Listed, Found, Lesson, Tone};
+use crate::lesson::{AnyLesson, CheckResult, Entry as Listed, Lesson, Tone};
 use crate::link::Link;
 use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::algorithm::RULES;
 use crate::patterns::state_machine_replication::guarantees::{COMPLETE, COPIED, NOT_DEPOSED, SAME};
-use crate::patterns::state_machine_replication::log::{Entry, Position, What};
-use crate::patterns::state_machine_replication::machine::Ask;
-use crate::patterns::state_machine_replication::message::{Command, Course, Message, Note, Why};
+use crate::patterns::state_machine_replication::log::{Entry, Payload, Position};
+use crate::patterns::state_machine_replication::machine::Action;
+use crate::patterns::state_machine_replication::message::{
+    ChangeStatus, Command, Message, Note, Why,
+};
 use crate::patterns::state_machine_replication::message::{Snapshot, Timer};
 use crate::patterns::state_machine_replication::voters::{Change, Voters};
-use crate::patterns::testing::{assert_no_violations, breaks, holds, promised};
+use crate::patterns::testing::{assert_holds, assert_no_violations, assert_violated, promised};
 use crate::run::limits::limits;
 use crate::sim::random::Tag;
 use crate::sim::simulation::Priority;
@@ -28,18 +30,18 @@ const C: NodeId = NodeId(2);
 const D: NodeId = NodeId(3);
 
 /// A, B and C are voters, and D is on standby.
-const CALM: &str = "nodes=4&standby=1&sensors=1&force=off&snapshot=off&prevote=off&\
+const BASE_QUERY: &str = "nodes=4&standby=1&sensors=1&force=off&snapshot=off&prevote=off&\
                     check_quorum=off&workload=idle";
 
 fn accepted(matched: u32) -> Message {
     Message::Accepted { term: 2, matched, round: 0 }
 }
 
-fn asked(change: Change) -> Input<Raft> {
+fn change_command(change: Change) -> Input<Raft> {
     Input::Command(Command::Reconfigure(change))
 }
 
-fn courses(node: &TestNode) -> Vec<Course> {
+fn change_statuses(node: &TestNode) -> Vec<ChangeStatus> {
     let notes = node.effects.iter().filter_map(|effect| match effect {
         crate::sim::Effect::Note(Note::Reconfigures { course, .. }) => Some(*course),
         _ => None,
@@ -49,21 +51,21 @@ fn courses(node: &TestNode) -> Vec<Course> {
 
 /// Returns Node A as leader of term 2, with its first entry committed.
 fn leader() -> TestNode {
-    let mut node = TestNode::leader(CALM, 2, &[]);
+    let mut node = TestNode::leader(BASE_QUERY, 2, &[]);
     node.receive(B, accepted(1));
     assert_eq!(node.server().commit, 1);
     node
 }
 
 fn voters(node: &TestNode) -> Voters {
-    raft(CALM).voters(node.server())
+    raft(BASE_QUERY).voters(node.server())
 }
 
 #[test]
 fn a_learner_catches_up_and_then_counts_toward_its_own_entry() {
     let mut node = leader();
-    node.step(asked(Change::Add(D)));
-    assert_eq!(courses(&node), [Course::CopiesFirst]);
+    node.step(change_command(Change::Add(D)));
+    assert_eq!(change_statuses(&node), [ChangeStatus::CopiesFirst]);
     assert_eq!(node.sent_to(D).len(), 1, "it is sent the log");
     assert_eq!(voters(&node), Voters::first(3));
     node.receive(D, accepted(1));
@@ -77,7 +79,7 @@ fn a_learner_catches_up_and_then_counts_toward_its_own_entry() {
 #[test]
 fn a_leader_that_removes_itself_does_not_count_itself_and_leaves() {
     let mut node = leader();
-    node.step(asked(Change::Remove(A)));
+    node.step(change_command(Change::Remove(A)));
     node.receive(B, accepted(2));
     assert!(node.server().lead().is_some());
     assert_eq!(node.server().commit, 1, "one of B and C");
@@ -91,47 +93,47 @@ fn a_leader_that_removes_itself_does_not_count_itself_and_leaves() {
 
 #[test]
 fn a_membership_change_waits_for_earlier_commits() {
-    let mut node = TestNode::leader(CALM, 2, &[]);
-    node.step(asked(Change::Remove(C)));
-    assert_eq!(courses(&node), [Course::AfterOwnCommit]);
+    let mut node = TestNode::leader(BASE_QUERY, 2, &[]);
+    node.step(change_command(Change::Remove(C)));
+    assert_eq!(change_statuses(&node), [ChangeStatus::AfterOwnCommit]);
     assert_eq!(voters(&node), Voters::first(3));
     node.receive(B, accepted(1));
     let two = Voters::first(2);
     assert_eq!(voters(&node), two);
-    node.step(asked(Change::Remove(B)));
-    assert_eq!(courses(&node), [Course::AfterLastChange]);
+    node.step(change_command(Change::Remove(B)));
+    assert_eq!(change_statuses(&node), [ChangeStatus::AfterLastChange]);
     assert_eq!(voters(&node), two);
     node.receive(B, accepted(2));
     assert_eq!(voters(&node), Voters::first(1));
     assert_eq!(node.server().commit, 3, "alone it commits at once");
-    node.step(asked(Change::Remove(A)));
-    assert_eq!(courses(&node), [Course::LastVoter]);
-    node.step(asked(Change::Add(A)));
-    assert_eq!(courses(&node), [Course::NotNeeded]);
+    node.step(change_command(Change::Remove(A)));
+    assert_eq!(change_statuses(&node), [ChangeStatus::LastVoter]);
+    node.step(change_command(Change::Add(A)));
+    assert_eq!(change_statuses(&node), [ChangeStatus::NotNeeded]);
 }
 
 #[test]
 fn a_follower_forwards_a_membership_change() {
-    let mut node = TestNode::new(CALM, 2, &[]);
-    node.step(asked(Change::Add(D)));
-    assert_eq!((courses(&node), node.sent()), (vec![Course::NoLeader], vec![]));
+    let mut node = TestNode::new(BASE_QUERY, 2, &[]);
+    node.step(change_command(Change::Add(D)));
+    assert_eq!((change_statuses(&node), node.sent()), (vec![ChangeStatus::NoLeader], vec![]));
     let prev = Position::default();
     node.receive(C, Message::Append { term: 2, prev, entries: vec![], commit: 0, round: 1 });
-    node.step(asked(Change::Add(D)));
-    assert_eq!(courses(&node), [Course::PassedOn(C)]);
+    node.step(change_command(Change::Add(D)));
+    assert_eq!(change_statuses(&node), [ChangeStatus::PassedOn(C)]);
     assert_eq!(node.sent_to(C), [Message::Reconfigure { change: Change::Add(D) }]);
 }
 
 /// Returns a configuration entry for each `Some` and a no-op for each `None`.
 fn entries(term: u32, sets: &[Option<Voters>]) -> Vec<Entry> {
-    let what = |set: &Option<Voters>| set.map_or(What::Noop, What::Voters);
+    let what = |set: &Option<Voters>| set.map_or(Payload::Noop, Payload::Voters);
     sets.iter().map(|set| Entry { term, what: what(set) }).collect()
 }
 
 #[test]
 fn a_configuration_applies_until_its_entry_is_truncated() {
     let (three, four) = (Voters::first(3), Voters::first(4));
-    let mut node = TestNode::with_state(D, CALM, (1, None), &[]);
+    let mut node = TestNode::with_state(D, BASE_QUERY, (1, None), &[]);
     assert!(!node.armed(Timer::Election), "a standby node has no election timer");
     let append = |term, index, entries| {
         let prev = Position::new(if index == 0 { 0 } else { 1 }, index);
@@ -164,7 +166,7 @@ fn a_crashed_node_is_replaced() {
     let four = Voters::first(4);
     assert!(sets.eq([four, four.after(Change::Remove(B))]));
     let answered =
-        |note: &&(Time, NodeId, Note)| matches!(note.2, Note::Answered { ask: Ask::Alert, .. });
+        |note: &&(Time, NodeId, Note)| matches!(note.2, Note::Answered { ask: Action::Alert, .. });
     assert_eq!(notes.iter().filter(answered).count(), 1);
 }
 
@@ -197,7 +199,7 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
     let (leaders, trace) = later("undisturbed");
     assert_eq!(leaders, 1);
     assert_no_violations(&trace);
-    holds(&trace, NOT_DEPOSED);
+    assert_holds(&trace, NOT_DEPOSED);
     assert!(announces(&trace, "rejects-vote"), "it asks");
 }
 
@@ -211,8 +213,8 @@ fn longest_wait(query: &str) -> u64 {
 fn a_voter_with_an_empty_log_stalls_the_cluster() {
     let query = link("gap");
     let [with, without] = [query.replace("&off=copy-first", ""), query.to_string()];
-    breaks(&run(&without), COPIED);
-    holds(&run(&with), COPIED);
+    assert_violated(&run(&without), COPIED);
+    assert_holds(&run(&with), COPIED);
     let (with, without) = (longest_wait(&with), longest_wait(&without));
     println!("{with} ms with the rule, {without} ms without");
     assert!(without > 4 * with, "{with} {without}");
@@ -224,12 +226,12 @@ fn two_changes_at_once_have_disjoint_majorities() {
         [("disjoint", "one-change"), ("two-removed", "one-change"), ("two-changes", "commit-first")]
     {
         let trace = run(link(id));
-        breaks(&trace, COMPLETE);
+        assert_violated(&trace, COMPLETE);
         assert!(promised(&trace, COMPLETE).is_ok() && has_part(&trace, "broken-rule"), "{id}");
         let kept = run(&link(id).replace(&format!("&off={line}"), ""));
         assert_no_violations(&kept);
     }
-    breaks(&run(link("disjoint")), SAME);
+    assert_violated(&run(link("disjoint")), SAME);
 }
 
 /// Each row pairs a rule with an experiment. With the rule switched off, the model checker finds a
@@ -245,7 +247,9 @@ fn the_shortest_runs_are_experiments() {
     ] {
         let rule = RULES.iter().find(|rule| rule.line == line).expect("a rule of this name");
         let checked = Listed::<Raft>::new().check(&rule.check.expect("a check")).go(u32::MAX);
-        let Some(Found::Broken(shown)) = checked.found else { panic!("{line} breaks nothing") };
+        let Some(CheckResult::Broken(shown)) = checked.found else {
+            panic!("{line} breaks nothing")
+        };
         let (found, _) = shown.run.expect("a run that goes this way");
         let shown = Link::parse(&format!("{}?{}", Raft::about().name, link(id)));
         if !found.same_experiment(&shown) {
@@ -258,13 +262,13 @@ fn the_shortest_runs_are_experiments() {
 #[test]
 fn the_removed_node_deposes_the_leader_in_the_shortest_run() {
     let played = Played::new(link("removed-stands"));
-    breaks(&played.trace, NOT_DEPOSED);
+    assert_violated(&played.trace, NOT_DEPOSED);
     let removed = played.time("A", |note| matches!(note, Note::Committed { index: 2, .. }));
     let stands = played.time("C", |note| matches!(note, Note::Stands { .. }));
     let down = played.time("A", |note| *note == Note::StepsDown { term: 1, why: Why::HigherTerm });
     assert!(removed < stands && stands < down, "{removed} {stands} {down}");
     assert_eq!(down / 1_000, 476);
-    holds(&run(&link("removed-stands").replace("&check_quorum=off", "")), NOT_DEPOSED);
+    assert_holds(&run(&link("removed-stands").replace("&check_quorum=off", "")), NOT_DEPOSED);
 }
 
 #[test]
@@ -314,8 +318,8 @@ fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
     match rng.below(20) {
         0..=3 => change(Change::Add(other)),
         4..=7 => change(Change::Remove(other)),
-        8 | 9 => Intervention::Command(raft.sensor(1), Command::Ask(Ask::Alert)),
-        10 => Intervention::Command(raft.operators(), Command::Ask(Ask::Read)),
+        8 | 9 => Intervention::Command(raft.sensor(1), Command::Ask(Action::Alert)),
+        10 => Intervention::Command(raft.operators(), Command::Ask(Action::Read)),
         11 | 12 => Intervention::Fault(Fault::Crash(at)),
         13..=15 => Intervention::Fault(Fault::Restart(at)),
         16 => Intervention::Fault(Fault::CrashAfter(at, rng.below(3))),
@@ -356,7 +360,7 @@ fn play(number: u64, off: &str) -> Result<usize, String> {
         }
     }
     let committed = simulation.world().history().committed().iter();
-    Ok(committed.filter(|entry| matches!(entry.what, What::Voters(_))).count())
+    Ok(committed.filter(|entry| matches!(entry.what, Payload::Voters(_))).count())
 }
 
 #[test]

@@ -6,7 +6,7 @@ mod claims;
 mod handlers;
 mod harness;
 mod lease;
-mod live;
+mod stepper;
 mod logs;
 mod membership;
 mod narration;
@@ -14,7 +14,7 @@ mod nemesis;
 mod nemesis_runs;
 mod network;
 mod paper;
-mod parts;
+mod story;
 mod random;
 mod regressions;
 mod service;
@@ -66,25 +66,25 @@ impl Played {
     }
 
     /// Returns the times, in microseconds, of the matching announcements by node `code`.
-    fn times(&self, code: &str, is: impl Fn(&Note) -> bool) -> Vec<u64> {
+    fn times(&self, code: &str, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
         let who = self.trace.node(code).expect("a node with this code");
-        let matching = self.notes.iter().filter(|(_, by, note)| *by == who && is(note));
+        let matching = self.notes.iter().filter(|(_, by, note)| *by == who && predicate(note));
         matching.map(|(time, ..)| time.0).collect()
     }
 
     /// Like `times`, but returns only the first time, and panics if there is none.
     #[track_caller]
-    fn time(&self, code: &str, is: impl Fn(&Note) -> bool) -> u64 {
-        let times = self.times(code, is);
+    fn time(&self, code: &str, predicate: impl Fn(&Note) -> bool) -> u64 {
+        let times = self.times(code, predicate);
         *times.first().unwrap_or_else(|| panic!("{code} never announces that"))
     }
 
     /// Returns the times, in microseconds, of the matching announcements by any node.
-    fn all(&self, is: impl Fn(&Note) -> bool) -> Vec<u64> {
-        self.notes.iter().filter(|(.., note)| is(note)).map(|(time, ..)| time.0).collect()
+    fn all(&self, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
+        self.notes.iter().filter(|(.., note)| predicate(note)).map(|(time, ..)| time.0).collect()
     }
 
-    fn has(&self, is: impl Fn(&Note) -> bool) -> bool {
-        !self.all(is).is_empty()
+    fn has(&self, predicate: impl Fn(&Note) -> bool) -> bool {
+        !self.all(predicate).is_empty()
     }
 }

@@ -6,9 +6,9 @@
 //! of the algorithm, or none. The runs are repeated with and without fsync, PreVote, CheckQuorum
 //! and replication.
 
-use super::live::Script;
+use super::stepper::Script;
 use crate::lesson::Lesson;
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::state_machine_replication::algorithm::Line;
 use crate::patterns::state_machine_replication::guarantees::{COMPLETE, all};
@@ -19,7 +19,7 @@ use crate::patterns::state_machine_replication::state::{Health, Server};
 use crate::patterns::state_machine_replication::story::Now;
 use crate::patterns::state_machine_replication::text::story::{self as text, PARTS};
 use crate::patterns::state_machine_replication::{Raft, Replication};
-use crate::sim::{Journey, NodeId};
+use crate::sim::{DeliveryStatus, NodeId};
 use std::collections::BTreeSet;
 
 /// The interventions of each scenario. X stands for the last node.
@@ -40,7 +40,7 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         let (who, term) = elected(now);
         let vote = Message::Voted { term, answer: Answer::Yes, round: Round::Real };
         let came = now.flights.iter().filter(|flight| {
-            let has_arrived = matches!(flight.journey, Journey::Arrived(_));
+            let has_arrived = matches!(flight.journey, DeliveryStatus::Arrived(_));
             has_arrived && flight.name.to == who && flight.message == vote
         });
         let others: BTreeSet<NodeId> = came.map(|flight| flight.name.from).collect();
@@ -110,7 +110,7 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         let up: Vec<_> = up(now).collect();
         up.iter().all(|server| server.machine == up[0].machine)
     }),
-    (text::TOLD, |now| up(now).all(|it| it.commit >= it.applied.min(1))),
+    (text::COMMIT_IS_KNOWN, |now| up(now).all(|it| it.commit >= it.applied.min(1))),
     (text::EVERYWHERE, |now| {
         let up: Vec<_> = up(now).collect();
         up.iter().all(|server| server.machine.view.status == up[0].machine.view.status)
@@ -199,7 +199,7 @@ fn check_sentences(query: &str, wrong: &mut Vec<String>) -> u32 {
         for part in &parts {
             let Some(text) = (part.when)(&now) else { continue };
             checked += 1;
-            let all = format!("{}. {text}", said_of(part.title, PARTS).title);
+            let all = format!("{}. {text}", phrase_by_id(part.title, PARTS).title);
             for (phrase, premise) in PREMISES.iter().filter(|(phrase, _)| all.contains(phrase)) {
                 if !premise(&now) {
                     wrong.push(format!("“{phrase}” is not so: {all} ({query})"));
@@ -307,7 +307,7 @@ fn only_reachable_parts_are_listed() {
         super::raft(query).beats().iter().map(|part| part.title).collect()
     };
     for id in ids("replication=none") {
-        let title = said_of(id, PARTS).title;
+        let title = phrase_by_id(id, PARTS).title;
         let foreign = ["lead", "vote", "term", "majority", "commit", "elect", "snapshot"];
         assert!(!foreign.iter().any(|word| title.contains(word)), "{title}");
     }

@@ -8,7 +8,7 @@
 
 use crate::lesson::Lesson;
 use crate::patterns::state_machine_replication::Raft;
-use crate::patterns::state_machine_replication::machine::Ask;
+use crate::patterns::state_machine_replication::machine::Action;
 use crate::patterns::state_machine_replication::message::{Command, Message, Note};
 use crate::patterns::state_machine_replication::story::Now;
 use crate::patterns::state_machine_replication::voters::Change;
@@ -153,7 +153,7 @@ impl<'r> Nemesis<'r> {
         if time.0 + 1 >= self.end.0 {
             return;
         }
-        self.load(now);
+        self.generate_load(now);
         self.hold(now);
         for (who, note) in now.notes() {
             match note {
@@ -189,17 +189,17 @@ impl<'r> Nemesis<'r> {
 
     /// Generates load: the operators keep reading, and the sensor keeps sending alerts. An
     /// occasional reset restarts the machine, so that later alerts change its status again.
-    fn load(&mut self, now: &Now<'_>) {
+    fn generate_load(&mut self, now: &Now<'_>) {
         let time = now.step.time;
         let is_idle = |id: NodeId| now.world.node(id).client().is_some_and(|it| it.open.is_none());
         let (operators, sensor) = (self.raft.operators(), self.raft.sensor(1));
         if time >= self.next_read && is_idle(operators) {
-            let ask = if self.one_in(20) { Ask::Reset } else { Ask::Read };
+            let ask = if self.one_in(20) { Action::Reset } else { Action::Read };
             self.plan.push((time, Intervention::Command(operators, Command::Ask(ask))));
             self.next_read = self.within(time, self.read_gap);
         }
         if time >= self.next_write && is_idle(sensor) {
-            self.plan.push((time, Intervention::Command(sensor, Command::Ask(Ask::Alert))));
+            self.plan.push((time, Intervention::Command(sensor, Command::Ask(Action::Alert))));
             self.next_write = self.within(time, 15);
         }
     }

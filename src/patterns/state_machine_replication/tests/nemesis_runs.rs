@@ -6,8 +6,8 @@
 use super::nemesis::NemesisRun;
 use crate::patterns::kit::faults::crashed;
 use crate::patterns::state_machine_replication::guarantees::LINEARIZABLE;
-use crate::patterns::state_machine_replication::machine::Ask;
-use crate::patterns::state_machine_replication::message::{Course, Message, Note};
+use crate::patterns::state_machine_replication::machine::Action;
+use crate::patterns::state_machine_replication::message::{ChangeStatus, Message, Note};
 use crate::patterns::state_machine_replication::story::Now;
 use crate::patterns::state_machine_replication::text::Forgotten;
 use crate::patterns::state_machine_replication::voters::Change;
@@ -33,12 +33,14 @@ impl Coverage {
         let history = now.world.history();
         for (who, note) in now.notes() {
             match note {
-                Note::Answered { ask: Ask::Read, .. } => self.reads += 1,
+                Note::Answered { ask: Action::Read, .. } => self.reads += 1,
                 Note::Leads { .. } => {
                     self.reelections +=
                         u32::from(history.leaders.values().nth_back(1) == Some(&who));
                 }
-                Note::Reconfigures { course: Course::Dropped, .. } => self.dropped_changes += 1,
+                Note::Reconfigures { course: ChangeStatus::Dropped, .. } => {
+                    self.dropped_changes += 1
+                }
                 _ => {}
             }
         }

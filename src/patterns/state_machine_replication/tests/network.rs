@@ -9,7 +9,7 @@
 
 use super::harness::TestNode;
 use crate::patterns::state_machine_replication::log::{Log, Position};
-use crate::patterns::state_machine_replication::machine::Ask;
+use crate::patterns::state_machine_replication::machine::Action;
 use crate::patterns::state_machine_replication::message::{Message, Timer};
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::state::{Role, Server};
@@ -38,7 +38,7 @@ struct Network {
     nodes: Vec<Option<TestNode>>,
     cut: Vec<(NodeId, NodeId)>,
     /// Whether AppendEntries messages are delivered.
-    appends: bool,
+    delivers_appends: bool,
     sequence: u32,
 }
 
@@ -61,7 +61,7 @@ fn network(rules: &str, initial: &[Initial]) -> Network {
         Some(TestNode::with_state(NodeId(id), &query, state, terms))
     };
     let nodes = (0..).zip(initial).map(node).collect();
-    Network { nodes, cut: Vec::new(), appends: true, sequence: 0 }
+    Network { nodes, cut: Vec::new(), delivers_appends: true, sequence: 0 }
 }
 
 impl Network {
@@ -71,7 +71,7 @@ impl Network {
 
     /// Returns the messages that `from` sent in its last step, except those that the network drops.
     fn outbox(&mut self, from: NodeId) -> Vec<(NodeId, NodeId, Message)> {
-        let (cut, appends) = (self.cut.clone(), self.appends);
+        let (cut, appends) = (self.cut.clone(), self.delivers_appends);
         let sent = self.node(from).sent().into_iter();
         let arrives = |(to, message): &(NodeId, Message)| {
             let append = matches!(message, Message::Append { .. });
@@ -109,7 +109,7 @@ impl Network {
     /// Sends a new client request to `id`.
     fn propose(&mut self, id: NodeId) {
         self.sequence += 1;
-        let message = Message::Request { sequence: self.sequence, ask: Ask::Alert };
+        let message = Message::Request { sequence: self.sequence, ask: Action::Alert };
         let client = NodeId(self.nodes.len() as u16);
         self.deliver(vec![(client, id, message)]);
     }
@@ -124,7 +124,7 @@ impl Network {
 
     fn heal(&mut self) {
         self.cut.clear();
-        self.appends = true;
+        self.delivers_appends = true;
     }
 
     /// Advances all clocks until no node has heard from a leader recently.
@@ -154,7 +154,7 @@ impl Network {
     }
 
     #[track_caller]
-    fn logs_are(&self, terms: &[u32]) {
+    fn assert_logs(&self, terms: &[u32]) {
         for node in self.nodes.iter().flatten() {
             assert_eq!(node.terms(), terms);
         }
@@ -218,7 +218,7 @@ fn newer_entries_are_overwritten_by_older_ones() {
         assert_eq!((net.role(A), net.server(A).term), ("follows", 2), "{rules}");
         net.campaign(&[A]);
         assert_eq!((net.role(A), net.server(A).term), ("leads", 3), "{rules}");
-        net.logs_are(&[1, 3]);
+        net.assert_logs(&[1, 3]);
     }
 }
 
@@ -234,7 +234,7 @@ fn client_requests_are_replicated() {
     net.propose(B);
     net.heartbeat(B);
     assert_eq!(net.commits(), [4; 3]);
-    net.logs_are(&[1, 1, 2, 2]);
+    net.assert_logs(&[1, 1, 2, 2]);
     for (initial, done) in [
         (&[Fresh, Fresh, Absent][..], true),
         (&[Fresh, Absent, Absent], false),
@@ -244,7 +244,7 @@ fn client_requests_are_replicated() {
         let mut net = network("", initial);
         net.campaign(&[A]);
         net.propose(A);
-        net.logs_are(if done { &[1, 1] } else { &[] });
+        net.assert_logs(if done { &[1, 1] } else { &[] });
         assert_eq!(net.server(A).term, 1);
     }
     let mut net = network("", &[Fresh]);
@@ -257,7 +257,7 @@ fn client_requests_are_replicated() {
 #[test]
 fn entries_of_earlier_terms_commit_only_with_one_of_the_current_term() {
     // `TestCannotCommitWithoutNewTermEntry`, `TestCommitWithoutNewTermEntry`.
-    for kept_back in [true, false] {
+    for drops_appends in [true, false] {
         let mut net = network("", &[Fresh; 5]);
         net.campaign(&[A]);
         [C, NodeId(3), NodeId(4)].into_iter().for_each(|id| net.cut(A, id));
@@ -265,10 +265,10 @@ fn entries_of_earlier_terms_commit_only_with_one_of_the_current_term() {
         net.propose(A);
         assert_eq!(net.server(A).commit, 1);
         net.heal();
-        net.appends = !kept_back;
+        net.delivers_appends = !drops_appends;
         net.campaign(&[B]);
         assert_eq!(net.role(B), "leads");
-        assert_eq!(net.server(B).commit, if kept_back { 1 } else { 4 });
+        assert_eq!(net.server(B).commit, if drops_appends { 1 } else { 4 });
         net.heal();
         net.heartbeat(B);
         net.propose(B);
@@ -307,7 +307,7 @@ fn a_candidate_concedes() {
     net.heartbeat(C);
     let expected = [("follows", 1, 2), ("follows", 1, 2), ("leads", 1, 2)];
     assert_eq!([A, B, C].map(|id| net.state(id)), expected);
-    net.logs_are(&[1, 1]);
+    net.assert_logs(&[1, 1]);
 }
 
 #[test]
@@ -319,7 +319,7 @@ fn messages_from_a_stale_leader_change_no_log() {
     let prev = Position::new(2, 2);
     net.deliver(vec![(B, A, Message::Append { term: 2, prev, entries, commit: 0, round: 9 })]);
     net.propose(A);
-    net.logs_are(&[1, 2, 3, 3]);
+    net.assert_logs(&[1, 2, 3, 3]);
 }
 
 #[test]
@@ -340,7 +340,7 @@ fn a_leader_repairs_the_logs_of_figure_7() {
         let (answer, round) = (Answer::Yes, Round::Real);
         net.deliver(vec![(C, A, Message::Voted { term: 9, answer, round })]);
         net.propose(A);
-        net.logs_are(&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 9, 9]);
+        net.assert_logs(&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 9, 9]);
     }
 }
 

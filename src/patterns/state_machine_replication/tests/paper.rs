@@ -1,7 +1,7 @@
 //! Checks the runs that reproduce Figures 7 and 8 of the Raft paper (Ongaro and Ousterhout 2014).
 //! The letters (a) to (f) refer to the logs in Figure 7 and to the panels of Figure 8.
 
-use super::live::Script;
+use super::stepper::Script;
 use crate::patterns::state_machine_replication::guarantees::{COMPLETE, DURABLE, SAME};
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::paper::{
@@ -9,7 +9,7 @@ use crate::patterns::state_machine_replication::paper::{
 };
 use crate::patterns::state_machine_replication::rules::Refusal;
 use crate::patterns::state_machine_replication::text::broken;
-use crate::patterns::testing::{assert_no_violations, breaks, promised};
+use crate::patterns::testing::{assert_no_violations, assert_violated, promised};
 use crate::sim::NodeId;
 
 const A: NodeId = NodeId(0);
@@ -57,7 +57,7 @@ fn figure_8_the_entry_of_term_2_is_replaced() {
     live.until(|who, note| who == A && matches!(note, Note::Saved { last, .. } if last.term == 2));
     // (b) E leads term 3 and reaches no other node.
     live.until(leads(3));
-    let logs = |live: &super::live::Live<'_>| -> Vec<Vec<u32>> {
+    let logs = |live: &super::stepper::Stepper<'_>| -> Vec<Vec<u32>> {
         (0..5).map(|id| live.on_disk(NodeId(id))).collect()
     };
     assert_eq!(logs(&live)[..4], [&[1, 2][..], &[1, 2], &[1], &[1]]);
@@ -67,7 +67,7 @@ fn figure_8_the_entry_of_term_2_is_replaced() {
     live.until(leads(5));
     assert_eq!(logs(&live)[..4], [&[1, 2, 4][..], &[1, 2], &[1, 2], &[1, 2]]);
     let committed =
-        |live: &super::live::Live<'_>| live.simulation.world().history().committed().len();
+        |live: &super::stepper::Stepper<'_>| live.simulation.world().history().committed().len();
     assert_eq!(committed(&live), 1, "and it is not committed");
     // (d) E has overwritten that entry.
     live.end();
@@ -101,9 +101,9 @@ fn figure_8_with_the_mistake_loses_a_committed_entry() {
     let trace = super::run(FIGURE_8_MISTAKE);
     for property in [COMPLETE, SAME, DURABLE] {
         assert_eq!(promised(&trace, property), Ok(()));
-        breaks(&trace, property);
+        assert_violated(&trace, property);
     }
-    let why = breaks(&trace, COMPLETE);
+    let why = assert_violated(&trace, COMPLETE);
     assert_eq!(why, broken::complete(E, 5, 2, 4));
 }
 

@@ -7,7 +7,7 @@ use crate::patterns::state_machine_replication::Raft;
 use crate::patterns::state_machine_replication::guarantees::{
     COMPLETE, DURABLE, IN_ORDER, LINEARIZABLE, ONCE, ONE_VOTE,
 };
-use crate::patterns::state_machine_replication::machine::{Ask, SENSED};
+use crate::patterns::state_machine_replication::machine::{Action, QUANTITIES};
 use crate::patterns::state_machine_replication::message::Command;
 use crate::run::limits::limits;
 use crate::sim::random::Tag;
@@ -64,10 +64,10 @@ fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
     let sensor = raft.sensor(rng.between(1, u32::from(raft.sensors)) as u16);
     let ask = |who, ask| Intervention::Command(who, Command::Ask(ask));
     match rng.below(24) {
-        0..=2 => ask(sensor, Ask::Alert),
-        3 => ask(sensor, Ask::Reading(*rng.pick(&SENSED), rng.between(1, 99) as i32)),
-        4 | 5 => ask(raft.operators(), Ask::Read),
-        6 => ask(raft.operators(), Ask::Reset),
+        0..=2 => ask(sensor, Action::Alert),
+        3 => ask(sensor, Action::Reading(*rng.pick(&QUANTITIES), rng.between(1, 99) as i32)),
+        4 | 5 => ask(raft.operators(), Action::Read),
+        6 => ask(raft.operators(), Action::Reset),
         7 | 8 => Intervention::Fault(Fault::Crash(node)),
         9 => Intervention::Fault(Fault::CrashAfter(node, rng.below(3))),
         10..=13 => Intervention::Fault(Fault::Restart(node)),
@@ -126,11 +126,11 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
             simulation.post((time, Priority::Person), intervention, 100, None);
         }
     }
-    let judged = |one: &Property<Raft>| match broken {
+    let is_checked = |one: &Property<Raft>| match broken {
         None => one.when == When::Always && (one.promised)(&raft).is_ok(),
         Some((_, name)) => one.name == name,
     };
-    let properties: Vec<_> = raft.properties().into_iter().filter(judged).collect();
+    let properties: Vec<_> = raft.properties().into_iter().filter(is_checked).collect();
     let mut steps = 0;
     while let Ok(step) = simulation.step() {
         steps += 1;
@@ -149,19 +149,19 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
 
 #[test]
 fn no_guarantee_breaks_in_random_runs() {
-    let (mut steps, mut committed, mut calls) = (0, 0, 0);
+    let (mut steps, mut committed, mut busy_runs) = (0, 0, 0);
     for number in 0..2_000 {
         match play(number, None) {
             Ok((more, entries)) => {
                 steps += more;
                 committed += entries;
-                calls += u32::from(entries > 3);
+                busy_runs += u32::from(entries > 3);
             }
             Err(why) => panic!("{why}"),
         }
     }
-    println!("{steps} steps, {committed} entries, {calls} busy runs");
-    assert!(committed > 6_000 && calls > 700, "{committed} entries, {calls} busy runs");
+    println!("{steps} steps, {committed} entries, {busy_runs} busy runs");
+    assert!(committed > 6_000 && busy_runs > 700, "{committed} entries, {busy_runs} busy runs");
 }
 
 /// The random runs find a violation for each of these mistakes, which shows that the previous test

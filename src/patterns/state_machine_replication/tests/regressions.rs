@@ -5,19 +5,19 @@ use super::harness::TestNode;
 use super::{Played, run};
 use crate::patterns::state_machine_replication::guarantees::{LINEARIZABLE, STOPPED};
 use crate::patterns::state_machine_replication::log::Position;
-use crate::patterns::state_machine_replication::machine::{Ask, Status};
-use crate::patterns::state_machine_replication::message::{Course, Message, Note};
+use crate::patterns::state_machine_replication::machine::{Action, Status};
+use crate::patterns::state_machine_replication::message::{ChangeStatus, Message, Note};
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
 use crate::patterns::state_machine_replication::text::Forgotten;
 use crate::patterns::state_machine_replication::voters::Change;
-use crate::patterns::testing::{assert_no_violations, holds, metric, standing};
+use crate::patterns::testing::{assert_holds, assert_no_violations, metric, standing};
 use crate::run::Trace;
-use crate::run::digest::{Reproduced, compare};
-use crate::run::trace::Standing;
+use crate::run::digest::{DigestMatch, compare};
+use crate::run::trace::PropertyStatus;
 use crate::sim::simulation::End;
 use crate::sim::{NodeId, Span, Time};
 
-const CALM: &str = "latency=constant&skip=all";
+const BASE_QUERY: &str = "latency=constant&skip=all";
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
@@ -27,8 +27,8 @@ const C: NodeId = NodeId(2);
 const LATE_HEARTBEAT: &str = "nodes=3&seed=2&do=0.delay.B-C.28.600ms~500ms.read.OP~1.6s.crash.B~\
     1.601s.restart.B~2.2s.split.B,OP.A,C,S1~2.45s.alert.S1~2.6s.read.OP";
 
-fn calm(more: &str) -> Played {
-    Played::new(&format!("{CALM}&{more}"))
+fn play(more: &str) -> Played {
+    Played::new(&format!("{BASE_QUERY}&{more}"))
 }
 
 fn caption(trace: &Trace, ms: u64) -> &str {
@@ -37,25 +37,25 @@ fn caption(trace: &Trace, ms: u64) -> &str {
 
 #[test]
 fn a_rejected_heartbeat_of_an_earlier_term_confirms_no_read() {
-    let played = calm(LATE_HEARTBEAT);
+    let played = play(LATE_HEARTBEAT);
     assert_eq!(played.times("B", |note| matches!(note, Note::Leads { .. })).len(), 2);
     let answers = played.times("B", |note| matches!(note, Note::ReadReplies { .. }));
     assert!(matches!(answers[..], [first] if first < 1_600_000), "{answers:?}");
     let reads_running = |note: &Note| match note {
-        Note::Answered { ask: Ask::Read, view, .. } => view.status == Status::Running,
+        Note::Answered { ask: Action::Read, view, .. } => view.status == Status::Running,
         _ => false,
     };
     assert_eq!(played.all(reads_running).len(), 1);
-    holds(&played.trace, LINEARIZABLE);
+    assert_holds(&played.trace, LINEARIZABLE);
     assert_no_violations(&played.trace);
 }
 
 #[test]
 fn the_digest_of_the_stale_read_is_from_an_earlier_version() {
     let shared = "f437-B3QpdSxAHyBFfgnPYt7TTE3NK7Zfq08XhrsPWi2Na2CUizh7oPjbaPEWv1IGqv8pT_dl";
-    assert!(matches!(compare(shared, &calm(LATE_HEARTBEAT).trace), Reproduced::Earlier(_)));
-    let other = run(&format!("{CALM}&nodes=3&seed=2"));
-    assert!(matches!(compare(shared, &other), Reproduced::Differs(..)));
+    assert!(matches!(compare(shared, &play(LATE_HEARTBEAT).trace), DigestMatch::Earlier(_)));
+    let other = run(&format!("{BASE_QUERY}&nodes=3&seed=2"));
+    assert!(matches!(compare(shared, &other), DigestMatch::Differs(..)));
 }
 
 /// A follower acknowledges a heartbeat, so its leader's lease relies on it. A delayed vote response
@@ -87,7 +87,7 @@ fn a_run_goes_on_until_the_shutdown_is_published_and_delivered() {
         // as background activity, which does not keep a run going by itself.
         "do=400ms.split.S1~410ms.alert.S1~9.15s.heal",
     ] {
-        let played = calm(more);
+        let played = play(more);
         assert_eq!(metric(&played.trace, "events"), Some(1.0), "{more}");
         assert_eq!(metric(&played.trace, "answered"), Some(1.0), "{more}");
         assert_eq!(played.all(|note| matches!(note, Note::Took { .. })).len(), 2, "{more}");
@@ -98,14 +98,14 @@ fn a_run_goes_on_until_the_shutdown_is_published_and_delivered() {
 fn a_run_goes_on_until_a_restarted_node_has_caught_up() {
     let more = "workload=steady&sensors=4&nodes=3&batch=1&force=off&snapshot=off&\
                 heartbeat=140ms&do=300ms.crash.A~6s.alert.S1~7s.restart.A";
-    let trace = calm(more).trace;
-    assert!(matches!(standing(&trace, STOPPED), Standing::Reached(_)));
+    let trace = play(more).trace;
+    assert!(matches!(standing(&trace, STOPPED), PropertyStatus::Reached(_)));
 }
 
 #[test]
 fn a_run_does_not_wait_for_work_that_is_blocked() {
     for fault in ["crash.ES", "pause.DB", "cut.ES-C", "cut.ES-OP", "crash.A", "split.C,S1"] {
-        let trace = calm(&format!("do=400ms.{fault}~410ms.alert.S1")).trace;
+        let trace = play(&format!("do=400ms.{fault}~410ms.alert.S1")).trace;
         let usual = if fault.starts_with("split") { 7_000_000 } else { 1_500_000 };
         assert_eq!(trace.end, End::Settled, "{fault}");
         assert!(trace.record(trace.last()).time.0 < usual, "{fault}");
@@ -114,9 +114,9 @@ fn a_run_does_not_wait_for_work_that_is_blocked() {
 
 #[test]
 fn a_run_that_ended_early_only_grows() {
-    let trace = calm("nodes=2&do=400ms.crash.A~450ms.remove.B.A~1.4s.alert.S1").trace;
+    let trace = play("nodes=2&do=400ms.crash.A~450ms.remove.B.A~1.4s.alert.S1").trace;
     let shared = "f59-vWFtqmCcukEslgq4RMgu55v0Q14vZqUW7rRJ5vIe-T9Ujeka5DMmKmdz2BqnJLE";
-    assert_eq!(compare(shared, &trace), Reproduced::Yes);
+    assert_eq!(compare(shared, &trace), DigestMatch::Yes);
 }
 
 #[test]
@@ -126,8 +126,9 @@ fn a_leader_that_steps_down_reports_each_queued_change() {
         "do=399ms.split.C~400ms.remove.C.B~401ms.remove.C.A",
         "check_quorum=off&do=399ms.split.C~400ms.remove.C.B~401ms.remove.C.A~1s.heal",
     ] {
-        let played = calm(more);
-        let dropped = Note::Reconfigures { change: Change::Remove(A), course: Course::Dropped };
+        let played = play(more);
+        let dropped =
+            Note::Reconfigures { change: Change::Remove(A), course: ChangeStatus::Dropped };
         let steps_down = played.time("C", |note| matches!(note, Note::StepsDown { .. }));
         assert_eq!(played.times("C", |note| *note == dropped), [steps_down], "{more}");
         assert!(dropped.to_string().contains("must be requested again"));
@@ -137,12 +138,12 @@ fn a_leader_that_steps_down_reports_each_queued_change() {
 #[test]
 fn a_crash_reports_the_requests_that_were_only_in_memory() {
     let queued = "do=400ms.remove.C.B~401ms.remove.C.A";
-    let trace = calm(&format!("{queued}~402ms.crash.C")).trace;
+    let trace = play(&format!("{queued}~402ms.crash.C")).trace;
     assert!(caption(&trace, 402).contains(&Forgotten::Changes(&[Change::Remove(A)]).to_string()));
-    let trace = calm(&format!("{queued}~402ms.crash.C.0~403ms.add.C.B~404ms.cut.A,D,E-C")).trace;
+    let trace = play(&format!("{queued}~402ms.crash.C.0~403ms.add.C.B~404ms.cut.A,D,E-C")).trace;
     let both = Forgotten::Changes(&[Change::Remove(A), Change::Add(B)]).to_string();
     assert!(trace.records.iter().any(|record| record.text.contains(&both)));
-    let trace = calm("do=400ms.alert.S1~401ms.alert.S1~402ms.crash.S1").trace;
+    let trace = play("do=400ms.alert.S1~401ms.alert.S1~402ms.crash.S1").trace;
     assert!(caption(&trace, 402).contains(&Forgotten::Requests { open: 1, queued: 1 }.to_string()));
 }
 
@@ -150,14 +151,14 @@ fn a_crash_reports_the_requests_that_were_only_in_memory() {
 /// never catches up, so the removal of Node A must be reported as refused.
 #[test]
 fn a_change_queued_behind_an_aborted_change_is_reported() {
-    let played = calm("nodes=2&standby=1&do=0.crash.B~400ms.add.A.B~401ms.remove.A.A");
-    let stays = Note::Reconfigures { change: Change::Remove(A), course: Course::LastVoter };
+    let played = play("nodes=2&standby=1&do=0.crash.B~400ms.add.A.B~401ms.remove.A.A");
+    let stays = Note::Reconfigures { change: Change::Remove(A), course: ChangeStatus::LastVoter };
     assert!(played.has(|note| *note == stays));
 }
 
 #[test]
 fn a_node_that_waits_for_repair_reports_a_forwarded_change() {
-    let played = calm("do=390ms.damage.C~400ms.crash.C~401ms.restart.C~402ms.remove.A.B");
-    let refused = Note::Reconfigures { change: Change::Remove(B), course: Course::NoLeader };
+    let played = play("do=390ms.damage.C~400ms.crash.C~401ms.restart.C~402ms.remove.A.B");
+    let refused = Note::Reconfigures { change: Change::Remove(B), course: ChangeStatus::NoLeader };
     assert_eq!(played.times("C", |note| *note == refused).len(), 1);
 }

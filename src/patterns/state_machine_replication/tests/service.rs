@@ -1,29 +1,29 @@
 //! Tests of the cluster as its clients and event subscribers see it. The runs include crashes,
 //! snapshots, lost disks and duplicated messages.
 
-use super::live::Script;
+use super::stepper::Script;
 use super::{announces, run};
 use crate::patterns::state_machine_replication::guarantees::{ONCE, STOPPED, TAKEN};
 use crate::patterns::state_machine_replication::machine::Status;
 use crate::patterns::state_machine_replication::message::Note;
 use crate::patterns::state_machine_replication::message::{Command, Item};
 use crate::patterns::state_machine_replication::state::{Role, Subscriber};
-use crate::patterns::testing::{assert_no_violations, holds, metric, standing};
-use crate::run::trace::Standing;
+use crate::patterns::testing::{assert_holds, assert_no_violations, metric, standing};
+use crate::run::trace::PropertyStatus;
 use crate::sim::NodeId;
 
 /// A fault-free cluster. Node A's clock is fast, so its election timer fires first and it becomes
 /// the first leader.
-const CALM: &str = "workload=idle&latency=constant&nodes=3&sensors=1&do=0.clock.A.0,200%";
+const BASE_QUERY: &str = "workload=idle&latency=constant&nodes=3&sensors=1&do=0.clock.A.0,200%";
 
-fn subscribers(live: &super::live::Live<'_>) -> Vec<Subscriber> {
+fn subscribers(live: &super::stepper::Stepper<'_>) -> Vec<Subscriber> {
     let nodes = live.simulation.world().nodes();
     nodes.filter_map(|(_, node)| node.subscriber().cloned()).collect()
 }
 
 #[test]
 fn an_alert_stops_every_replica_and_reaches_the_subscribers() {
-    let script = Script::new(&format!("{CALM}~300ms.alert.S1~600ms.reset.OP~900ms.alert.S1"));
+    let script = Script::new(&format!("{BASE_QUERY}~300ms.alert.S1~600ms.reset.OP~900ms.alert.S1"));
     let mut live = script.play();
     live.end();
     for id in script.raft.servers() {
@@ -38,7 +38,7 @@ fn an_alert_stops_every_replica_and_reaches_the_subscribers() {
 #[test]
 fn readings_above_their_limits_slow_the_machine() {
     let steps = "~300ms.reading.S1.vibration.9~500ms.reading.S1.vibration.3~700ms.read.OP";
-    let trace = run(&format!("{CALM}{steps}"));
+    let trace = run(&format!("{BASE_QUERY}{steps}"));
     assert!(announces(&trace, "machine-slows") && announces(&trace, "machine-runs"));
     assert_eq!(metric(&trace, "answered"), Some(3.0));
     assert_no_violations(&trace);
@@ -51,12 +51,12 @@ fn events_are_consumed_once_and_in_order_despite_faults() {
                 ~1600ms.restart.A~1700ms.unsubscribe.OP~1800ms.alert.S1~2600ms.crash.ES\
                 ~2700ms.restart.ES~2800ms.subscribe.OP~3200ms.reset.OP";
     for seed in 1..20 {
-        let trace = run(&format!("{CALM}{steps}&dup=40%&loss=10%&seed={seed}"));
-        holds(&trace, TAKEN);
-        holds(&trace, ONCE);
+        let trace = run(&format!("{BASE_QUERY}{steps}&dup=40%&loss=10%&seed={seed}"));
+        assert_holds(&trace, TAKEN);
+        assert_holds(&trace, ONCE);
         assert_no_violations(&trace);
     }
-    let script = Script::new(&format!("{CALM}{steps}"));
+    let script = Script::new(&format!("{BASE_QUERY}{steps}"));
     let mut live = script.play();
     live.end();
     assert!(subscribers(&live).iter().all(|subscriber| subscriber.next == 5));
@@ -65,21 +65,21 @@ fn events_are_consumed_once_and_in_order_despite_faults() {
 #[test]
 fn a_request_whose_answer_is_lost_is_applied_once() {
     // The first reply to the sensor is lost. Its retry is answered from the session table.
-    let trace = run(&format!("{CALM}~0.drop.A-S1.1~300ms.alert.S1"));
+    let trace = run(&format!("{BASE_QUERY}~0.drop.A-S1.1~300ms.alert.S1"));
     assert!(announces(&trace, "answers-again"));
     assert_eq!(metric(&trace, "answered"), Some(1.0));
-    holds(&trace, ONCE);
+    assert_holds(&trace, ONCE);
     // The session survives in a snapshot, so a new leader has it.
     let steps = "~0.drop.A-S1.1~300ms.alert.S1~450ms.crash.A";
-    let trace = run(&format!("{CALM}{steps}&snapshot=1&retry=200ms"));
+    let trace = run(&format!("{BASE_QUERY}{steps}&snapshot=1&retry=200ms"));
     assert!(announces(&trace, "answers-again") && announces(&trace, "takes-snapshot"));
-    holds(&trace, ONCE);
+    assert_holds(&trace, ONCE);
 }
 
 #[test]
 fn a_lost_log_is_reported_and_needs_manual_repair() {
     let damage = format!(
-        "{CALM}~300ms.alert.S1~500ms.damage.B~510ms.crash.B~600ms.restart.B~650ms.restart.B"
+        "{BASE_QUERY}~300ms.alert.S1~500ms.damage.B~510ms.crash.B~600ms.restart.B~650ms.restart.B"
     );
     let script = Script::new(&damage);
     let mut live = script.play();
@@ -114,7 +114,7 @@ fn a_repaired_node_votes_by_the_log_that_it_lost() {
     // C is behind: an entry is on A and B only. B loses its log and is repaired while A is down. C
     // must not be elected with B's vote, and B must not campaign.
     let query = format!(
-        "election=50ms&{CALM}~250ms.cut.A,B-C~300ms.alert.S1~400ms.damage.B~400ms.crash.A\
+        "election=50ms&{BASE_QUERY}~250ms.cut.A,B-C~300ms.alert.S1~400ms.damage.B~400ms.crash.A\
          ~401ms.crash.B\
          ~410ms.heal~500ms.restart.B~600ms.repair.B"
     );
@@ -134,7 +134,7 @@ fn a_repaired_node_votes_by_the_log_that_it_lost() {
 #[test]
 fn without_replication_nodes_act_independently() {
     let trace = run("replication=none&workload=idle&do=300ms.alert.S1");
-    assert_eq!(*standing(&trace, STOPPED), Standing::NeverReached);
+    assert_eq!(*standing(&trace, STOPPED), PropertyStatus::NeverReached);
     let script = Script::new("replication=none&workload=idle&do=300ms.alert.S1");
     let mut live = script.play();
     live.end();

@@ -7,7 +7,7 @@
 
 use crate::patterns::state_machine_replication::log::{Log, Position};
 use crate::patterns::state_machine_replication::rules::{
-    Answer, Candidacy, Hears, Refusal, Round, Tally, Voter, acknowledged, commit_index,
+    Answer, Candidacy, LeaderContact, Refusal, Round, Tally, Voter, acknowledged, commit_index,
     keeps_quorum, majority, tally, up_to_date, vote,
 };
 use crate::sim::NodeId;
@@ -54,7 +54,7 @@ fn tally_decides_by_majority() {
         ("nnyn-ny", Tally::Lost),
         ("yyyyynnnn", Tally::Won),
     ] {
-        let vote = |sign: char| match sign {
+        let vote = |symbol: char| match symbol {
             'y' => Some(Answer::Yes),
             'n' => Some(Answer::No),
             _ => None,
@@ -85,8 +85,8 @@ fn one_round_of_votes_is_tallied() {
     ] {
         let mut votes = vec![None; nodes];
         votes[0] = Some(Answer::Yes);
-        for (vote, sign) in votes[1..].iter_mut().zip(others.chars()) {
-            *vote = Some(if sign == 'y' { Answer::Yes } else { Answer::No });
+        for (vote, symbol) in votes[1..].iter_mut().zip(others.chars()) {
+            *vote = Some(if symbol == 'y' { Answer::Yes } else { Answer::No });
         }
         assert_eq!(tally(&votes), expected, "{nodes} {others}");
     }
@@ -198,7 +198,7 @@ fn an_entry_needs_acknowledgments_from_a_majority() {
 fn check_log(terms: &[u32], term: u32, index: u32, refused: bool) {
     let last = Log::of_terms(terms).last();
     assert_eq!(!up_to_date(at(term, index), last), refused, "{terms:?}; {term}, {index}");
-    let voter = Voter { term: 3, vote: None, last, hears: Hears::Nobody };
+    let voter = Voter { term: 3, vote: None, last, hears: LeaderContact::Nobody };
     let from = NodeId(1);
     let candidacy = Candidacy { from, term: 4, last: at(term, index), round: Round::Real };
     let expected = if refused { Err(Refusal::LogBehind) } else { Ok(()) };
@@ -265,7 +265,7 @@ fn a_vote_depends_on_the_log_and_on_an_earlier_vote() {
     ] {
         for round in [Round::Real, Round::Pre] {
             let current = term.max(2);
-            let voter = Voter { term: current, vote: before, last, hears: Hears::Nobody };
+            let voter = Voter { term: current, vote: before, last, hears: LeaderContact::Nobody };
             let candidacy = Candidacy { from: b, term: current, last: at(term, index), round };
             assert_eq!(vote(&voter, &candidacy), expected, "{round:?} {index} {term} {before:?}");
         }
@@ -279,7 +279,7 @@ fn a_vote_depends_on_the_log_and_on_an_earlier_vote() {
         (Some(a), b, Err(Refusal::Voted(a))),
         (Some(c), a, Err(Refusal::Voted(c))),
     ] {
-        let voter = Voter { term: 3, vote: before, last, hears: Hears::Nobody };
+        let voter = Voter { term: 3, vote: before, last, hears: LeaderContact::Nobody };
         let candidacy = Candidacy { from, term: 3, last: at(3, 3), round: Round::Real };
         assert_eq!(vote(&voter, &candidacy), expected, "{before:?} {from:?}");
     }
@@ -287,7 +287,7 @@ fn a_vote_depends_on_the_log_and_on_an_earlier_vote() {
 
 #[test]
 fn a_vote_depends_on_the_term_and_on_leader_contact() {
-    use Hears::{Leader, Nobody};
+    use LeaderContact::{Leader, Nobody};
     let (a, b) = (NodeId(0), NodeId(1));
     let old = Err(Refusal::OldTerm);
     for (round, term, hears, expected) in [

@@ -3,11 +3,11 @@
 
 use super::{entries, letter, letters, node};
 use crate::lesson::{Cell, Durability, Picture};
-use crate::patterns::kit::words::many;
-use crate::patterns::state_machine_replication::log::{Entry, Log, Position, What};
-use crate::patterns::state_machine_replication::machine::{SENSED, Sensed, Status, View};
+use crate::patterns::kit::words::pluralize;
+use crate::patterns::state_machine_replication::log::{Entry, Log, Payload, Position};
+use crate::patterns::state_machine_replication::machine::{QUANTITIES, Quantity, Status, View};
 use crate::patterns::state_machine_replication::state::{Client, Subscriber};
-use crate::patterns::state_machine_replication::voters::Seat;
+use crate::patterns::state_machine_replication::voters::MembershipStatus;
 use crate::sim::{LocalTime, NodeId};
 
 // Row names.
@@ -68,7 +68,7 @@ const GAUGE: [i32; 2] = [0, 120];
 pub fn gauge(view: &View) -> Picture {
     let [least, most] = GAUGE;
     let percent = |value: i32| ((value.clamp(least, most) - least) * 100 / (most - least)) as u8;
-    let (sensed, value) = (Sensed::Temperature, view.reading(Sensed::Temperature));
+    let (sensed, value) = (Quantity::Temperature, view.reading(Quantity::Temperature));
     Picture::Gauge {
         value: percent(value),
         limit: percent(sensed.limit()),
@@ -90,16 +90,16 @@ pub fn follows(status: Status, leader: Option<NodeId>) -> String {
 }
 
 /// Describes a non-voter's membership status. Returns `None` for a voter.
-pub fn seat(seat: Seat) -> Option<&'static str> {
+pub fn membership(seat: MembershipStatus) -> Option<&'static str> {
     match seat {
-        Seat::Votes => None,
-        Seat::Copies => Some("copies the log"),
-        Seat::StandsBy => Some("stands by"),
-        Seat::Removed => Some("removed"),
+        MembershipStatus::Votes => None,
+        MembershipStatus::Copies => Some("copies the log"),
+        MembershipStatus::StandsBy => Some("stands by"),
+        MembershipStatus::Removed => Some("removed"),
     }
 }
 
-pub fn outside(status: Status, seat: &str) -> String {
+pub fn non_voter(status: Status, seat: &str) -> String {
     format!("{status}, {seat}")
 }
 
@@ -112,11 +112,11 @@ pub fn counted(yes: usize, needed: usize) -> String {
     format!("{yes} of {needed}")
 }
 
-pub fn asks_first(counted: &str) -> String {
+pub fn pre_candidate(counted: &str) -> String {
     format!("would win {counted}")
 }
 
-pub fn stands(counted: &str) -> String {
+pub fn candidate(counted: &str) -> String {
     format!("votes {counted}")
 }
 
@@ -139,12 +139,12 @@ pub fn term(term: u32) -> String {
 }
 
 /// A one-word form of [`seat`].
-pub fn seat_badge(seat: Seat) -> Option<&'static str> {
+pub fn membership_badge(seat: MembershipStatus) -> Option<&'static str> {
     match seat {
-        Seat::Votes => None,
-        Seat::Copies => Some("joining"),
-        Seat::StandsBy => Some("standby"),
-        Seat::Removed => Some("removed"),
+        MembershipStatus::Votes => None,
+        MembershipStatus::Copies => Some("joining"),
+        MembershipStatus::StandsBy => Some("standby"),
+        MembershipStatus::Removed => Some("removed"),
     }
 }
 
@@ -162,7 +162,7 @@ pub fn leads_term(term: u32) -> String {
     format!("leads term {term}")
 }
 
-pub fn stands_in(term: u32) -> String {
+pub fn candidate_in(term: u32) -> String {
     format!("candidate, term {term}")
 }
 
@@ -176,27 +176,27 @@ pub fn until(end: LocalTime) -> String {
 
 /// A server's role, for the inspector.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Is {
+pub enum RoleLabel {
     /// A follower, with its leader if known.
     Follower(Option<NodeId>),
     /// A pre-candidate for this term.
-    Asking(u32),
+    PreCandidate(u32),
     /// A candidate in this term.
-    Standing(u32),
+    Candidate(u32),
     /// The leader of this term.
-    Leading(u32),
+    Leader(u32),
     /// Unable to read its log.
     Halted,
 }
 
-pub fn role(is: Is) -> String {
-    match is {
-        Is::Follower(Some(leader)) => format!("follows {}", node(leader)),
-        Is::Follower(None) => "follows no node".to_string(),
-        Is::Asking(term) => format!("asks whether it could win term {term}"),
-        Is::Standing(term) => format!("candidate in term {term}"),
-        Is::Leading(term) => leads_term(term),
-        Is::Halted => "cannot read its log and waits for repair".to_string(),
+pub fn role(label: RoleLabel) -> String {
+    match label {
+        RoleLabel::Follower(Some(leader)) => format!("follows {}", node(leader)),
+        RoleLabel::Follower(None) => "follows no node".to_string(),
+        RoleLabel::PreCandidate(term) => format!("asks whether it could win term {term}"),
+        RoleLabel::Candidate(term) => format!("candidate in term {term}"),
+        RoleLabel::Leader(term) => leads_term(term),
+        RoleLabel::Halted => "cannot read its log and waits for repair".to_string(),
     }
 }
 
@@ -212,14 +212,14 @@ pub fn log(log: &Log) -> String {
 
 pub fn entry(entry: &Entry) -> String {
     match entry.what {
-        What::Noop => "no-op".to_string(),
-        What::Apply(request) => request.ask.to_string(),
-        What::Voters(voters) => format!("voters {}", letters(voters)),
+        Payload::Noop => "no-op".to_string(),
+        Payload::Apply(request) => request.ask.to_string(),
+        Payload::Voters(voters) => format!("voters {}", letters(voters)),
     }
 }
 
 /// Returns the cell that stands for all entries in the snapshot.
-pub fn up_to(index: u32, keep: Durability) -> Cell {
+pub fn snapshot_cell(index: u32, keep: Durability) -> Cell {
     Cell { keep, about: IN_SNAPSHOT.to_string(), ..Cell::new(format!("≤{index}"), SNAPSHOT) }
 }
 
@@ -237,20 +237,20 @@ pub fn lost(last: Position) -> String {
     }
 }
 
-pub fn slowed_above(sensed: Sensed) -> String {
+pub fn slowed_above(sensed: Quantity) -> String {
     format!("The machine is slowed above {} {}.", sensed.limit(), sensed.unit())
 }
 
-pub fn reading(sensed: Sensed, view: &View) -> String {
+pub fn reading(sensed: Quantity, view: &View) -> String {
     format!("{} {}", view.reading(sensed), sensed.unit())
 }
 
 pub fn readings(view: &View) -> String {
-    SENSED.map(|sensed| format!("{} {}", sensed.word(), view.reading(sensed))).join(", ")
+    QUANTITIES.map(|sensed| format!("{} {}", sensed.word(), view.reading(sensed))).join(", ")
 }
 
 pub fn clients(count: usize) -> String {
-    many(count as u64, "client")
+    pluralize(count as u64, "client")
 }
 
 pub fn in_order(count: usize) -> String {

@@ -2,13 +2,13 @@
 //! `Note` is something that a node reports during a step.
 
 use super::{entries, letter, letters, names, node, nodes};
-use crate::patterns::kit::words::{listed, many};
-use crate::patterns::state_machine_replication::machine::{Ask, Sensed, Status, Turn};
+use crate::patterns::kit::words::{listed, pluralize};
+use crate::patterns::state_machine_replication::machine::{Action, Occurrence, Quantity, Status};
 use crate::patterns::state_machine_replication::message::{
-    Command, Course, Item, Message, Note, Source, Timer, Why,
+    ChangeStatus, Command, Item, Message, Note, Source, Timer, Why,
 };
 use crate::patterns::state_machine_replication::rules::{Answer, Refusal, Round};
-use crate::patterns::state_machine_replication::state::{Health, Wants};
+use crate::patterns::state_machine_replication::state::{Health, Subscription};
 use crate::patterns::state_machine_replication::voters::Change;
 use crate::sim::NodeId;
 use std::fmt;
@@ -16,14 +16,14 @@ use std::fmt;
 /// Describes a command to `who` as a sentence.
 pub fn asked(who: &str, command: &Command) -> String {
     match command {
-        Command::Ask(Ask::Reading(sensed, value)) => {
+        Command::Ask(Action::Reading(sensed, value)) => {
             let (word, unit) = (sensed.word(), sensed.unit());
-            let article = if *sensed == Sensed::Energy { "an" } else { "a" };
+            let article = if *sensed == Quantity::Energy { "an" } else { "a" };
             format!("{who} measures {article} {word} of {value} {unit}.")
         }
-        Command::Ask(Ask::Alert) => format!("{who} measures a dangerous temperature."),
-        Command::Ask(Ask::Reset) => format!("{who} asks for a reset of the machine."),
-        Command::Ask(Ask::Read) => format!("{who} checks the machine's state."),
+        Command::Ask(Action::Alert) => format!("{who} measures a dangerous temperature."),
+        Command::Ask(Action::Reset) => format!("{who} asks for a reset of the machine."),
+        Command::Ask(Action::Read) => format!("{who} checks the machine's state."),
         Command::Subscribe => format!("{who} subscribes to the event stream."),
         Command::Unsubscribe => format!("{who} unsubscribes from the event stream."),
         Command::Damage => format!("The disk with the log of {who} is damaged."),
@@ -59,7 +59,7 @@ impl fmt::Display for Forgotten<'_> {
             }
             Forgotten::Requests { open, queued: 0 } => write!(f, "its open request #{open}"),
             Forgotten::Requests { open, queued } => {
-                let unsent = many(*queued as u64, "request");
+                let unsent = pluralize(*queued as u64, "request");
                 write!(f, "its open request #{open} and {unsent} that it has not sent")
             }
         }
@@ -163,8 +163,8 @@ impl fmt::Display for Message {
             Message::Subscribe { next } => write!(f, "SUBSCRIBE {next}"),
             Message::Unsubscribe => f.write_str("UNSUBSCRIBE"),
             Message::Event { number, item } => write!(f, "EVENT {number}: {item}"),
-            Message::Noted { wants: Wants::Events } => f.write_str("SUBSCRIBED"),
-            Message::Noted { wants: Wants::Nothing } => f.write_str("UNSUBSCRIBED"),
+            Message::Noted { wants: Subscription::Events } => f.write_str("SUBSCRIBED"),
+            Message::Noted { wants: Subscription::Nothing } => f.write_str("UNSUBSCRIBED"),
             Message::Reconfigure { change: Change::Add(id) } => write!(f, "ADD {}", letter(*id)),
             Message::Reconfigure { change: Change::Remove(id) } => {
                 write!(f, "REMOVE {}", letter(*id))
@@ -192,15 +192,15 @@ impl fmt::Display for Status {
     }
 }
 
-impl fmt::Display for Ask {
+impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Ask::Reading(sensed, value) => {
+            Action::Reading(sensed, value) => {
                 write!(f, "{} {value} {}", sensed.word(), sensed.unit())
             }
-            Ask::Alert => f.write_str("high temperature alert"),
-            Ask::Reset => f.write_str("reset"),
-            Ask::Read => f.write_str("read"),
+            Action::Alert => f.write_str("high temperature alert"),
+            Action::Reset => f.write_str("reset"),
+            Action::Read => f.write_str("read"),
         }
     }
 }
@@ -224,8 +224,8 @@ impl fmt::Display for Timer {
 impl fmt::Display for Command {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Command::Ask(Ask::Read) => f.write_str("check the machine's state"),
-            Command::Ask(Ask::Reset) => f.write_str("reset the machine"),
+            Command::Ask(Action::Read) => f.write_str("check the machine's state"),
+            Command::Ask(Action::Reset) => f.write_str("reset the machine"),
             Command::Ask(ask) => ask.fmt(f),
             Command::Subscribe => f.write_str("subscribe to the event stream"),
             Command::Unsubscribe => f.write_str("unsubscribe from the event stream"),
@@ -273,36 +273,38 @@ impl fmt::Display for Change {
 
 /// Describes what happens to a membership change. In the returned text, "it" is the node that was
 /// asked for the change.
-fn changed(change: Change, course: Course) -> String {
+fn change_status(change: Change, course: ChangeStatus) -> String {
     let (Change::Add(id) | Change::Remove(id)) = change;
     let who = node(id);
     match (course, change) {
-        (Course::PassedOn(leader), _) => format!("It asks {} to {change}.", node(leader)),
-        (Course::NoVotes, _) => "Here no node votes, so nothing changes.".to_string(),
-        (Course::NoLeader, _) => format!(
+        (ChangeStatus::PassedOn(leader), _) => format!("It asks {} to {change}.", node(leader)),
+        (ChangeStatus::NoVotes, _) => "Here no node votes, so nothing changes.".to_string(),
+        (ChangeStatus::NoLeader, _) => format!(
             "It is not the leader, so it cannot {change}. That change must be requested again."
         ),
-        (Course::NotNeeded, Change::Add(_)) => format!(
+        (ChangeStatus::NotNeeded, Change::Add(_)) => format!(
             "{who} is a voter already, or queued to become one. To add a node, let one stand by in \
              Settings."
         ),
-        (Course::NotNeeded, Change::Remove(_)) => {
+        (ChangeStatus::NotNeeded, Change::Remove(_)) => {
             format!("{who} is not a voter, or its removal is queued already, so nothing changes.")
         }
-        (Course::LastVoter, _) => format!("Without {who} no voter would be left, so it stays."),
-        (Course::CopiesFirst, _) => {
+        (ChangeStatus::LastVoter, _) => {
+            format!("Without {who} no voter would be left, so it stays.")
+        }
+        (ChangeStatus::CopiesFirst, _) => {
             format!("It sends {who} its log. Until {who} has copied it, it does not vote.")
         }
-        (Course::AfterOwnCommit, _) => {
+        (ChangeStatus::AfterOwnCommit, _) => {
             format!("It queues the change to {change}: no entry of its own term is committed yet.")
         }
-        (Course::AfterLastChange, _) => {
+        (ChangeStatus::AfterLastChange, _) => {
             format!("It queues the change to {change}: the previous change is not committed yet.")
         }
-        (Course::NoProgress, _) => {
+        (ChangeStatus::NoProgress, _) => {
             format!("{who} has not copied the log in time, so it is not added.")
         }
-        (Course::Dropped, _) => format!("It drops {}.", Forgotten::Changes(&[change])),
+        (ChangeStatus::Dropped, _) => format!("It drops {}.", Forgotten::Changes(&[change])),
     }
 }
 
@@ -350,7 +352,7 @@ impl fmt::Display for Note {
                 1 => write!(f, "From now on only the vote of Node {} counts.", letters(*voters)),
                 _ => write!(f, "From now on the votes of {} count.", nodes(*voters)),
             },
-            Note::Reconfigures { change, course } => f.write_str(&changed(*change, *course)),
+            Note::Reconfigures { change, course } => f.write_str(&change_status(*change, *course)),
             _ => self.service(f),
         }
     }
@@ -415,10 +417,10 @@ impl Note {
             Note::Committed { index, .. } => {
                 write!(f, "It now knows that entries up to {index} are committed.")
             }
-            Note::Applied { index, request, turn: Turn::First } => {
+            Note::Applied { index, request, turn: Occurrence::First } => {
                 write!(f, "It applies entry {index}, “{}”.", request.ask)
             }
-            Note::Applied { index, turn: Turn::Again, .. } => {
+            Note::Applied { index, turn: Occurrence::Again, .. } => {
                 write!(f, "It skips entry {index}, because it has already applied that request.")
             }
             Note::Machine { status, .. } => write!(f, "The machine is {status}."),

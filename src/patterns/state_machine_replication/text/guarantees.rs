@@ -2,7 +2,7 @@
 //! how it was violated. This file also holds the titles of the model checks, and explains why each
 //! rule of the algorithm is needed.
 
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 
 // Each guarantee's statement and explanation.
@@ -160,7 +160,8 @@ pub mod unless {
     pub const LEASE_WITHOUT_CHECK_QUORUM: &str =
         "without CheckQuorum, nodes that hear a leader vote for another one all the same";
     pub const CHANCE: &str = "chance decides elections, so several may fail one after the other";
-    pub const FUSE: &str = "a node crashed in the middle of a step, perhaps only a moment ago";
+    pub const MID_STEP_CRASH: &str =
+        "a node crashed in the middle of a step, perhaps only a moment ago";
 
     pub fn wrong_clock(who: NodeId) -> String {
         format!("the clock of {} is wrong, so it may notice too late", node(who))
@@ -180,10 +181,10 @@ pub mod unless {
 
 /// Descriptions of violations.
 pub mod broken {
-    use crate::patterns::kit::words::many;
+    use crate::patterns::kit::words::pluralize;
     use crate::patterns::state_machine_replication::calls::Call;
     use crate::patterns::state_machine_replication::log::Position;
-    use crate::patterns::state_machine_replication::machine::{Ask, Transition};
+    use crate::patterns::state_machine_replication::machine::{Action, Transition};
     use crate::patterns::state_machine_replication::message::Item;
     use crate::patterns::state_machine_replication::text::{alerts, node};
     use crate::sim::NodeId;
@@ -230,7 +231,7 @@ pub mod broken {
     }
 
     pub fn heard(who: NodeId, term: u32, reached: usize, nodes: usize) -> String {
-        let nodes = many(nodes as u64, "node");
+        let nodes = pluralize(nodes as u64, "node");
         format!("{} leads term {term} and reaches {reached} of {nodes}", node(who))
     }
 
@@ -254,7 +255,7 @@ pub mod broken {
         )
     }
 
-    pub fn two_requests(who: NodeId, index: u32, [was, is]: [Ask; 2]) -> String {
+    pub fn two_requests(who: NodeId, index: u32, [was, is]: [Action; 2]) -> String {
         format!("{} applies “{is}” at {index}, where “{was}” was applied", node(who))
     }
 
@@ -295,7 +296,7 @@ pub mod broken {
         )
     }
 
-    pub fn applied_twice(who: NodeId, ask: Ask, [before, index]: [u32; 2]) -> String {
+    pub fn applied_twice(who: NodeId, ask: Action, [before, index]: [u32; 2]) -> String {
         format!("{} applies “{ask}” at {index}, and it was applied at {before}", node(who))
     }
 
@@ -311,11 +312,11 @@ pub mod broken {
         format!("“{status}” of entry {index} is published and not committed")
     }
 
-    pub fn taken_after(number: u32, before: u32) -> String {
+    pub fn consumed_out_of_order(number: u32, before: u32) -> String {
         format!("event {number} is accepted after event {before}")
     }
 
-    pub fn taken_otherwise(number: u32, item: Item) -> String {
+    pub fn consumed_unpublished(number: u32, item: Item) -> String {
         format!("event {number} was not published as “{item}”")
     }
 
@@ -464,5 +465,5 @@ pub const CHECKS: &[Phrase] = &[
 
 /// Returns the title of check `id`.
 pub const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }

@@ -13,11 +13,11 @@ pub mod names;
 pub mod story;
 
 use super::voters::Voters;
-use crate::lesson::phrase::described_by;
+use crate::lesson::phrase::description_by_id;
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::names as cast;
 use crate::patterns::kit::tables::{bad, good};
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::sim::NodeId;
 
 pub use events::{
@@ -61,7 +61,7 @@ pub fn entries(count: usize) -> String {
 
 /// Formats a count: "1 alert", "2 alerts".
 pub fn alerts(count: u32) -> String {
-    many(count, "alert")
+    pluralize(count, "alert")
 }
 
 /// The group of nodes that a count refers to, as in "3 of 5 nodes". The text says "voters" instead
@@ -205,7 +205,7 @@ pub const WORKLOAD: &[(&str, &str)] = &[
 
 /// Descriptions of the nodes' behavior when a rule is off, keyed by the id of the rule's pseudocode
 /// line.
-const WITHOUT: &[(&str, &str)] = &[
+const RULE_OFF_EFFECTS: &[(&str, &str)] = &[
     ("committed-only", "a node applies entries before they are committed"),
     ("apply-once", "a repeated request is not recognized"),
     ("random-timeout", "all nodes wait equally long"),
@@ -228,20 +228,20 @@ const WITHOUT: &[(&str, &str)] = &[
 ];
 
 /// Describes the nodes' behavior when the rule on `line` is off.
-pub const fn without(line: &str) -> &'static str {
-    described_by(line, WITHOUT)
+pub const fn rule_off_effect(line: &str) -> &'static str {
+    description_by_id(line, RULE_OFF_EFFECTS)
 }
 
 pub const MISTAKE: &[(&str, &str)] = &[
     ("none", "every rule is kept"),
-    ("forget-vote", without("vote-on-disk")),
-    ("old-terms", without("own-term")),
-    ("no-check", without("compare-logs")),
-    ("early-answer", without("disk-first")),
-    ("truncate", without("cut-on-conflict")),
-    ("uncommitted", without("committed-only")),
-    ("no-sessions", without("apply-once")),
-    ("local-read", without("ask-before-read")),
+    ("forget-vote", rule_off_effect("vote-on-disk")),
+    ("old-terms", rule_off_effect("own-term")),
+    ("no-check", rule_off_effect("compare-logs")),
+    ("early-answer", rule_off_effect("disk-first")),
+    ("truncate", rule_off_effect("cut-on-conflict")),
+    ("uncommitted", rule_off_effect("committed-only")),
+    ("no-sessions", rule_off_effect("apply-once")),
+    ("local-read", rule_off_effect("ask-before-read")),
 ];
 
 // Experiments: a title, and what to watch for.
@@ -562,7 +562,7 @@ pub const ADD: &str = "Add a voter";
 pub const REMOVE: &str = "Remove a voter";
 pub const TO_ADD: &str = "node to add";
 pub const TO_REMOVE: &str = "node to remove";
-pub const NOT_SENSED: &str = "a sensor reads temperature, vibration or energy";
+pub const UNKNOWN_QUANTITY: &str = "a sensor reads temperature, vibration or energy";
 
 pub fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
@@ -571,7 +571,7 @@ pub fn no_command(verb: &str) -> String {
 // Metrics.
 
 /// The labels of a run's metrics, by their names in exports.
-pub const FIGURES: &[(&str, &str)] = &[
+pub const METRICS: &[(&str, &str)] = &[
     ("commit_ms", "From log to commit, ms"),
     ("answer_ms", "From request to answer, ms"),
     ("election_ms", "Without a leader, each time, ms"),

@@ -1,29 +1,29 @@
 //! Display names of messages and log entries, for the scene, the diagram and the captions.
 
 use super::{letter, node};
-use crate::patterns::state_machine_replication::log::{Entry, What};
-use crate::patterns::state_machine_replication::machine::Ask;
+use crate::patterns::state_machine_replication::log::{Entry, Payload};
+use crate::patterns::state_machine_replication::machine::Action;
 use crate::patterns::state_machine_replication::message::{Item, Message};
 use crate::patterns::state_machine_replication::rules::{Answer, Round};
-use crate::patterns::state_machine_replication::state::Wants;
+use crate::patterns::state_machine_replication::state::Subscription;
 use crate::patterns::state_machine_replication::voters::Change;
 
 /// Returns the short name of a request: "71 °C", "ALERT".
-pub fn request(ask: Ask) -> String {
+pub fn request(ask: Action) -> String {
     match ask {
-        Ask::Reading(sensed, value) => format!("{value} {}", sensed.unit()).replace('-', "−"),
-        Ask::Alert => "ALERT".to_string(),
-        Ask::Reset => "reset".to_string(),
-        Ask::Read => "read".to_string(),
+        Action::Reading(sensed, value) => format!("{value} {}", sensed.unit()).replace('-', "−"),
+        Action::Alert => "ALERT".to_string(),
+        Action::Reset => "reset".to_string(),
+        Action::Read => "read".to_string(),
     }
 }
 
 /// Returns the short name of a log entry.
 pub fn entry(entry: &Entry) -> String {
     match entry.what {
-        What::Noop => "no-op".to_string(),
-        What::Apply(it) => request(it.ask),
-        What::Voters(_) => "voters".to_string(),
+        Payload::Noop => "no-op".to_string(),
+        Payload::Apply(it) => request(it.ask),
+        Payload::Voters(_) => "voters".to_string(),
     }
 }
 
@@ -59,8 +59,8 @@ pub fn kind(message: &Message) -> &'static str {
         Message::Subscribe { .. } => "Subscribe",
         Message::Unsubscribe => "Unsubscribe",
         Message::Event { .. } => "Event",
-        Message::Noted { wants: Wants::Events } => "Subscribed",
-        Message::Noted { wants: Wants::Nothing } => "Unsubscribed",
+        Message::Noted { wants: Subscription::Events } => "Subscribed",
+        Message::Noted { wants: Subscription::Nothing } => "Unsubscribed",
         Message::Reconfigure { change: Change::Add(_) } => "Add voter",
         Message::Reconfigure { change: Change::Remove(_) } => "Remove voter",
     }

@@ -3,10 +3,10 @@
 
 use super::{Cluster, entries, node, nodes};
 use crate::lesson::{Phrase, phrase};
-use crate::patterns::kit::story::Asked;
-use crate::patterns::kit::words::{capital, listed};
+use crate::patterns::kit::story::Question;
+use crate::patterns::kit::words::{capitalize, listed};
 use crate::patterns::state_machine_replication::log::Position;
-use crate::patterns::state_machine_replication::machine::{Ask, Status};
+use crate::patterns::state_machine_replication::machine::{Action, Status};
 use crate::patterns::state_machine_replication::message::Item;
 use crate::patterns::state_machine_replication::rules::{Round, majority};
 use crate::patterns::state_machine_replication::voters::{Change, Voters};
@@ -163,7 +163,7 @@ pub const APPLIED_ALREADY: &str = "here a node applies entries without waiting f
 /// All running nodes have the same state.
 pub const SAME_STATE: &str = "The same log in the same order has led to the same state.";
 /// All running nodes know how far the log is committed.
-pub const TOLD: &str = "With its next messages the leader tells the others how far the log is \
+pub const COMMIT_IS_KNOWN: &str = "With its next messages the leader tells the others how far the log is \
                         committed.";
 /// The machine has the same status on all running nodes.
 pub const EVERYWHERE: &str = ", as on every other running node";
@@ -225,29 +225,29 @@ pub fn factory(raft: &Raft) -> String {
 
 /// The way in which a node starts its campaign.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Stands {
+pub enum CampaignStart {
     /// It is the only node.
     Alone,
     /// It is the only voter.
     OnlyVoter,
     /// It runs a PreVote round first.
-    AsksFirst,
+    PreVote,
     /// It requests votes immediately.
     AtOnce,
 }
 
-pub fn stands(who: NodeId, term: u32, how: Stands) -> String {
+pub fn campaigns(who: NodeId, term: u32, how: CampaignStart) -> String {
     let who = node(who);
     let waited = format!("{who} has not heard from a leader for a whole election timeout.");
     match how {
-        Stands::Alone => format!("{waited} There is no other node, so it elects itself."),
-        Stands::OnlyVoter => format!("{waited} No other node votes, so it elects itself."),
-        Stands::AsksFirst => format!(
+        CampaignStart::Alone => format!("{waited} There is no other node, so it elects itself."),
+        CampaignStart::OnlyVoter => format!("{waited} No other node votes, so it elects itself."),
+        CampaignStart::PreVote => format!(
             "{waited} Every election begins a new term, here term {term}. Before that, {who} asks \
              the others whether they would vote for it. This trial round (PreVote) changes no \
              term, so it cannot disturb a working leader."
         ),
-        Stands::AtOnce => format!(
+        CampaignStart::AtOnce => format!(
             "{waited} Every election begins a new term, so {who} enters term {term}, votes for \
              itself and asks the others for their votes."
         ),
@@ -286,14 +286,14 @@ pub enum NoWinner {
 
 /// The voters that have refused a candidate, by reason.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Refused {
+pub struct Refusals {
     /// They had voted for another candidate, perhaps for themselves.
     pub voted: Vec<NodeId>,
     /// They found the candidate's log not up to date.
     pub log_behind: Vec<NodeId>,
 }
 
-pub fn no_winner(who: NodeId, term: u32, how: NoWinner, refused: &Refused) -> String {
+pub fn no_winner(who: NodeId, term: u32, how: NoWinner, refused: &Refusals) -> String {
     let who = node(who);
     let mut text = match how {
         NoWinner::TimedOut => format!(
@@ -320,7 +320,7 @@ fn names(ids: &[NodeId]) -> String {
 
 /// The reason why a voter refuses a candidate.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Rejects {
+pub enum RefusalReason {
     /// The voter is in a later term.
     LaterTerm,
     /// The voter is a leader.
@@ -344,26 +344,26 @@ pub fn rejected(
     who: NodeId,
     candidate: NodeId,
     (term, round): (u32, Round),
-    why: Rejects,
+    why: RefusalReason,
 ) -> String {
     let behind = "its own log is more up to date: the last entry is of a later term, or further on \
                   in the same term";
     let because = match why {
-        Rejects::LaterTerm => format!("it is in a later term than {term}"),
-        Rejects::Leads => "it is a leader itself".to_string(),
-        Rejects::HearsLeader => {
+        RefusalReason::LaterTerm => format!("it is in a later term than {term}"),
+        RefusalReason::Leads => "it is a leader itself".to_string(),
+        RefusalReason::HearsLeader => {
             "it has heard from a leader within the shortest election timeout".to_string()
         }
-        Rejects::LostLogAhead => "the log that it has lost was more up to date".to_string(),
-        Rejects::Restarted => {
+        RefusalReason::LostLogAhead => "the log that it has lost was more up to date".to_string(),
+        RefusalReason::Restarted => {
             "it has just restarted, and a leader that it heard before may rely on it".to_string()
         }
-        Rejects::Voted(other) => {
+        RefusalReason::Voted(other) => {
             let other = if other == who { "itself".to_string() } else { node(other) };
             format!("it has given its one vote of term {term} to {other}")
         }
-        Rejects::LogBehind => format!("{behind}. {KEEPS_COMMITTED}"),
-        Rejects::LogBehindOnly => behind.to_string(),
+        RefusalReason::LogBehind => format!("{behind}. {KEEPS_COMMITTED}"),
+        RefusalReason::LogBehindOnly => behind.to_string(),
     };
     let (who, candidate) = (node(who), node(candidate));
     match round {
@@ -422,21 +422,21 @@ pub fn deposed(who: NodeId, term: u32, followers: usize) -> String {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum RetryPolicy {
     /// It retries, and the nodes detect the duplicate.
-    Recognised,
+    Deduplicated,
     /// It retries, and the nodes do not detect the duplicate.
-    NotRecognised,
+    NotDeduplicated,
     /// It does not retry.
     Never,
 }
 
-pub fn reading(sensor: &str, ask: Ask, number: u32, retry_policy: RetryPolicy) -> String {
+pub fn reading(sensor: &str, ask: Action, number: u32, retry_policy: RetryPolicy) -> String {
     let sends = format!("{sensor} sends “{ask}” as its request #{number}");
     match retry_policy {
-        RetryPolicy::Recognised => format!(
+        RetryPolicy::Deduplicated => format!(
             "{sends}. If it has to send the request again it uses the same number, so that the \
              nodes can recognize the repeat."
         ),
-        RetryPolicy::NotRecognised => {
+        RetryPolicy::NotDeduplicated => {
             format!("{sends}. If it has to send the request again it uses the same number.")
         }
         RetryPolicy::Never => format!("{sends}, to every node that listens to it."),
@@ -445,7 +445,7 @@ pub fn reading(sensor: &str, ask: Ask, number: u32, retry_policy: RetryPolicy) -
 
 /// The state of an entry after the step that appends it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Fresh {
+pub enum AppendOutcome {
     /// It is waiting to be committed.
     NotApplied,
     /// The only voter has committed and applied it.
@@ -458,9 +458,9 @@ pub enum Fresh {
 /// `receivers`. `others` is the number of servers besides the leader.
 pub fn appends(
     who: NodeId,
-    (ask, index): (Ask, u32),
+    (ask, index): (Action, u32),
     (receivers, others): (&[NodeId], usize),
-    fresh: Fresh,
+    fresh: AppendOutcome,
 ) -> String {
     let sent = match receivers.len() {
         0 => String::new(),
@@ -468,17 +468,17 @@ pub fn appends(
         _ => format!(" and sends the entry to {}", names(receivers)),
     };
     let then = match fresh {
-        Fresh::NotApplied => NOT_APPLIED,
-        Fresh::Alone => ALONE,
-        Fresh::AtOnce => "It acts on it at once, although it is not committed yet.",
+        AppendOutcome::NotApplied => NOT_APPLIED,
+        AppendOutcome::Alone => ALONE,
+        AppendOutcome::AtOnce => "It acts on it at once, although it is not committed yet.",
     };
     format!("{} appends “{ask}” to its log as entry {index}{sent}. {then}", node(who))
 }
 
 pub fn order(
     who: NodeId,
-    (first, sensor): (Ask, &str),
-    (ask, other): (Ask, &str),
+    (first, sensor): (Action, &str),
+    (ask, other): (Action, &str),
     index: u32,
 ) -> String {
     format!(
@@ -492,42 +492,42 @@ pub fn order(
 
 /// The basis on which a leader commits an entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Commits {
+pub enum CommitBasis {
     /// The leader is the only node.
     Alone,
     /// The leader is the only voter.
     OnlyVoter,
     /// This many nodes have acknowledged the entry, and every later leader will have it.
-    ForGood(usize),
+    Safe(usize),
     /// This many nodes have acknowledged the entry, but a rule that protects it is off.
-    Perhaps(usize),
+    Unprotected(usize),
     /// A majority has acknowledged the entry, but only this many disks have it.
     TooEarly(usize),
 }
 
-pub fn commits(who: NodeId, index: u32, cluster: Cluster, commits: Commits) -> String {
+pub fn commits(who: NodeId, index: u32, cluster: Cluster, commits: CommitBasis) -> String {
     let who = node(who);
     match commits {
-        Commits::Alone => {
+        CommitBasis::Alone => {
             format!("Entry {index} is on the disk of {who}, the only node, so it is committed.")
         }
-        Commits::OnlyVoter => {
+        CommitBasis::OnlyVoter => {
             format!(
                 "Entry {index} is on the disk of {who}. No other node votes, so that is enough."
             )
         }
-        Commits::ForGood(heard) => format!(
+        CommitBasis::Safe(heard) => format!(
             "{who} knows that {} entry {index} on disk. That is a majority, so the entry is \
              committed. {STAYS}: every majority includes a node with this entry, which rejects \
              candidates whose logs are behind.",
             cluster.subject(heard, HAS)
         ),
-        Commits::Perhaps(heard) => format!(
+        CommitBasis::Unprotected(heard) => format!(
             "By the count of {who}, {} entry {index}, so it considers the entry committed. Whether \
              that lasts depends on a rule that is off here.",
             cluster.subject(heard, HAS)
         ),
-        Commits::TooEarly(have) => format!(
+        CommitBasis::TooEarly(have) => format!(
             "{who} has counted a majority for entry {index} and considers it committed. But {} the \
              entry on disk, which is not a majority.",
             cluster.subject(have, HAS)
@@ -538,7 +538,7 @@ pub fn commits(who: NodeId, index: u32, cluster: Cluster, commits: Commits) -> S
 /// Narrates that all running nodes have applied a request. `knows_commit` says whether all know
 /// that it is committed, and `same` whether all have the same state.
 pub fn applied(count: usize, client: &str, number: u32, knows_commit: bool, same: bool) -> String {
-    let prefix = if knows_commit { format!("{TOLD} ") } else { String::new() };
+    let prefix = if knows_commit { format!("{COMMIT_IS_KNOWN} ") } else { String::new() };
     let same = if same { format!(" {SAME_STATE}") } else { String::new() };
     let all = if count == 2 { "both".to_string() } else { format!("all {count}") };
     format!("{prefix}Now {all} running nodes have applied request #{number} of {client}.{same}")
@@ -546,7 +546,7 @@ pub fn applied(count: usize, client: &str, number: u32, knows_commit: bool, same
 
 /// The recipients of a sensor's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Hears {
+pub enum Recipients {
     /// The current leader.
     Leader(NodeId),
     /// A stale leader, which does not know that a later term has a leader.
@@ -557,14 +557,14 @@ pub enum Hears {
     Listeners(Vec<NodeId>),
 }
 
-pub fn alert(sensor: &str, hears: &Hears, up: usize, cluster: Cluster) -> String {
-    let to = match hears {
-        Hears::Leader(who) => format!("an alert to {}, the leader.", node(*who)),
-        Hears::FormerLeader(who) => {
+pub fn alert(sensor: &str, recipients: &Recipients, up: usize, cluster: Cluster) -> String {
+    let to = match recipients {
+        Recipients::Leader(who) => format!("an alert to {}, the leader.", node(*who)),
+        Recipients::FormerLeader(who) => {
             format!("an alert to {}, the leader of an earlier term.", node(*who))
         }
-        Hears::Other(who) => format!("an alert to {}, which does not lead now.", node(*who)),
-        Hears::Listeners(all) => match all.as_slice() {
+        Recipients::Other(who) => format!("an alert to {}, which does not lead now.", node(*who)),
+        Recipients::Listeners(all) => match all.as_slice() {
             [] => "an alert, but no node listens to this sensor.".to_string(),
             [one] => format!("an alert. Only {} listens to this sensor.", node(*one)),
             many => {
@@ -573,13 +573,13 @@ pub fn alert(sensor: &str, hears: &Hears, up: usize, cluster: Cluster) -> String
             }
         },
     };
-    let up = capital(&cluster.subject(up, IS));
+    let up = capitalize(&cluster.subject(up, IS));
     format!("{sensor} measures a dangerous temperature and sends {to} {up} running.")
 }
 
 /// The reason why a node applies an alert.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Stops {
+pub enum ShutdownReason {
     /// The alert is committed.
     Committed,
     /// The alert is in the node's log, but not known to be committed.
@@ -588,18 +588,18 @@ pub enum Stops {
     Heard,
 }
 
-pub fn stops(who: NodeId, index: u32, why: Stops) -> String {
+pub fn stops(who: NodeId, index: u32, why: ShutdownReason) -> String {
     let who = node(who);
     match why {
-        Stops::Committed => format!(
+        ShutdownReason::Committed => format!(
             "Entry {index}, {ALERT_IS_COMMITTED}, and {who} has applied every entry before it. \
              So it now applies the alert and shuts the machine down."
         ),
-        Stops::Logged => format!(
+        ShutdownReason::Logged => format!(
             "{who} applies entry {index}, the alert, and shuts the machine down. The entry is in \
              its log, but it does not know the entry to be committed."
         ),
-        Stops::Heard => format!(
+        ShutdownReason::Heard => format!(
             "{who} shuts the machine down as soon as it hears the alert. It tells no other node."
         ),
     }
@@ -609,11 +609,11 @@ pub fn stops(who: NodeId, index: u32, why: Stops) -> String {
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum AllStopped {
     /// They applied an alert at the same log index.
-    OnePlace,
+    SameIndex,
     /// They applied alerts at different log indexes.
-    OtherPlaces,
+    DifferentIndexes,
     /// Without replication, each acted on its own sensor's alert.
-    ByThemselves,
+    Independently,
 }
 
 pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
@@ -623,13 +623,13 @@ pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
         _ => format!("All {size} {noun}s"),
     };
     match how {
-        AllStopped::OnePlace => format!(
+        AllStopped::SameIndex => format!(
             "{all} have applied the alert, each on its own but at the same place in the log."
         ),
-        AllStopped::OtherPlaces => {
+        AllStopped::DifferentIndexes => {
             format!("{all} have applied an alert, but not at the same place in the log.")
         }
-        AllStopped::ByThemselves => format!(
+        AllStopped::Independently => format!(
             "{all} have shut the machine down, each because of its own sensor. No rule made sure \
              of that."
         ),
@@ -647,12 +647,12 @@ pub fn apart(stopped: usize, running: usize, missed: usize) -> String {
         }
     };
     let have = Cluster { size: running, noun: "running node" }.subject(stopped, HAS);
-    format!("{} shut the machine down.{others}", capital(&have))
+    format!("{} shut the machine down.{others}", capitalize(&have))
 }
 
 /// The way in which a read was served.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Reads {
+pub enum ReadMethod {
     /// A majority confirmed the leader.
     Confirmed,
     /// The leader did not confirm its leadership.
@@ -662,16 +662,18 @@ pub enum Reads {
     /// There is no other node.
     Alone,
     /// There is no leader, because replication is off.
-    ForItself,
+    Unreplicated,
 }
 
-pub fn read(status: Status, by: NodeId, how: Reads) -> String {
+pub fn read(status: Status, by: NodeId, how: ReadMethod) -> String {
     let how = match how {
-        Reads::Confirmed => format!(", {CONFIRMED}. That is why a read needs no log entry"),
-        Reads::Unconfirmed => ", without asking whether it is still the leader".to_string(),
-        Reads::Leased => ", without asking the others: by its own clock it had a lease".to_string(),
-        Reads::Alone => ", because there is no other node".to_string(),
-        Reads::ForItself => " and does not know whether the other nodes agree".to_string(),
+        ReadMethod::Confirmed => format!(", {CONFIRMED}. That is why a read needs no log entry"),
+        ReadMethod::Unconfirmed => ", without asking whether it is still the leader".to_string(),
+        ReadMethod::Leased => {
+            ", without asking the others: by its own clock it had a lease".to_string()
+        }
+        ReadMethod::Alone => ", because there is no other node".to_string(),
+        ReadMethod::Unreplicated => " and does not know whether the other nodes agree".to_string(),
     };
     format!(
         "{} has told the operator that the machine is {status}. It answered from its own \
@@ -721,7 +723,7 @@ pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
 
 /// The relation between a published change and the commit of its entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Publishes {
+pub enum PublishTiming {
     /// The leader has waited for the commit.
     AfterCommit,
     /// The entry happens to be committed, but the rule that makes leaders wait for the commit is
@@ -731,15 +733,15 @@ pub enum Publishes {
     Uncommitted,
 }
 
-pub fn published(number: u32, status: Status, how: Publishes) -> String {
+pub fn published(number: u32, status: Status, how: PublishTiming) -> String {
     let change = format!("the change as event {number}, “{status}”");
     match how {
-        Publishes::AfterCommit => format!(
+        PublishTiming::AfterCommit => format!(
             "{CHANGE_IS_COMMITTED} {change}. The event stream accepts each number only once, even \
              if another leader sends it again."
         ),
-        Publishes::Regardless => format!("The leader publishes {change}."),
-        Publishes::Uncommitted => {
+        PublishTiming::Regardless => format!("The leader publishes {change}."),
+        PublishTiming::Uncommitted => {
             format!("The leader publishes {change}, although its entry is not committed.")
         }
     }
@@ -763,7 +765,7 @@ pub enum Duplicate {
     Skipped(u32),
 }
 
-pub fn repeated(who: NodeId, ask: Ask, how: Duplicate) -> String {
+pub fn repeated(who: NodeId, ask: Action, how: Duplicate) -> String {
     let who = node(who);
     match how {
         Duplicate::InLog => format!(
@@ -847,7 +849,7 @@ pub fn lacks(who: NodeId, at: Position, hint: u32, on_its_way: bool) -> String {
 
 /// The consequence of truncating entries.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Lost {
+pub enum TruncationEffect {
     /// No truncated entry was committed.
     Uncommitted,
     /// None of the truncated entries was committed. Nodes may still have applied them, because in
@@ -861,20 +863,22 @@ pub enum Lost {
 
 /// Narrates a truncation. `replaced` is `true` if the leader has other entries at the truncated
 /// indexes, and `false` if the leader's message ends before those indexes.
-pub fn cut(who: NodeId, count: usize, from: u32, replaced: bool, lost: Lost) -> String {
+pub fn cut(who: NodeId, count: usize, from: u32, replaced: bool, lost: TruncationEffect) -> String {
     let because = match replaced {
         true => "because the leader has other entries there",
         false => "because the leader's message ends before them",
     };
     let (they, were) = if count == 1 { ("It", "was") } else { ("They", "were") };
     let lost = match lost {
-        Lost::Uncommitted => format!("{they} {were} {NEVER_COMMITTED}."),
-        Lost::Applied => format!("{they} {were} not committed, but {APPLIED_ALREADY}."),
-        Lost::Disputed => "The nodes have already disagreed on which entries count.".to_string(),
-        Lost::Committed if count == 1 => {
+        TruncationEffect::Uncommitted => format!("{they} {were} {NEVER_COMMITTED}."),
+        TruncationEffect::Applied => format!("{they} {were} not committed, but {APPLIED_ALREADY}."),
+        TruncationEffect::Disputed => {
+            "The nodes have already disagreed on which entries count.".to_string()
+        }
+        TruncationEffect::Committed if count == 1 => {
             "It was committed, so it must never be removed.".to_string()
         }
-        Lost::Committed => {
+        TruncationEffect::Committed => {
             "A committed entry is among them, and that must never be removed.".to_string()
         }
     };
@@ -895,7 +899,7 @@ pub fn old_term(
         "{} entry {}, of term {}. {} leads term {term} and does not commit it by counting copies, \
          because a majority alone does not always protect an entry of an earlier term. It needs an \
          entry of its own term for that.",
-        capital(&cluster.subject(have, HAS)),
+        capitalize(&cluster.subject(have, HAS)),
         entry.index,
         entry.term,
         node(who)
@@ -945,11 +949,11 @@ pub struct OnDisk {
 /// The nodes that remain after a crash. Each variant's number counts the voters that are running
 /// and not waiting for repair.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Others {
+pub enum Survivors {
     /// There are no other nodes.
     None,
     /// Without replication, each of them acts alone.
-    ForThemselves(usize),
+    Unreplicated(usize),
     /// They are fewer than a majority.
     TooFew(usize),
     /// They are a majority, but none of them is connected to a majority.
@@ -958,15 +962,17 @@ pub enum Others {
     Majority(usize),
 }
 
-fn others(others: Others, cluster: Cluster) -> String {
-    let working = |up| format!("{} working", capital(&cluster.subject(up, IS)));
+fn describe_survivors(others: Survivors, cluster: Cluster) -> String {
+    let working = |up| format!("{} working", capitalize(&cluster.subject(up, IS)));
     let needed = majority(cluster.size);
     match others {
-        Others::None => "It is the only node, so nothing is decided while it is down.".to_string(),
-        Others::ForThemselves(up) => format!("{}, and no node takes over for it.", working(up)),
-        Others::TooFew(up) => format!("{}, {TOO_FEW} {needed}.", working(up)),
-        Others::Separated(up) => format!("{}, {SEPARATED} of {needed}.", working(up)),
-        Others::Majority(up) => format!("{}, {MAJORITY_LEFT}.", working(up)),
+        Survivors::None => {
+            "It is the only node, so nothing is decided while it is down.".to_string()
+        }
+        Survivors::Unreplicated(up) => format!("{}, and no node takes over for it.", working(up)),
+        Survivors::TooFew(up) => format!("{}, {TOO_FEW} {needed}.", working(up)),
+        Survivors::Separated(up) => format!("{}, {SEPARATED} of {needed}.", working(up)),
+        Survivors::Majority(up) => format!("{}, {MAJORITY_LEFT}.", working(up)),
     }
 }
 
@@ -1000,17 +1006,22 @@ fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, votes: bool) -> Str
 /// its disk holds. `votes` is false without replication, where nodes have no terms or votes.
 pub fn crash(
     (who, led): (NodeId, Option<u32>),
-    has: OnDisk,
+    disk: OnDisk,
     votes: bool,
-    (rest, cluster): (Others, Cluster),
+    (rest, cluster): (Survivors, Cluster),
 ) -> String {
     let role = led.map_or(String::new(), |term| format!(", the leader of term {term},"));
-    format!("{}{role} crashes. {} {}", node(who), describe_disk(has, votes), others(rest, cluster))
+    format!(
+        "{}{role} crashes. {} {}",
+        node(who),
+        describe_disk(disk, votes),
+        describe_survivors(rest, cluster)
+    )
 }
 
 /// Whether a new leader has the entries that were committed before its election.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Inherits {
+pub enum InheritedEntries {
     /// It has every committed entry, and no uncommitted request was answered.
     Everything,
     /// It has every committed entry, but an uncommitted request may have been answered.
@@ -1020,7 +1031,7 @@ pub enum Inherits {
 }
 
 /// Narrates a leader change. `committed` is the number of entries committed before it.
-pub fn takes_over(who: NodeId, term: u32, committed: usize, inherits: Inherits) -> String {
+pub fn takes_over(who: NodeId, term: u32, committed: usize, inherits: InheritedEntries) -> String {
     let all = match committed {
         0 => "No entry was committed before.".to_string(),
         1 => "Its log has the entry that was committed.".to_string(),
@@ -1028,20 +1039,20 @@ pub fn takes_over(who: NodeId, term: u32, committed: usize, inherits: Inherits) 
         _ => format!("Its log has all {} that were committed.", entries(committed)),
     };
     let has = match inherits {
-        Inherits::Everything if committed > 0 => format!("{all} {NOTHING_LOST}"),
-        Inherits::Everything | Inherits::Committed => all,
-        Inherits::NotAll => "Its log lacks an entry that was committed.".to_string(),
+        InheritedEntries::Everything if committed > 0 => format!("{all} {NOTHING_LOST}"),
+        InheritedEntries::Everything | InheritedEntries::Committed => all,
+        InheritedEntries::NotAll => "Its log lacks an entry that was committed.".to_string(),
     };
     format!("{} has the votes of a majority and leads term {term}. {has}", node(who))
 }
 
 /// Narrates a new leader's commit. `silent` is the node that the client tried first, if it never
 /// replied.
-pub fn goes_on(
+pub fn new_leader_commits(
     who: NodeId,
     term: u32,
     index: u32,
-    (ask, client): (Ask, &str),
+    (ask, client): (Action, &str),
     silent: Option<NodeId>,
 ) -> String {
     let before = match silent {
@@ -1058,12 +1069,12 @@ pub fn goes_on(
 }
 
 pub fn too_few(who: NodeId, up: usize, cluster: Cluster) -> String {
-    format!("{} crashes, too. {}", node(who), others(Others::TooFew(up), cluster))
+    format!("{} crashes, too. {}", node(who), describe_survivors(Survivors::TooFew(up), cluster))
 }
 
 /// The way in which a restarted node replays its log.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Replays {
+pub enum ReplayMode {
     /// It waits to learn what is committed.
     WhenCommitted,
     /// There are no entries to replay.
@@ -1081,7 +1092,7 @@ pub fn restart(
     term: Option<u32>,
     count: usize,
     base: u32,
-    replays: Replays,
+    replays: ReplayMode,
 ) -> String {
     let term = term.map_or(String::new(), |term| format!("term {term} and "));
     let state = match base {
@@ -1090,12 +1101,12 @@ pub fn restart(
     };
     let them = if count == 1 { "it" } else { "all of them" };
     let then = match replays {
-        Replays::WhenCommitted => {
+        ReplayMode::WhenCommitted => {
             format!(" It has to rebuild the machine's state from the log, but {DOES_NOT_KNOW}.")
         }
-        Replays::Nothing => String::new(),
-        Replays::AtOnce => format!(" It applies {them} at once, committed or not."),
-        Replays::Again => format!(" It applies {them} again."),
+        ReplayMode::Nothing => String::new(),
+        ReplayMode::AtOnce => format!(" It applies {them} at once, committed or not."),
+        ReplayMode::Again => format!(" It applies {them} again."),
     };
     format!(
         "{} restarts with what is on its disk: {term}{} in its log{state}.{then}",
@@ -1276,22 +1287,22 @@ pub fn figure_7_repair(
 // Questions. The order of the answers matters, because the `story` module identifies the right one
 // by its index.
 
-pub const WHO_WILL_LEAD: Asked = (
+pub const ELECTION_QUESTION: Question = (
     "This node's timer ran out first. How will the election end?",
     &["This node wins", "Another node wins", "A candidate times out without a majority"],
 );
 
-pub const WHEN_WILL_IT_ACT: Asked = (
+pub const APPLY_TIME_QUESTION: Question = (
     "When will the leader act on this entry?",
     &["At once", "When a majority has it on disk", "When every node has it on disk"],
 );
 
-pub const HOW_MANY_WILL_APPLY: Asked = (
+pub const APPLIED_COUNT_QUESTION: Question = (
     "The sensor will get an answer. How many running nodes will have applied the alert by then?",
     &["None", "Some", "All"],
 );
 
-pub const HOW_WILL_IT_CATCH_UP: Asked = (
+pub const CATCH_UP_QUESTION: Question = (
     "How will the restarted node catch up?",
     &[
         "From its log and the entries it is sent",
@@ -1300,7 +1311,7 @@ pub const HOW_WILL_IT_CATCH_UP: Asked = (
     ],
 );
 
-pub const WHAT_WILL_SURVIVE: Asked = (
+pub const SURVIVAL_QUESTION: Question = (
     "The leader has crashed. Which of the committed entries will the next leader have?",
     &["All of them", "Only some of them", "None of them"],
 );

@@ -6,7 +6,7 @@
 //! coordinators what they have accepted. If they report a decision, it proposes that one, and if
 //! not, it proposes ABORT. The decision is final once a majority accepts the proposal.
 
-use super::{Backup, Lead};
+use super::{Backup, Proposer};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::message::{Message, Note, Timer, Why};
@@ -15,7 +15,7 @@ use crate::patterns::two_phase_commit::record::{Decision, Record, Tx};
 use crate::sim::{Context, Input, NodeId, Span};
 
 impl TwoPhaseCommit {
-    pub(crate) fn backup(
+    pub(crate) fn step_backup(
         &self,
         backup: &mut Backup,
         input: Input<Self>,
@@ -98,7 +98,7 @@ impl TwoPhaseCommit {
         if ballot <= seen {
             ballot += self.coordinators;
         }
-        *lead = Lead { asked: std::mem::take(&mut lead.asked), ballot, ..Lead::default() };
+        *lead = Proposer { asked: std::mem::take(&mut lead.asked), ballot, ..Proposer::default() };
         io.line(Line::TakeLead);
         io.note(Note::TakesOver { tx });
         io.arm(Timer::Resend(tx), self.ballot_timeout());
@@ -127,7 +127,7 @@ impl TwoPhaseCommit {
         &self,
         backup: &mut Backup,
         (tx, ballot): (Tx, u16),
-        had: Option<(u16, Decision)>,
+        last_accepted: Option<(u16, Decision)>,
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
@@ -136,7 +136,7 @@ impl TwoPhaseCommit {
             return;
         }
         lead.promised.insert(from);
-        lead.found = lead.found.max(had);
+        lead.found = lead.found.max(last_accepted);
         if lead.promised.len() >= self.majority() {
             // Any two majorities share a node. So if a majority has accepted a decision, at least
             // one of these promises reports it. If none reports a decision, it is safe to abort.

@@ -4,7 +4,7 @@
 
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::Line;
-use crate::patterns::two_phase_commit::coordinator::{Desk, Phase};
+use crate::patterns::two_phase_commit::coordinator::{Coordinator, Phase};
 use crate::patterns::two_phase_commit::message::{Message, Timer};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Log, Record, Tx};
@@ -16,24 +16,34 @@ const FIRST_BALLOT: u16 = 0;
 
 impl TwoPhaseCommit {
     /// Proposes COMMIT to all coordinators, once every participant has voted yes.
-    pub(crate) fn propose_commit(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        deal.why = deal.commit_reason();
-        deal.phase = Phase::Proposing;
-        deal.answered.clear();
+    pub(crate) fn propose_commit(
+        &self,
+        coordinator: &mut Coordinator,
+        tx: Tx,
+        io: &mut Context<'_, Self>,
+    ) {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        transaction.why = transaction.commit_reason();
+        transaction.phase = Phase::Proposing;
+        transaction.answered.clear();
         io.disarm(Timer::Deadline(tx));
-        self.accept(&mut desk.log, (tx, FIRST_BALLOT, Decision::Commit), io);
-        self.send_proposal(desk, tx, io);
+        self.accept(&mut coordinator.log, (tx, FIRST_BALLOT, Decision::Commit), io);
+        self.send_proposal(coordinator, tx, io);
         if self.skips_rule(Line::ByMajority, io) {
-            self.commit_chosen(desk, tx, io);
+            self.commit_chosen(coordinator, tx, io);
         }
     }
 
     /// Sends the proposal to the backups that have not accepted it.
-    pub(crate) fn send_proposal(&self, desk: &Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get(&tx) else { return };
+    pub(crate) fn send_proposal(
+        &self,
+        coordinator: &Coordinator,
+        tx: Tx,
+        io: &mut Context<'_, Self>,
+    ) {
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
         io.line(Line::SendAccept);
-        for who in self.backups().filter(|who| !deal.answered.contains(who)) {
+        for who in self.backups().filter(|who| !transaction.answered.contains(who)) {
             io.send(who, Message::Accept { tx, ballot: FIRST_BALLOT, decision: Decision::Commit });
         }
         io.arm(Timer::Resend(tx), self.retry);
@@ -41,42 +51,42 @@ impl TwoPhaseCommit {
 
     pub(crate) fn on_first_ballot_accepted(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         (tx, ballot): (Tx, u16),
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        if deal.phase == Phase::Proposing && ballot == FIRST_BALLOT {
-            deal.answered.insert(from);
-            if deal.answered.len() >= self.majority() {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        if transaction.phase == Phase::Proposing && ballot == FIRST_BALLOT {
+            transaction.answered.insert(from);
+            if transaction.answered.len() >= self.majority() {
                 self.highlight(Line::ByMajority, io);
-                self.commit_chosen(desk, tx, io);
+                self.commit_chosen(coordinator, tx, io);
             }
         }
     }
 
     /// Commits. A majority has accepted COMMIT by now, so any node that takes over will find it.
     /// The COMMIT record therefore needs no fsync: it only saves asking the backups again.
-    fn commit_chosen(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        desk.log.write(Record::Commit { tx });
-        self.send_decision(desk, tx, Decision::Commit, io);
+    fn commit_chosen(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
+        coordinator.log.write(Record::Commit { tx });
+        self.send_decision(coordinator, tx, Decision::Commit, io);
     }
 
     /// Handles a Paxos record that became durable at the coordinator. Returns false for any other
     /// record.
     pub(crate) fn on_ballot_record_durable(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         record: &Record,
         io: &mut Context<'_, Self>,
     ) -> bool {
         match record {
             Record::Accepted { tx, ballot: FIRST_BALLOT, .. } => {
-                self.on_first_ballot_accepted(desk, (*tx, FIRST_BALLOT), COORDINATOR, io);
+                self.on_first_ballot_accepted(coordinator, (*tx, FIRST_BALLOT), COORDINATOR, io);
             }
             Record::Accepted { .. } | Record::Promised { .. } => {
-                self.reply_to_proposer(&desk.log, record, io);
+                self.reply_to_proposer(&coordinator.log, record, io);
             }
             _ => return false,
         }

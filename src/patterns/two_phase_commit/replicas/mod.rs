@@ -38,6 +38,9 @@ use super::record::{Decision, Log, Record, Tx};
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Context, NodeId, World};
 
+#[doc(hidden)]
+pub use super::compat::renamed::replicas::*;
+
 /// The state of a backup coordinator, which replicates the coordinator's decisions and can take
 /// over.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -49,12 +52,12 @@ pub struct Backup {
     /// The proposer state of each unresolved transaction. A transaction is unresolved if a
     /// participant has requested its decision and this backup cannot answer yet. This state is only
     /// in memory.
-    pub leads: SortedMap<Tx, Lead>,
+    pub leads: SortedMap<Tx, Proposer>,
 }
 
 /// A backup's proposer state for one transaction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Lead {
+pub struct Proposer {
     /// Participants that wait for the decision.
     pub asked: SortedSet<NodeId>,
     /// The backup's ballot; 0 before it has taken over.
@@ -98,8 +101,8 @@ impl Log {
 
     /// The final decision on `tx`, if this node knows it.
     pub fn decided(&self, tx: Tx) -> Option<Decision> {
-        let mut mine = self.records().filter(|record| record.tx() == tx);
-        mine.find_map(Record::decision)
+        let mut own_records = self.records().filter(|record| record.tx() == tx);
+        own_records.find_map(Record::decision)
     }
 
     fn has_durably(&self, wanted: &Record) -> bool {

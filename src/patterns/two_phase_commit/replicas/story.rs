@@ -6,20 +6,23 @@ use crate::patterns::kit::faults::crashed;
 use crate::patterns::two_phase_commit::coordinator::Phase;
 use crate::patterns::two_phase_commit::message::{Message, Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
-use crate::patterns::two_phase_commit::story::{Now, binds, commits, find_note, name};
+use crate::patterns::two_phase_commit::story::{
+    Now, committed_at, find_note, is_decision_final, name,
+};
 use crate::patterns::two_phase_commit::text::replicas as text;
 use crate::sim::Event;
 
 /// Narrates the coordinator's proposal.
 pub(crate) fn proposal(now: &Now) -> Option<String> {
-    let desk = now.world.node(COORDINATOR).desk()?;
+    let coordinator = now.world.node(COORDINATOR).desk()?;
     let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
     let mut proposed = sent.filter_map(|flight| match flight.message {
         Message::Accept { tx, .. } if flight.name.from == COORDINATOR => Some(tx),
         _ => None,
     });
     let tx = proposed.next()?;
-    let waits = desk.deals.get(&tx).is_some_and(|deal| deal.phase == Phase::Proposing);
+    let waits =
+        coordinator.deals.get(&tx).is_some_and(|transaction| transaction.phase == Phase::Proposing);
     waits
         .then(|| text::proposal(&name(now, tx), now.protocol.coordinators, now.protocol.majority()))
 }
@@ -33,7 +36,7 @@ pub(crate) fn commit_point(now: &Now) -> Option<String> {
         return None;
     }
     let (tx, _) = now.world.history().deeds().find(|(tx, _)| is_chosen(now.world, *tx))?;
-    Some(text::commit_point(&name(now, tx), binds(now.protocol)))
+    Some(text::commit_point(&name(now, tx), is_decision_final(now.protocol)))
 }
 
 pub(crate) fn takes_over(now: &Now) -> Option<String> {
@@ -43,10 +46,10 @@ pub(crate) fn takes_over(now: &Now) -> Option<String> {
     })
 }
 
-pub(crate) fn found_out(now: &Now) -> Option<String> {
+pub(crate) fn backup_decides(now: &Now) -> Option<String> {
     find_note(now, |who, note| match note {
         Note::Verdict { tx, decision, why: Why::Majority } => {
-            Some(text::found_out(who, &name(now, *tx), *decision, commits(now, *tx)))
+            Some(text::backup_decides(who, &name(now, *tx), *decision, committed_at(now, *tx)))
         }
         _ => None,
     })

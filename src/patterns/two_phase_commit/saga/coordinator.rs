@@ -2,15 +2,15 @@
 //! the previous one is done. If a step fails, it undoes the transfer by sending compensations:
 //! requests that reverse a step.
 
-use crate::lesson::algorithm::SECOND_PLACE;
+use crate::lesson::algorithm::SECOND_OCCURRENCE;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::algorithm::Line;
-use crate::patterns::two_phase_commit::coordinator::{Deal, Desk, Phase};
+use crate::patterns::two_phase_commit::coordinator::{Coordinator, Phase, Transaction};
 use crate::patterns::two_phase_commit::message::{Message, Note, Timer, Why};
 use crate::patterns::two_phase_commit::record::{Decision, Record, Tx};
 use crate::sim::{Context, NodeId};
 
-impl Deal {
+impl Transaction {
     /// Returns the steps of a saga with their changes, debits first.
     pub(crate) fn steps(&self) -> Vec<(NodeId, i64)> {
         let steps = |pays: bool| {
@@ -26,19 +26,19 @@ impl Deal {
     }
 }
 
-impl Desk {
+impl Coordinator {
     /// Returns the steps of `tx` to compensate, last step first. Normally these are the steps that
     /// were requested and not rejected.
     ///
     /// If `tx` began before the coordinator's last crash, the coordinator does not know how far the
     /// saga got, so every step is returned. Such a transaction has an id of at most `self.before`.
     fn steps_to_compensate(&self, tx: Tx) -> Vec<(NodeId, i64)> {
-        let Some(deal) = self.deals.get(&tx) else { return Vec::new() };
-        let mut steps = deal.steps();
+        let Some(transaction) = self.deals.get(&tx) else { return Vec::new() };
+        let mut steps = transaction.steps();
         if tx.0 > self.before {
-            let open = steps.iter().position(|(who, _)| !deal.yes.contains_key(who));
+            let open = steps.iter().position(|(who, _)| !transaction.yes.contains_key(who));
             steps.truncate(open.map_or(steps.len(), |at| at + 1));
-            steps.retain(|(who, _)| !deal.no.contains(who));
+            steps.retain(|(who, _)| !transaction.no.contains(who));
         }
         steps.reverse();
         steps
@@ -49,33 +49,39 @@ impl TwoPhaseCommit {
     /// Writes the BEGIN record, which lists all steps, and starts the first step only once the
     /// record is on disk. After a debit, the money is in no account, and only this record says
     /// where it must go.
-    pub(crate) fn plan_steps(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
+    pub(crate) fn plan_steps(
+        &self,
+        coordinator: &mut Coordinator,
+        tx: Tx,
+        io: &mut Context<'_, Self>,
+    ) {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
         io.line(Line::Plan);
-        deal.phase = Phase::Planning;
-        let begin = Record::Begin { tx, task: deal.task, changes: deal.changes.clone() };
+        transaction.phase = Phase::Planning;
+        let begin =
+            Record::Begin { tx, task: transaction.task, changes: transaction.changes.clone() };
         match self.skips_rule(Line::LogThenStep, io) {
             true => {
-                desk.log.write(begin);
-                self.take_step(desk, tx, io);
+                coordinator.log.write(begin);
+                self.take_step(coordinator, tx, io);
             }
-            false => desk.log.force(begin, io),
+            false => coordinator.log.force(begin, io),
         }
     }
 
     /// Starts the next step, or commits if all are done.
-    fn take_step(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        deal.phase = Phase::Stepping;
-        if deal.next_step().is_none() {
-            return self.write_outcome(desk, tx, Decision::Commit, Why::AllDone, io);
+    fn take_step(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        transaction.phase = Phase::Stepping;
+        if transaction.next_step().is_none() {
+            return self.write_outcome(coordinator, tx, Decision::Commit, Why::AllDone, io);
         }
-        self.ask_for_step(deal, tx, io);
+        self.ask_for_step(transaction, tx, io);
         io.arm(Timer::Step(tx), self.vote_timeout);
     }
 
-    fn ask_for_step(&self, deal: &Deal, tx: Tx, io: &mut Context<'_, Self>) {
-        if let Some((who, change)) = deal.next_step() {
+    fn ask_for_step(&self, transaction: &Transaction, tx: Tx, io: &mut Context<'_, Self>) {
+        if let Some((who, change)) = transaction.next_step() {
             io.line(Line::SendStep);
             io.send(who, Message::Move { tx, change });
             io.arm(Timer::Resend(tx), self.retry);
@@ -84,89 +90,100 @@ impl TwoPhaseCommit {
 
     pub(crate) fn on_step_done(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         from: NodeId,
         balance: i64,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        if deal.phase == Phase::Stepping && deal.yes.insert(from, balance).is_none() {
-            self.take_step(desk, tx, io);
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        if transaction.phase == Phase::Stepping && transaction.yes.insert(from, balance).is_none() {
+            self.take_step(coordinator, tx, io);
         }
     }
 
     pub(crate) fn on_step_rejected(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        if deal.phase == Phase::Stepping {
-            deal.no.insert(from);
-            self.abort_saga(desk, tx, Why::Rejected(from), io);
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        if transaction.phase == Phase::Stepping {
+            transaction.no.insert(from);
+            self.abort_saga(coordinator, tx, Why::Rejected(from), io);
         }
     }
 
     /// Handles a step's timeout. The step may or may not have been done, so it is compensated too.
-    pub(crate) fn on_step_timeout(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(deal) = desk.deals.get(&tx) else { return };
-        if let (Phase::Stepping, Some((who, _))) = (deal.phase, deal.next_step()) {
-            self.abort_saga(desk, tx, Why::NoAnswer(who), io);
+    pub(crate) fn on_step_timeout(
+        &self,
+        coordinator: &mut Coordinator,
+        tx: Tx,
+        io: &mut Context<'_, Self>,
+    ) {
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        if let (Phase::Stepping, Some((who, _))) = (transaction.phase, transaction.next_step()) {
+            self.abort_saga(coordinator, tx, Why::NoAnswer(who), io);
         }
     }
 
-    fn abort_saga(&self, desk: &mut Desk, tx: Tx, why: Why, io: &mut Context<'_, Self>) {
+    fn abort_saga(
+        &self,
+        coordinator: &mut Coordinator,
+        tx: Tx,
+        why: Why,
+        io: &mut Context<'_, Self>,
+    ) {
         if io.line(Line::TurnBack) {
-            return self.write_outcome(desk, tx, Decision::Abort, why, io);
+            return self.write_outcome(coordinator, tx, Decision::Abort, why, io);
         }
         // With the rule disabled, completed steps are never compensated.
         io.note(Note::Verdict { tx, decision: Decision::Abort, why });
-        self.close_saga(desk, tx, Decision::Abort, io);
+        self.close_saga(coordinator, tx, Decision::Abort, io);
     }
 
     /// Writes the outcome to the log. No node learns it until the record is on disk. Otherwise, the
     /// coordinator could forget a commit in a crash and then compensate a saga that is complete.
     fn write_outcome(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         decision: Decision,
         why: Why,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        deal.why = why;
-        deal.phase = Phase::Deciding(decision);
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        transaction.why = why;
+        transaction.phase = Phase::Deciding(decision);
         for timer in [Timer::Step(tx), Timer::Resend(tx)] {
             io.disarm(timer);
         }
         match decision {
             Decision::Commit => {
                 io.line(Line::AllDone);
-                desk.log.force(Record::Commit { tx }, io);
+                coordinator.log.force(Record::Commit { tx }, io);
             }
-            Decision::Abort => desk.log.force(Record::Abort { tx }, io),
+            Decision::Abort => coordinator.log.force(Record::Abort { tx }, io),
         }
     }
 
     pub(crate) fn on_saga_record_durable(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         record: &Record,
         io: &mut Context<'_, Self>,
     ) {
         let tx = record.tx();
-        let Some(deal) = desk.deals.get(&tx) else { return };
-        match deal.phase {
+        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        match transaction.phase {
             Phase::Planning => {
                 self.highlight(Line::LogThenStep, io);
-                self.take_step(desk, tx, io);
+                self.take_step(coordinator, tx, io);
             }
             Phase::Deciding(decision) if record.decision() == Some(decision) => {
-                self.apply_outcome(desk, tx, decision, io);
+                self.apply_outcome(coordinator, tx, decision, io);
             }
             _ => {}
         }
@@ -175,59 +192,59 @@ impl TwoPhaseCommit {
     /// Resumes a saga that a restarted coordinator found open in its log.
     pub(crate) fn resume_saga(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         phase: Phase,
         io: &mut Context<'_, Self>,
     ) {
         match phase {
-            Phase::Deciding(decision) => self.apply_outcome(desk, tx, decision, io),
-            _ => self.take_step(desk, tx, io),
+            Phase::Deciding(decision) => self.apply_outcome(coordinator, tx, decision, io),
+            _ => self.take_step(coordinator, tx, io),
         }
     }
 
     /// Acts on the durable outcome: releases the pending credits, or compensates the steps.
     fn apply_outcome(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         decision: Decision,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        io.note(Note::Verdict { tx, decision, why: deal.why });
-        deal.phase = match decision {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        io.note(Note::Verdict { tx, decision, why: transaction.why });
+        transaction.phase = match decision {
             Decision::Commit => {
                 io.line(Line::AllDone);
                 Phase::Releasing
             }
             Decision::Abort => Phase::Undoing(0),
         };
-        if self.unacknowledged(desk, tx).is_empty() {
-            return self.close_saga(desk, tx, decision, io);
+        if self.unacknowledged(coordinator, tx).is_empty() {
+            return self.close_saga(coordinator, tx, decision, io);
         }
         if !self.skips_rule(Line::RepeatUndo, io) {
-            return self.resend_saga(desk, tx, io);
+            return self.resend_saga(coordinator, tx, io);
         }
         // With the rule disabled, each message is sent once and the coordinator forgets the
         // transfer.
-        for (who, message) in self.unacknowledged(desk, tx) {
+        for (who, message) in self.unacknowledged(coordinator, tx) {
             io.send(who, message);
         }
-        self.close_saga(desk, tx, decision, io);
+        self.close_saga(coordinator, tx, decision, io);
     }
 
     /// Returns the nodes that have not acknowledged the outcome, each with the message to send it.
-    fn unacknowledged(&self, desk: &Desk, tx: Tx) -> Vec<(NodeId, Message)> {
-        let Some(deal) = desk.deals.get(&tx) else { return Vec::new() };
-        let (steps, undoes) = match deal.phase {
-            Phase::Releasing if self.is_enabled(Line::Pending) => (deal.steps(), false),
-            Phase::Undoing(_) => (desk.steps_to_compensate(tx), true),
+    fn unacknowledged(&self, coordinator: &Coordinator, tx: Tx) -> Vec<(NodeId, Message)> {
+        let Some(transaction) = coordinator.deals.get(&tx) else { return Vec::new() };
+        let (steps, undoes) = match transaction.phase {
+            Phase::Releasing if self.is_enabled(Line::Pending) => (transaction.steps(), false),
+            Phase::Undoing(_) => (coordinator.steps_to_compensate(tx), true),
             _ => return Vec::new(),
         };
         let open = steps
             .into_iter()
-            .filter(|(who, change)| (undoes || *change > 0) && !deal.answered.contains(who));
+            .filter(|(who, change)| (undoes || *change > 0) && !transaction.answered.contains(who));
         let to_send = open.map(|(who, change)| match undoes {
             true => (who, Message::Compensate { tx, change: -change }),
             false => (who, Message::Release { tx }),
@@ -241,17 +258,22 @@ impl TwoPhaseCommit {
     /// Compensations are started one at a time. Each call repeats the unanswered ones and also
     /// starts the next one, so a node that is down does not block the compensations at the other
     /// nodes.
-    pub(crate) fn resend_saga(&self, desk: &mut Desk, tx: Tx, io: &mut Context<'_, Self>) {
-        let open = self.unacknowledged(desk, tx);
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        let to_send = match deal.phase {
-            Phase::Stepping => return self.ask_for_step(deal, tx, io),
+    pub(crate) fn resend_saga(
+        &self,
+        coordinator: &mut Coordinator,
+        tx: Tx,
+        io: &mut Context<'_, Self>,
+    ) {
+        let open = self.unacknowledged(coordinator, tx);
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let to_send = match transaction.phase {
+            Phase::Stepping => return self.ask_for_step(transaction, tx, io),
             Phase::Releasing => open.len(),
             Phase::Undoing(sent) => {
                 io.line(Line::SendUndo);
-                let sent = (usize::from(sent) + 1).min(deal.changes.len());
-                deal.phase = Phase::Undoing(sent as u16);
-                sent.saturating_sub(deal.answered.len())
+                let sent = (usize::from(sent) + 1).min(transaction.changes.len());
+                transaction.phase = Phase::Undoing(sent as u16);
+                sent.saturating_sub(transaction.answered.len())
             }
             _ => return,
         };
@@ -263,33 +285,39 @@ impl TwoPhaseCommit {
 
     pub(crate) fn on_saga_ack(
         &self,
-        desk: &mut Desk,
+        coordinator: &mut Coordinator,
         tx: Tx,
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(deal) = desk.deals.get_mut(&tx) else { return };
-        let (decision, sent) = match deal.phase {
+        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let (decision, sent) = match transaction.phase {
             Phase::Releasing => (Decision::Commit, u16::MAX),
             Phase::Undoing(sent) => (Decision::Abort, sent),
             _ => return,
         };
         self.highlight(Line::RepeatUndo, io);
-        io.line(SECOND_PLACE);
-        let is_new = deal.answered.insert(from);
-        let answered = deal.answered.len();
-        if self.unacknowledged(desk, tx).is_empty() {
-            self.close_saga(desk, tx, decision, io);
+        io.line(SECOND_OCCURRENCE);
+        let is_new = transaction.answered.insert(from);
+        let answered = transaction.answered.len();
+        if self.unacknowledged(coordinator, tx).is_empty() {
+            self.close_saga(coordinator, tx, decision, io);
         } else if is_new && answered == usize::from(sent) {
-            self.resend_saga(desk, tx, io);
+            self.resend_saga(coordinator, tx, io);
         }
     }
 
     /// Ends a saga that has no work left. END is written without an fsync, since no node waits for
     /// it.
-    fn close_saga(&self, desk: &mut Desk, tx: Tx, decision: Decision, io: &mut Context<'_, Self>) {
-        desk.log.write(Record::End { tx });
-        desk.deals.remove(&tx);
+    fn close_saga(
+        &self,
+        coordinator: &mut Coordinator,
+        tx: Tx,
+        decision: Decision,
+        io: &mut Context<'_, Self>,
+    ) {
+        coordinator.log.write(Record::End { tx });
+        coordinator.deals.remove(&tx);
         for timer in [Timer::Step(tx), Timer::Resend(tx)] {
             io.disarm(timer);
         }

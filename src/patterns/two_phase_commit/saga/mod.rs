@@ -32,7 +32,7 @@ use super::{TwoPhaseCommit, Variant};
 
 impl TwoPhaseCommit {
     /// Whether the protocol has a voting phase. All do, except `protocol=none` and the saga.
-    pub(super) fn votes(&self) -> bool {
+    pub(super) fn has_voting_phase(&self) -> bool {
         !matches!(self.variant, Variant::None | Variant::Saga)
     }
 }

@@ -12,7 +12,7 @@ use crate::sim::Context;
 use crate::sim::sorted::SortedMap;
 
 /// Returns another transaction that has used the account since `tx` did its step here.
-fn seen_by(log: &Log, tx: Tx) -> Option<Tx> {
+fn dirty_reader(log: &Log, tx: Tx) -> Option<Tx> {
     let is_step = |record: &Record| matches!(record, Record::Moved { .. });
     let mut later = log.records().skip_while(|record| !(is_step(record) && record.tx() == tx));
     let other = later.find(|record| {
@@ -23,7 +23,7 @@ fn seen_by(log: &Log, tx: Tx) -> Option<Tx> {
 
 impl TwoPhaseCommit {
     /// Returns the credits that a compensation may still take back, according to the log.
-    pub(crate) fn pending(&self, bank: &Bank) -> SortedMap<Tx, i64> {
+    pub(crate) fn pending_credits(&self, bank: &Bank) -> SortedMap<Tx, i64> {
         let mut pending = SortedMap::new();
         if self.variant != Variant::Saga || !self.is_enabled(Line::Pending) {
             return pending;
@@ -44,7 +44,7 @@ impl TwoPhaseCommit {
 
     /// Returns the balance minus the pending credits.
     pub(crate) fn spendable_balance(&self, bank: &Bank) -> i64 {
-        bank.balance - self.pending(bank).values().sum::<i64>()
+        bank.balance - self.pending_credits(bank).values().sum::<i64>()
     }
 
     /// Marks a saga's credit as pending, unless that rule is disabled.
@@ -75,7 +75,7 @@ impl TwoPhaseCommit {
             }
             _ => change,
         };
-        let seen = seen_by(&bank.log, tx).filter(|_| change != 0);
+        let seen = dirty_reader(&bank.log, tx).filter(|_| change != 0);
         bank.balance += change;
         bank.log.force(Record::Compensated { tx, change }, io);
         bank.done.insert(tx, Decision::Abort);

@@ -1,21 +1,21 @@
 //! Narrates the events that occur only in a saga, for the story that accompanies a run.
 
 use crate::patterns::two_phase_commit::algorithm::Line;
-use crate::patterns::two_phase_commit::guarantees::{on_its_way, opening, view};
+use crate::patterns::two_phase_commit::guarantees::{bank_state, initial_total, money_in_transit};
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Tx};
 use crate::patterns::two_phase_commit::story::{Now, find_note, name};
-use crate::patterns::two_phase_commit::text::saga::{self as text, Closes};
+use crate::patterns::two_phase_commit::text::saga::{self as text, SagaEnding};
 use crate::patterns::two_phase_commit::{refusal, transit};
 use crate::sim::{NodeId, Status};
 
 /// Narrates the first debit: money has left an account, and nothing is locked.
 pub(crate) fn step(now: &Now) -> Option<String> {
-    let is_alone = now.world.slot(COORDINATOR).status == Status::Down;
+    let is_coordinator_down = now.world.slot(COORDINATOR).status == Status::Down;
     find_note(now, |who, note| match note {
         Note::Moved { tx, change: change @ ..0, .. } => {
-            Some(text::step(who, &name(now, *tx), -change, is_alone))
+            Some(text::step(who, &name(now, *tx), -change, is_coordinator_down))
         }
         _ => None,
     })
@@ -24,15 +24,15 @@ pub(crate) fn step(now: &Now) -> Option<String> {
 /// Describes the money that is debited but not yet credited when the coordinator crashes. Returns
 /// an empty string if there is none.
 pub(crate) fn left_by_crash(now: &Now) -> String {
-    let all = on_its_way(now.protocol, now.world);
+    let all = money_in_transit(now.protocol, now.world);
     let left = all.iter().find(|(_, amount)| *amount > 0);
     left.map_or(String::new(), |(tx, amount)| {
-        text::on_its_way(&name(now, *tx), *amount, carried(now, *tx))
+        text::in_transit(&name(now, *tx), *amount, credits_in_flight(now, *tx))
     })
 }
 
 /// Returns the total that in-flight messages of `tx` will credit to accounts.
-fn carried(now: &Now, tx: Tx) -> i64 {
+fn credits_in_flight(now: &Now, tx: Tx) -> i64 {
     let all = transit::carried(now.protocol, now.world, now.flights);
     all.iter().filter(|((of, _), change)| *of == tx && **change > 0).map(|(_, it)| it).sum()
 }
@@ -41,15 +41,20 @@ fn carried(now: &Now, tx: Tx) -> i64 {
 pub(crate) fn end(now: &Now, tx: Tx) -> String {
     let is_off =
         |line: Line| !now.protocol.is_enabled(line) && now.step.applied.lines.meets(line.into());
-    let closes = if is_off(Line::TurnBack) {
-        Closes::GivingUp
+    let outcome = if is_off(Line::TurnBack) {
+        SagaEnding::GivingUp
     } else if is_off(Line::RepeatUndo) {
-        Closes::Unacknowledged
+        SagaEnding::Unacknowledged
     } else {
-        Closes::Finished
+        SagaEnding::Finished
     };
     let sum = transit::total(now.protocol, now.world, now.flights);
-    text::end(&name(now, tx), closes, (sum, opening(now.protocol)), carried(now, tx))
+    text::end(
+        &name(now, tx),
+        outcome,
+        (sum, initial_total(now.protocol)),
+        credits_in_flight(now, tx),
+    )
 }
 
 pub(crate) fn pending(now: &Now) -> Option<String> {
@@ -75,7 +80,8 @@ pub(crate) fn complete(now: &Now) -> Option<String> {
 
 /// Number of nodes that have done their step of `tx`.
 fn steps_done(now: &Now, tx: Tx) -> usize {
-    let done = |id| view(now.protocol, now.world, id).done.get(&tx) == Some(&Decision::Commit);
+    let done =
+        |id| bank_state(now.protocol, now.world, id).done.get(&tx) == Some(&Decision::Commit);
     now.protocol.banks().filter(|id| done(*id)).count()
 }
 
@@ -86,11 +92,11 @@ pub(crate) fn rejected(now: &Now, tx: Tx, by: NodeId) -> String {
 
 /// Narrates a failed step that requires compensation. If the first step is rejected, there is
 /// nothing to compensate.
-pub(crate) fn turn_back(now: &Now) -> Option<String> {
+pub(crate) fn rollback(now: &Now) -> Option<String> {
     find_note(now, |_, note| match note {
         Note::Verdict { tx, decision: Decision::Abort, why } => {
             let may_undo = steps_done(now, *tx) > 0 || !matches!(why, Why::Rejected(_));
-            may_undo.then(|| text::turn_back(&name(now, *tx), *why))
+            may_undo.then(|| text::rollback(&name(now, *tx), *why))
         }
         _ => None,
     })

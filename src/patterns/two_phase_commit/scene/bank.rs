@@ -3,13 +3,13 @@
 use super::{SceneContext, log};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, Sign, things};
-use crate::patterns::two_phase_commit::guarantees::{opening, view};
+use crate::patterns::two_phase_commit::guarantees::{bank_state, initial_total};
 use crate::patterns::two_phase_commit::participant::{Bank, Stage};
 use crate::patterns::two_phase_commit::record::{account, money, node, signed};
 use crate::sim::{NodeId, Status};
 
 /// Number of banknote icons that together stand for the initial total of all accounts.
-const NOTES: i64 = 10;
+const BANKNOTES: i64 = 10;
 
 /// Returns the color of a participant.
 pub(super) fn color(id: NodeId) -> Color {
@@ -18,10 +18,10 @@ pub(super) fn color(id: NodeId) -> Color {
 
 /// Returns `full`, the formatted `amount`, if it fits into `max_width`. Otherwise rounds it to
 /// thousands or millions, such as "$12k", and keeps its sign and a trailing "?".
-pub(super) fn amount_within(full: String, amount: i64, room: f64) -> String {
+pub(super) fn fit_amount(full: String, amount: i64, max_width: f64) -> String {
     let sign: String = full.chars().take_while(|c| *c != '$').collect();
     let rounded = match amount.abs() {
-        _ if text::width(&full, MIN_SIZE) <= room => return full,
+        _ if text::width(&full, MIN_SIZE) <= max_width => return full,
         small @ ..999_500 => format!("{}k", (small + 500) / 1_000),
         large => format!("{}.{}M", (large + 50_000) / 1_000_000, (large + 50_000) / 100_000 % 10),
     };
@@ -35,12 +35,13 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
     if let Some((word, color, sign)) = things::outage(ctx.shot.status(id)) {
         return Some((plain(&[word]), color, sign));
     }
-    let bank = view(ctx.lesson, ctx.shot.world, id);
-    if let Some((tx, _)) = bank.held.iter().find(|(_, hold)| hold.in_doubt()) {
+    let bank = bank_state(ctx.lesson, ctx.shot.world, id);
+    if let Some((tx, _)) = bank.held.iter().find(|(_, hold)| hold.is_in_doubt()) {
         let mut wordings = plain(&["in doubt", "doubt"]);
-        let deed = ctx.shot.world.history().deeds().find(|(of, _)| of == tx);
-        if let Some(stay) =
-            deed.and_then(|(_, deed)| deed.doubt.get(&id)).filter(|_| ctx.has_asked(id, *tx))
+        let tx_history = ctx.shot.world.history().deeds().find(|(of, _)| of == tx);
+        if let Some(stay) = tx_history
+            .and_then(|(_, tx_history)| tx_history.doubt.get(&id))
+            .filter(|_| ctx.has_asked(id, *tx))
         {
             wordings.insert(0, format!("in doubt {}", stay.until(ctx.shot.now())));
         }
@@ -55,18 +56,18 @@ pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, 
 
 /// Returns a label of at most `max_width` for the net balance change that is prepared but
 /// undecided, such as "+$1,000?". In a saga, the label shows the pending credits instead.
-fn open_change(ctx: &SceneContext<'_>, bank: &Bank, room: f64) -> Option<String> {
+fn open_change(ctx: &SceneContext<'_>, bank: &Bank, max_width: f64) -> Option<String> {
     let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
-    let pending: i64 = ctx.lesson.pending(bank).values().sum();
+    let pending: i64 = ctx.lesson.pending_credits(bank).values().sum();
     if prepared != 0 {
-        return Some(amount_within(format!("{}?", signed(prepared)), prepared, room));
+        return Some(fit_amount(format!("{}?", signed(prepared)), prepared, max_width));
     }
     let wordings = [format!("{} pending", money(pending)), "pending".to_string()];
-    (pending != 0).then(|| text::first_fitting(&wordings, MIN_SIZE, room).to_string())
+    (pending != 0).then(|| text::first_fitting(&wordings, MIN_SIZE, max_width).to_string())
 }
 
 pub(super) fn bank(ctx: &SceneContext<'_>, id: NodeId) -> Item {
-    let bank = view(ctx.lesson, ctx.shot.world, id);
+    let bank = bank_state(ctx.lesson, ctx.shot.world, id);
     let item = if ctx.layout.is_spacious() { large(ctx, id, &bank) } else { small(ctx, id, &bank) };
     item.node(id)
 }
@@ -138,8 +139,8 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
 /// Returns the banknotes of an account. Those that a prepared transfer would take away are amber,
 /// and those that it would add are dashed.
 fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
-    let total = opening(ctx.lesson).max(1);
-    let count = |amount: i64| ((2 * amount * NOTES + total) / (2 * total)).clamp(0, NOTES);
+    let total = initial_total(ctx.lesson).max(1);
+    let count = |amount: i64| ((2 * amount * BANKNOTES + total) / (2 * total)).clamp(0, BANKNOTES);
     let prepared: i64 = bank.held.values().map(|hold| hold.change).sum();
     let (now, then) = (count(bank.balance), count(bank.balance + prepared));
     let step = (row.width / now.max(then).max(1) as f64).min(36.0);
@@ -171,7 +172,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     let titles = [format!("Account {}", account(id)), account(id).to_string()];
     let title = text::first_fitting(&titles, MIN_SIZE, room - 40.0);
     let title = Shape::text(line(0.27), title, MIN_SIZE).anchor(Anchor::Middle).fill(Color::Soft);
-    let balance = amount_within(money(bank.balance), bank.balance, room);
+    let balance = fit_amount(money(bank.balance), bank.balance, room);
     let balance = Shape::label(line(0.51), balance, size).fit(room).counting();
     let change = open_change(ctx, bank, room).map(|words| {
         Item::of_text("change", Shape::label(line(0.84), words, MIN_SIZE).fill(Color::Warn))

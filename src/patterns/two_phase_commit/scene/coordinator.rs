@@ -5,8 +5,8 @@ use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::things::{self, TITLE_HEIGHT};
 use crate::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Sign};
 use crate::patterns::two_phase_commit::Variant;
-use crate::patterns::two_phase_commit::coordinator::{Deal, Phase};
-use crate::patterns::two_phase_commit::guarantees::view;
+use crate::patterns::two_phase_commit::coordinator::{Phase, Transaction};
+use crate::patterns::two_phase_commit::guarantees::bank_state;
 use crate::patterns::two_phase_commit::message::Message;
 use crate::patterns::two_phase_commit::message::Note;
 use crate::patterns::two_phase_commit::nodes::{COORDINATOR, Node};
@@ -16,20 +16,22 @@ use crate::sim::{NodeId, Status};
 pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
     let (frame, status) = (ctx.layout.coordinator(), ctx.shot.status(COORDINATOR));
     let item = things::server("coordinator", frame, "Coordinator", Color::Ink, status);
-    let desk = ctx.shot.world.node(COORDINATOR).desk().filter(|_| status != Status::Down);
-    let deal = desk.and_then(|desk| desk.deals.values().next());
+    let coordinator = ctx.shot.world.node(COORDINATOR).desk().filter(|_| status != Status::Down);
+    let transaction = coordinator.and_then(|coordinator| coordinator.deals.values().next());
     let children = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
             let gap = (frame.height - TITLE_HEIGHT - 52.0) / 3.0;
             let row = frame.part(12.0, TITLE_HEIGHT + gap, frame.width - 24.0, 26.0);
-            let mut children = deal.map_or_else(|| vec![remark(ctx, row)], |it| tally(it, row));
+            let mut children =
+                transaction.map_or_else(|| vec![status_text(ctx, row)], |it| answer_row(it, row));
             let shelf = row.part(0.0, 26.0 + gap, row.width, 26.0);
             children.extend(log::tail_or_empty(ctx, COORDINATOR, shelf));
             children
         }
         Room::Narrow => {
             let row = frame.part(8.0, TITLE_HEIGHT + 5.0, frame.width - 16.0, 26.0);
-            let mut children = deal.map_or_else(Vec::new, |deal| pips(deal, row.at(0.0, 13.0)));
+            let mut children = transaction
+                .map_or_else(Vec::new, |transaction| answer_dots(transaction, row.at(0.0, 13.0)));
             let taken = children.last().map_or(0.0, |pip| pip.bounds.right() - row.x + 6.0);
             let rest = row.part(taken, 0.0, row.width - taken, row.height);
             children.extend(log::tail_or_empty(ctx, COORDINATOR, rest));
@@ -42,12 +44,12 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
 /// With `protocol=none`, if money is missing: returns the first node that has not received its
 /// credit from the latest transaction.
 fn uncredited(ctx: &SceneContext<'_>) -> Option<NodeId> {
-    if ctx.lesson.variant != Variant::None || ctx.missing() <= 0 {
+    if ctx.lesson.variant != Variant::None || ctx.missing_money() <= 0 {
         return None;
     }
-    let (tx, deed) = ctx.shot.world.history().deeds().last()?;
-    let is_done = |id: NodeId| view(ctx.lesson, ctx.shot.world, id).done.contains_key(&tx);
-    deed.changes.iter().find(|(id, change)| **change > 0 && !is_done(**id)).map(|(id, _)| *id)
+    let (tx, tx_history) = ctx.shot.world.history().deeds().last()?;
+    let is_done = |id: NodeId| bank_state(ctx.lesson, ctx.shot.world, id).done.contains_key(&tx);
+    tx_history.changes.iter().find(|(id, change)| **change > 0 && !is_done(**id)).map(|(id, _)| *id)
 }
 
 /// Returns the label "No CREDIT arrived" on the track to the node that was never credited. It is
@@ -71,9 +73,9 @@ pub(super) fn dependence(ctx: &SceneContext<'_>) -> Item {
 
 /// Returns the status text that is shown instead of the participants' answers while the coordinator
 /// is down or has no open transaction.
-fn remark(ctx: &SceneContext<'_>, row: Rect) -> Item {
+fn status_text(ctx: &SceneContext<'_>, row: Rect) -> Item {
     let (lesson, world) = (ctx.lesson, ctx.shot.world);
-    let in_doubt = |id| view(lesson, world, id).held.values().any(|hold| hold.in_doubt());
+    let in_doubt = |id| bank_state(lesson, world, id).held.values().any(|hold| hold.is_in_doubt());
     let decides_alone = matches!(lesson.variant, Variant::Basic | Variant::PresumedAbort)
         && !lesson.is_replicated();
     let latest = ctx.shot.notes().iter().rev().find_map(|(.., note)| match note {
@@ -110,10 +112,10 @@ fn has_presumed_abort(ctx: &SceneContext<'_>) -> bool {
 /// Returns a title for the answers that the coordinator is collecting, such as "Votes", and each
 /// participant's answer. An answer is `Some(true)` for a yes or an acknowledgment, `Some(false)`
 /// for a no, and `None` if it has not arrived yet.
-fn answers(deal: &Deal) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
-    let has_votes = !deal.yes.is_empty() || !deal.no.is_empty();
-    let title = match deal.phase {
-        Phase::Telling(_) if !deal.answered.is_empty() || !has_votes => "ACKs",
+fn answers(transaction: &Transaction) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
+    let has_votes = !transaction.yes.is_empty() || !transaction.no.is_empty();
+    let title = match transaction.phase {
+        Phase::Telling(_) if !transaction.answered.is_empty() || !has_votes => "ACKs",
         Phase::Debiting | Phase::Crediting | Phase::Planning | Phase::Stepping => "Steps",
         Phase::Releasing => "Steps",
         Phase::Undoing(_) => "Undone",
@@ -122,15 +124,15 @@ fn answers(deal: &Deal) -> (&'static str, Vec<(NodeId, Option<bool>)>) {
     };
     let answer = |id: &NodeId| {
         let has_answered = match title {
-            "Votes" | "Steps" => deal.yes.contains_key(id),
-            _ => deal.answered.contains(id),
+            "Votes" | "Steps" => transaction.yes.contains_key(id),
+            _ => transaction.answered.contains(id),
         };
-        (*id, if deal.no.contains(id) { Some(false) } else { has_answered.then_some(true) })
+        (*id, if transaction.no.contains(id) { Some(false) } else { has_answered.then_some(true) })
     };
-    (title, deal.changes.keys().map(answer).collect())
+    (title, transaction.changes.keys().map(answer).collect())
 }
 
-fn look(answer: Option<bool>) -> (Color, Option<Sign>) {
+fn answer_style(answer: Option<bool>) -> (Color, Option<Sign>) {
     match answer {
         Some(true) => (Color::Answer, Some(Sign::Check)),
         Some(false) => (Color::Bad, Some(Sign::Cross)),
@@ -138,24 +140,24 @@ fn look(answer: Option<bool>) -> (Color, Option<Sign>) {
     }
 }
 
-fn tally(deal: &Deal, row: Rect) -> Vec<Item> {
-    let (title, answers) = answers(deal);
+fn answer_row(transaction: &Transaction, row: Rect) -> Vec<Item> {
+    let (title, answers) = answers(transaction);
     let label = Shape::text(row.at(0.0, 18.0), title, 14.0).fill(Color::Soft);
     let mut items = vec![Item::of_text(title, label)];
     if answers.len() > 2 {
-        items.extend(pips(deal, row.at(62.0, 13.0)));
+        items.extend(answer_dots(transaction, row.at(62.0, 13.0)));
         return items;
     }
-    for (place, (id, answer)) in (0..).zip(answers) {
-        let (color, sign) = look(answer);
-        let center = row.at(106.0 + 96.0 * f64::from(place), 13.0);
+    for (index, (id, answer)) in (0..).zip(answers) {
+        let (color, icon) = answer_style(answer);
+        let center = row.at(106.0 + 96.0 * f64::from(index), 13.0);
         let key = format!("{title}-{}-{answer:?}", id.0);
-        let name = match (title, deal.changes.get(&id)) {
+        let name = match (title, transaction.changes.get(&id)) {
             ("Steps", Some(..=-1)) => format!("Debit {}", account(id)),
             ("Steps", Some(1..)) => format!("Credit {}", account(id)),
             _ => node(id),
         };
-        let mut slot = things::chip(&key, center, &name, color, sign.or(Some(Sign::Wait)));
+        let mut slot = things::chip(&key, center, &name, color, icon.or(Some(Sign::Wait)));
         if answer.is_none() {
             slot.shapes[0].dash = Dash::Dashed;
         }
@@ -166,14 +168,14 @@ fn tally(deal: &Deal, row: Rect) -> Vec<Item> {
 
 /// Returns one circle per participant, in a row that starts at `left`. A circle shows the node's
 /// number until it has answered, and then its answer.
-fn pips(deal: &Deal, left: Point) -> Vec<Item> {
-    let (title, answers) = answers(deal);
-    let pip = |(place, (id, answer)): (u32, (NodeId, Option<bool>))| {
-        let center = left.offset(11.0 + 25.0 * f64::from(place), 0.0);
-        let (color, sign) = look(answer);
+fn answer_dots(transaction: &Transaction, left: Point) -> Vec<Item> {
+    let (title, answers) = answers(transaction);
+    let pip = |(index, (id, answer)): (u32, (NodeId, Option<bool>))| {
+        let center = left.offset(11.0 + 25.0 * f64::from(index), 0.0);
+        let (color, icon) = answer_style(answer);
         let ring = Shape::circle(center, 11.0).tinted(color).stroke(color, 1.2);
-        let shapes = match sign {
-            Some(sign) => [ring, sign.shape(center, color, 0.8)],
+        let shapes = match icon {
+            Some(icon) => [ring, icon.shape(center, color, 0.8)],
             None => [ring.dash(Dash::Dashed), Shape::label(center, id.0.to_string(), MIN_SIZE)],
         };
         let key = format!("{title}-{}-{answer:?}", id.0);

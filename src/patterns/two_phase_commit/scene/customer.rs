@@ -3,7 +3,7 @@
 use super::{DEPENDS, SceneContext};
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Color, Item, Point, Rect, Room, Track};
-use crate::patterns::two_phase_commit::guarantees::view;
+use crate::patterns::two_phase_commit::guarantees::bank_state;
 use crate::patterns::two_phase_commit::record::{Changes, Decision, Task, account, money};
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
@@ -34,17 +34,19 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
         let words = format!("I am about to\nsend {}.", money(lesson.amount));
         return Some((words, Mood::Plain, Color::Ink));
     }
-    let transfers = world.history().deeds().filter(|(_, deed)| deed.task == Task::Transfer);
-    let (tx, deed) = transfers.last()?;
-    let banks: Vec<_> = deed.changes.keys().map(|id| view(lesson, world, *id)).collect();
+    let transfers =
+        world.history().deeds().filter(|(_, tx_history)| tx_history.task == Task::Transfer);
+    let (tx, tx_history) = transfers.last()?;
+    let banks: Vec<_> =
+        tx_history.changes.keys().map(|id| bank_state(lesson, world, *id)).collect();
     let done = |decision| banks.iter().filter(|it| it.done.get(&tx) == Some(&decision)).count();
     let is_open = banks.iter().any(|bank| bank.held.contains_key(&tx));
-    let is_blocked = deed
+    let is_blocked = tx_history
         .changes
         .keys()
         .zip(&banks)
         .any(|(id, bank)| bank.lock.is_some_and(|holder| ctx.has_asked(*id, holder)));
-    Some(match ctx.missing() {
+    Some(match ctx.missing_money() {
         missing @ 1.. => (format!("Where is my\n{}?", money(missing)), Mood::Sad, Color::Bad),
         ..=-1 => ("These balances\nare wrong.".to_string(), Mood::Sad, Color::Bad),
         _ if is_blocked => ("Why is my\naccount locked?".to_string(), Mood::Sad, Color::Warn),
@@ -54,11 +56,11 @@ fn speech(ctx: &SceneContext<'_>) -> Option<(String, Mood, Color)> {
         _ if done(Decision::Commit) == 0 && done(Decision::Abort) > 0 && !is_open => {
             ("Canceled. I still\nhave my money.".to_string(), Mood::Plain, Color::Ink)
         }
-        _ => (order(&deed.changes), Mood::Plain, Color::Ink),
+        _ => (transfer_request(&tx_history.changes), Mood::Plain, Color::Ink),
     })
 }
 
-fn order(changes: &Changes) -> String {
+fn transfer_request(changes: &Changes) -> String {
     let side = |sign: i64| {
         let mut accounts = changes.iter().filter(|(_, change)| change.signum() == sign);
         match (accounts.next(), accounts.next()) {

@@ -19,12 +19,12 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn new(lesson: &TwoPhaseCommit, room: Room) -> Option<Layout> {
         let count = lesson.participants + lesson.coordinators - 1;
-        let most = match room {
+        let max_count = match room {
             Room::Wide => u16::MAX,
             Room::Presenting => PRESENTING_MAX,
             Room::Narrow => NARROW_MAX,
         };
-        (count <= most).then_some(Layout { room, count })
+        (count <= max_count).then_some(Layout { room, count })
     }
 
     /// Whether the banks are drawn at full size. That requires a row of just two banks, and any
@@ -61,11 +61,11 @@ impl Layout {
 
     /// Returns the frame of a bank or a backup.
     pub(super) fn node(&self, node: NodeId) -> Rect {
-        let place = f64::from(node.0 - 1);
+        let index = f64::from(node.0 - 1);
         if self.is_spacious() {
             return match self.room {
-                Room::Presenting => Rect::new(8.0 + 548.0 * place, 152.0, 300.0, 194.0),
-                _ => Rect::new(42.0 + 640.0 * place, 222.0, 316.0, 202.0),
+                Room::Presenting => Rect::new(8.0 + 548.0 * index, 152.0, 300.0, 194.0),
+                _ => Rect::new(42.0 + 640.0 * index, 222.0, 316.0, 202.0),
             };
         }
         let (margin, gap, widest, top, height) = match self.room {
@@ -74,7 +74,7 @@ impl Layout {
             Room::Narrow => (1.0, if self.count > 5 { 2.0 } else { 4.0 }, 160.0, 192.0, 126.0),
         };
         let column = (self.room.area().width - 2.0 * margin) / f64::from(self.count);
-        let center = Point::new(margin + column * (place + 0.5), top + height / 2.0);
+        let center = Point::new(margin + column * (index + 0.5), top + height / 2.0);
         Rect::around(center, (column - gap).min(widest), height)
     }
 

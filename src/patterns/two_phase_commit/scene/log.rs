@@ -11,7 +11,7 @@ use crate::sim::{NodeId, Status};
 const GAP: f64 = 5.0;
 const DISK_WIDTH: f64 = 22.0;
 
-fn look(record: &Record) -> (String, Color) {
+fn label_and_color(record: &Record) -> (String, Color) {
     let color = match record {
         Record::Commit { .. } => Color::Request,
         Record::Abort { .. } | Record::Refused { .. } | Record::Compensated { .. } => Color::Warn,
@@ -32,7 +32,7 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
             // An audit's read changes nothing, so its record would only distract.
             continue;
         }
-        let (words, color) = look(&line.record);
+        let (words, color) = label_and_color(&line.record);
         used += things::record_width(&words) + GAP;
         if used > slot.width {
             break;
@@ -44,7 +44,7 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
     if has_disk && !newest.is_empty() {
         items.push(disk(slot));
     }
-    let place = newest.first().map(|(.., storage)| match storage {
+    let storage_labels = newest.first().map(|(.., storage)| match storage {
         Storage::Disk => &["on disk"][..],
         Storage::Memory => &["not on disk yet", "not on disk", "unsaved"][..],
     });
@@ -60,7 +60,7 @@ pub(super) fn tail(ctx: &SceneContext<'_>, node: NodeId, slot: Rect) -> Vec<Item
         corner.x += things::record_width(&words) + GAP;
     }
     let has_room = |words: &&str| corner.x + text::width(words, MIN_SIZE) <= slot.right();
-    items.extend(place.and_then(|all| all.iter().copied().find(has_room)).map(|words| {
+    items.extend(storage_labels.and_then(|all| all.iter().copied().find(has_room)).map(|words| {
         let label = Shape::text(corner.offset(0.0, CHIP_HEIGHT / 2.0 + 5.0), words, MIN_SIZE);
         Item::of_text(words, label.fill(Color::Soft))
     }));

@@ -3,17 +3,17 @@
 //! money.
 
 mod bank;
-mod cargo;
+mod messages;
 mod coordinator;
 mod customer;
 mod layout;
 mod log;
-pub(super) mod notice;
+pub(super) mod step_card;
 mod poster;
 mod remedies;
 mod total;
 
-use super::guarantees::{opening, view};
+use super::guarantees::{bank_state, initial_total};
 use super::message::Note;
 use super::nodes::COORDINATOR;
 use super::record::{Tx, account, money, node};
@@ -47,14 +47,14 @@ pub(super) fn draw(
     room: Room,
 ) -> Option<Scene> {
     let flights = shot.flights();
-    let under_way = flights.iter().filter(|(flight, _)| flight.is_under_way());
-    let under_way: Vec<_> = under_way.map(|(_, sent)| (sent.to, sent.message)).collect();
-    let total = transit::total_with(lesson, shot.world, &under_way);
+    let in_flight = flights.iter().filter(|(flight, _)| flight.is_in_transit());
+    let in_flight: Vec<_> = in_flight.map(|(_, sent)| (sent.to, sent.message)).collect();
+    let total = transit::total_with(lesson, shot.world, &in_flight);
     let ctx = SceneContext { lesson, shot, layout: Layout::new(lesson, room)?, total };
     let mut scene = Scene::new(room);
     ctx.add_tracks(&mut scene);
     scene.items.extend(customer::items(&ctx));
-    if let Some(card) = notice::card(&ctx) {
+    if let Some(card) = step_card::card(&ctx) {
         scene.items.retain(|item| room != Room::Narrow || item.key != "speech");
         scene.add(card);
     }
@@ -65,7 +65,11 @@ pub(super) fn draw(
     scene.items.extend(coordinator::missing_credit(&ctx));
     scene.items.extend(shot.has_cue(DEPENDS).then(|| coordinator::dependence(&ctx)));
     for (flight, sent) in flights {
-        scene.send(flight, ctx.layout.track(sent.from, sent.to), cargo::cargo(&ctx, sent.message));
+        scene.send(
+            flight,
+            ctx.layout.track(sent.from, sent.to),
+            messages::cargo(&ctx, sent.message),
+        );
     }
     scene.summary = ctx.summary();
     Some(scene)
@@ -74,8 +78,8 @@ pub(super) fn draw(
 impl SceneContext<'_> {
     /// Returns the initial total minus the current total, in dollars. It is negative if money was
     /// created.
-    fn missing(&self) -> i64 {
-        opening(self.lesson) - self.total
+    fn missing_money(&self) -> i64 {
+        initial_total(self.lesson) - self.total
     }
 
     /// Returns whether a participant that is in doubt has begun to ask for the decision.
@@ -105,7 +109,7 @@ impl SceneContext<'_> {
 
     fn summary(&self) -> String {
         let state = |id: NodeId| {
-            let bank = view(self.lesson, self.shot.world, id);
+            let bank = bank_state(self.lesson, self.shot.world, id);
             let lock = if bank.lock.is_some() { ", locked" } else { "" };
             let state = bank::state(self, id).map(|(words, ..)| format!(", {}", words[0]));
             let (name, account, balance) = (node(id), account(id), money(bank.balance));
@@ -113,7 +117,7 @@ impl SceneContext<'_> {
         };
         let banks: Vec<String> = self.lesson.banks().map(state).collect();
         let status = things::outage(self.shot.status(COORDINATOR)).map_or("running", |it| it.0);
-        let total = total::verdict(self);
+        let total = total::total_text(self);
         format!("Coordinator: {status}. {} All money in the bank: {total}.", banks.join(" "))
     }
 }

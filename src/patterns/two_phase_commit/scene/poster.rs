@@ -4,11 +4,11 @@ use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Dash, Item, Point, Rect, Shape};
 use crate::lesson::Shot;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
-use crate::patterns::two_phase_commit::guarantees::{audited, opening};
+use crate::patterns::two_phase_commit::guarantees::{initial_total, total_money};
 use crate::patterns::two_phase_commit::record::money;
 
 /// Number of banknotes in the picture. Together they stand for one account's initial balance.
-const NOTES: i64 = 5;
+const BANKNOTES: i64 = 5;
 /// The top left corners of the banknotes. The last ones go missing first.
 const STACK: [(f64, f64); 5] =
     [(42.0, 80.0), (78.0, 80.0), (114.0, 80.0), (60.0, 54.0), (96.0, 54.0)];
@@ -17,8 +17,8 @@ pub(in crate::patterns::two_phase_commit) fn poster(
     lesson: &TwoPhaseCommit,
     shot: &Shot<'_, TwoPhaseCommit>,
 ) -> Vec<Item> {
-    let missing = opening(lesson) - audited(lesson, shot.world);
-    let left = NOTES - missing * NOTES / lesson.balance.max(1);
+    let missing = initial_total(lesson) - total_money(lesson, shot.world);
+    let left = BANKNOTES - missing * BANKNOTES / lesson.balance.max(1);
     let note = |(index, (x, y)): (i64, (f64, f64))| {
         let frame = Rect::new(x, y, 34.0, 22.0);
         let (paper, item) = (Shape::rect(frame, 3.0), Item::new(format!("note-{index}"), frame));

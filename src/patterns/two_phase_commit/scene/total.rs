@@ -2,15 +2,15 @@
 //! only if the sum differs from the initial total.
 
 use super::SceneContext;
-use super::bank::{amount_within, color};
+use super::bank::{color, fit_amount};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
-use crate::patterns::two_phase_commit::guarantees::{opening, view};
+use crate::patterns::two_phase_commit::guarantees::{bank_state, initial_total};
 use crate::patterns::two_phase_commit::record::{Decision, Tx, account, money};
 
 /// The width available for `total_text` in the presenting room. The wide room has more, and the
 /// narrow room shows only the sum.
-const VERDICT_WIDTH: f64 = 228.0;
+const TOTAL_TEXT_WIDTH: f64 = 228.0;
 
 /// One segment of the stacked bar that shows where the money is.
 struct Segment {
@@ -22,16 +22,16 @@ struct Segment {
 
 /// Returns the current total as text, and how it compares with the initial total, such as "$5,000,
 /// as before" or "$4,000: $1,000 is gone".
-pub(super) fn verdict(ctx: &SceneContext<'_>) -> String {
-    let sum = money(opening(ctx.lesson) - ctx.missing());
-    let balances = ctx.lesson.banks().map(|id| view(ctx.lesson, ctx.shot.world, id).balance);
-    let moving = (opening(ctx.lesson) - balances.sum::<i64>()).abs();
-    match ctx.missing() {
+pub(super) fn total_text(ctx: &SceneContext<'_>) -> String {
+    let sum = money(initial_total(ctx.lesson) - ctx.missing_money());
+    let balances = ctx.lesson.banks().map(|id| bank_state(ctx.lesson, ctx.shot.world, id).balance);
+    let moving = (initial_total(ctx.lesson) - balances.sum::<i64>()).abs();
+    match ctx.missing_money() {
         0 if moving > 0 => {
             let moving = money(moving);
             let wordings =
                 [format!("{sum} with {moving} in transit"), format!("{sum}, {moving} moving")];
-            text::first_fitting(&wordings, 14.0, VERDICT_WIDTH).to_string()
+            text::first_fitting(&wordings, 14.0, TOTAL_TEXT_WIDTH).to_string()
         }
         0 if ctx.shot.world.history().deeds().next().is_none() => format!("{sum} in total"),
         0 => format!("{sum}, as before"),
@@ -41,14 +41,14 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> String {
 }
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
-    let (border, ink, sign) = match ctx.missing() {
+    let (border, ink, sign) = match ctx.missing_money() {
         0 => (Color::Edge, Color::Answer, Sign::Check),
         _ => (Color::Bad, Color::Bad, Sign::Cross),
     };
-    let (frame, sum) = (ctx.layout.inset(), opening(ctx.lesson) - ctx.missing());
+    let (frame, sum) = (ctx.layout.inset(), initial_total(ctx.lesson) - ctx.missing_money());
     let (title, words, size) = match ctx.layout.room {
-        Room::Wide | Room::Presenting => ("All money in the bank", verdict(ctx), 17.0),
-        Room::Narrow => ("All money", amount_within(money(sum), sum, 76.0), 16.0),
+        Room::Wide | Room::Presenting => ("All money in the bank", total_text(ctx), 17.0),
+        Room::Narrow => ("All money", fit_amount(money(sum), sum, 76.0), 16.0),
     };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
     let words = Shape::text(frame.at(36.0, baseline), words, size).bold().fit(frame.width - 42.0);
@@ -65,7 +65,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
 /// other nodes are drawn with the change already applied, and with a dashed outline.
 fn segments(ctx: &SceneContext<'_>) -> Vec<Segment> {
     let (lesson, world) = (ctx.lesson, ctx.shot.world);
-    let banks: Vec<_> = lesson.banks().map(|id| (id, view(lesson, world, id))).collect();
+    let banks: Vec<_> = lesson.banks().map(|id| (id, bank_state(lesson, world, id))).collect();
     let is_committed =
         |tx: &Tx| banks.iter().any(|(_, bank)| bank.done.get(tx) == Some(&Decision::Commit));
     let mut all = Vec::new();
@@ -77,9 +77,9 @@ fn segments(ctx: &SceneContext<'_>) -> Vec<Segment> {
         all.push(Segment { label, amount: bank.balance + due, color: color(*id), dash });
     }
     let in_accounts: i64 = all.iter().map(|segment| segment.amount).sum();
-    let moving = opening(lesson) - ctx.missing() - in_accounts;
+    let moving = initial_total(lesson) - ctx.missing_money() - in_accounts;
     for (label, amount, color) in
-        [("moving", moving, Color::Warn), ("?", ctx.missing(), Color::Bad)]
+        [("moving", moving, Color::Warn), ("?", ctx.missing_money(), Color::Bad)]
     {
         all.push(Segment { label: label.to_string(), amount, color, dash: Dash::Dashed });
     }

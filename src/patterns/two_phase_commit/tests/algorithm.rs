@@ -53,16 +53,16 @@ fn a_mistake_is_equivalent_to_a_disabled_line() {
 
 /// Returns the ids of the pseudocode lines that ran in the first event at the time `us`, in
 /// microseconds, and the id of the highlighted line.
-fn at(trace: &Trace, us: u64) -> (Vec<&str>, &str) {
+fn lines_at(trace: &Trace, us: u64) -> (Vec<&str>, &str) {
     let at = trace.records.partition_point(|record| record.time.0 < us) as u32;
     assert_eq!(trace.record(at).time.0, us);
-    rules::lit(trace, at)
+    rules::highlighted_lines(trace, at)
 }
 
 #[test]
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("latency=constant");
-    assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
+    assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
     for (us, lines, present) in [
         (5_000, &["on-transfer", "send-prepare"][..], "send-prepare"),
         (15_000, &["on-prepare", "lock", "write-prepared"], "write-prepared"),
@@ -73,16 +73,16 @@ fn an_event_runs_several_lines_and_highlights_one() {
         (65_000, &["log-then-ack"], "log-then-ack"),
         (75_000, &["send-again"], "send-again"),
     ] {
-        assert_eq!(at(&trace, us), (lines.to_vec(), present), "at {us} us");
+        assert_eq!(lines_at(&trace, us), (lines.to_vec(), present), "at {us} us");
     }
     let last_yes = trace.records.partition_point(|record| record.time.0 <= 35_000) as u32 - 1;
-    assert_eq!(rules::lit(&trace, last_yes).1, "write-decision");
+    assert_eq!(rules::highlighted_lines(&trace, last_yes).1, "write-decision");
     // A node that restarts in doubt locks its account again and asks.
     let back = run("latency=constant&do=30ms.crash.N2~300ms.restart.N2");
-    assert_eq!(at(&back, 300_000), (vec!["never-guess", "lock-again"], "never-guess"));
+    assert_eq!(lines_at(&back, 300_000), (vec!["never-guess", "lock-again"], "never-guess"));
     let refused = run("latency=constant&amount=3000");
-    assert_eq!(at(&refused, 15_000), (vec!["on-prepare", "check-money"], "check-money"));
-    assert_eq!(at(&refused, 25_000), (vec!["check-money"], "check-money"));
+    assert_eq!(lines_at(&refused, 15_000), (vec!["on-prepare", "check-money"], "check-money"));
+    assert_eq!(lines_at(&refused, 25_000), (vec!["check-money"], "check-money"));
 }
 
 /// Every protocol has its own pseudocode, which reflects the settings.
@@ -90,8 +90,8 @@ fn an_event_runs_several_lines_and_highlights_one() {
 fn the_listing_follows_the_settings() {
     let (text, listing) = (rules::listing::<TwoPhaseCommit>, Listing::of::<TwoPhaseCommit>);
     assert!(listing("").shows("send-prepare", "300ms"));
-    assert_eq!(listing("off=lock").switch("lock"), Some(false));
-    assert_eq!(listing("mistake=no-locks").switch("lock"), Some(false));
+    assert_eq!(listing("off=lock").is_switched_on("lock"), Some(false));
+    assert_eq!(listing("mistake=no-locks").is_switched_on("lock"), Some(false));
     assert!(listing("off=never-guess").replacement("never-guess").is_some());
     assert!(!text("").contains("peer") && !text("").contains("Debit"));
     assert!(text("protocol=presumed-abort").contains("log.append(ABORT)  // no fsync"));
@@ -108,7 +108,7 @@ fn the_listing_follows_the_settings() {
 
 #[test]
 fn every_protocol_lists_its_lines_and_fits_the_column() {
-    let lists = rules::lists::<TwoPhaseCommit>;
+    let lists = rules::assert_lines::<TwoPhaseCommit>;
     let basic = "on-transfer send-prepare all-votes vote-timeout write-decision commit-point \
                  send-decision send-again on-question presume-abort read-log on-prepare \
                  wait-for-lock check-money lock write-prepared log-then-vote send-yes never-guess \

@@ -3,9 +3,11 @@
 //! and 14) and `replicas.rs` (15).
 
 use super::{
-    N1, N2, T1, T2, TRANSFER, announced, applied, commit_point, link, run, time_of, verdicts,
+    N1, N2, T1, T2, TRANSFER, applied, commit_point, has_note, link, run, time_of, verdicts,
 };
-use crate::patterns::testing::{assert_no_violations, badges, breaks, holds, metric, promised};
+use crate::patterns::testing::{
+    assert_holds, assert_no_violations, assert_violated, badges, metric, promised,
+};
 use crate::patterns::two_phase_commit::guarantees::{
     AGREEMENT, GROUNDED, MONEY, OVERDRAFT, TERMINATION,
 };
@@ -61,11 +63,11 @@ fn claim_2_one_no_stops_it() {
 #[test]
 fn claim_3_a_crash_between_debit_and_credit() {
     let lost = run(link("no-protocol"));
-    assert_eq!(breaks(&lost, MONEY), broken::money_is(4_000, 5_000));
+    assert_eq!(assert_violated(&lost, MONEY), broken::wrong_total(4_000, 5_000));
     assert_eq!(balances(&lost), ["$1,500", "$2,500"]);
     assert_metrics(&lost, &[("money", 4_000.0), ("audit", 4_000.0)]);
     let kept = run(link("same-crash"));
-    holds(&kept, MONEY);
+    assert_holds(&kept, MONEY);
     assert_eq!(balances(&kept), ["$1,500", "$3,500"]);
     assert_metrics(&kept, &[("money", 5_000.0), ("audit", 5_000.0)]);
 }
@@ -83,14 +85,14 @@ fn claim_4_a_crash_during_prepare_aborts() {
     let between = run(link("vote-never-leaves"));
     let yes = |message: &&Message| message.label.starts_with("YES") && message.name.from == N2;
     assert_eq!(between.letters.iter().filter(yes).count(), 0, "Node 2's vote never leaves");
-    assert!(announced(link("vote-never-leaves"), &one_open), "the record was forced");
+    assert!(has_note(link("vote-never-leaves"), &one_open), "the record was forced");
     // Whether the disk finishes the write in progress is random. Both outcomes must be safe.
     let (mut empty, mut prepared) = (0, 0);
     for seed in 0..40 {
         let query = format!("latency=constant&do=20ms.crash.N2~500ms.restart.N2&seed={seed}");
         let trace = run(&query);
         assert_metrics(&trace, &[("aborted", 1.0), ("undecided", 0.0), ("money", 5_000.0)]);
-        match announced(&query, &one_open) {
+        match has_note(&query, &one_open) {
             true => prepared += 1,
             false => empty += 1,
         }
@@ -101,7 +103,7 @@ fn claim_4_a_crash_during_prepare_aborts() {
 #[test]
 fn claim_5_in_doubt_and_blocked() {
     let trace = run(link("blocked"));
-    assert_eq!(breaks(&trace, TERMINATION), broken::termination(N1, TRANSFER));
+    assert_eq!(assert_violated(&trace, TERMINATION), broken::termination(N1, TRANSFER));
     assert!(promised(&trace, TERMINATION).is_err());
     assert_metrics(&trace, &[("undecided", 2.0), ("committed", 0.0), ("aborted", 0.0)]);
     assert_eq!(trace.end, End::Settled, "they go on asking for ever");
@@ -140,7 +142,7 @@ fn claim_7_lost_messages() {
     assert_eq!(time_of(&vote, "decides-abort"), 315_000, "at 305 ms, and 10 ms to force it");
     assert_metrics(&vote, &[("aborted", 1.0), ("undecided", 0.0)]);
     let decision = run(link("lost-decision"));
-    assert!(announced(link("lost-decision"), &Note::InDoubt { tx: T1, peers: false }));
+    assert!(has_note(link("lost-decision"), &Note::InDoubt { tx: T1, peers: false }));
     assert_eq!(balances(&decision), ["$1,500", "$3,500"]);
     // Even with 20% message loss, no node is left in doubt or disagrees.
     for seed in 0..150 {
@@ -154,13 +156,13 @@ fn claim_7_lost_messages() {
 #[test]
 fn claim_8_two_transfers_cannot_overdraw() {
     let trace = run(link("two-transfers"));
-    assert!(announced(link("two-transfers"), &Note::Queued { tx: T2, behind: T1 }));
+    assert!(has_note(link("two-transfers"), &Note::Queued { tx: T2, behind: T1 }));
     assert_eq!(balances(&trace), ["$1,000", "$4,000"]);
     assert_metrics(&trace, &[("committed", 1.0), ("aborted", 1.0), ("lowest", 1_000.0)]);
     for seed in 0..300 {
         let query = "latency=exponential&concurrent=4&amount=1000&dup=10%";
         let trace = run(&format!("{query}&seed={seed}"));
-        holds(&trace, OVERDRAFT);
+        assert_holds(&trace, OVERDRAFT);
         let committed = metric(&trace, "committed").expect("a count");
         assert!(committed <= 2.0, "seed {seed}: {committed} of $1,000 from $2,500");
         let lowest = metric(&trace, "lowest").unwrap_or(0.0);
@@ -173,17 +175,17 @@ fn claim_9_cooperative_termination() {
     let knows = run(link("peer-knows"));
     assert!(applied(link("peer-knows")).contains(&(N2, T1, Commit, Why::Told(N1))));
     assert_eq!(balances(&knows), ["$1,500", "$3,500"]);
-    holds(&knows, TERMINATION);
+    assert_holds(&knows, TERMINATION);
     let unasked = run(link("peer-has-not-voted"));
     assert!(applied(link("peer-has-not-voted")).contains(&(N1, T1, Abort, Why::Told(N2))));
-    holds(&unasked, TERMINATION);
+    assert_holds(&unasked, TERMINATION);
     let blocked = run(link("peers-in-doubt"));
-    assert!(announced(link("peers-in-doubt"), &Note::Blocked { tx: T1 }));
-    breaks(&blocked, TERMINATION);
+    assert!(has_note(link("peers-in-doubt"), &Note::Blocked { tx: T1 }));
+    assert_violated(&blocked, TERMINATION);
     assert_metrics(&blocked, &[("undecided", 2.0)]);
     // Without cooperative termination, the first two runs block too.
     for query in ["do=20ms.crash.C.1", "do=0.drop.C-N2.1~30ms.crash.C"] {
-        breaks(&run(&format!("latency=constant&{query}")), TERMINATION);
+        assert_violated(&run(&format!("latency=constant&{query}")), TERMINATION);
     }
     for trace in [knows, unasked, blocked] {
         assert_no_violations(&trace);
@@ -193,15 +195,15 @@ fn claim_9_cooperative_termination() {
 #[test]
 fn claim_10_three_phase() {
     let crash = run(link("three-phase"));
-    holds(&crash, TERMINATION);
-    holds(&crash, AGREEMENT);
+    assert_holds(&crash, TERMINATION);
+    assert_holds(&crash, AGREEMENT);
     assert_eq!(promised(&crash, TERMINATION), Ok(()));
     assert_metrics(&crash, &[("undecided", 0.0), ("aborted", 1.0)]);
     let split = run(link("three-phase-split"));
-    assert_eq!(breaks(&split, AGREEMENT), broken::agreement(TRANSFER, COORDINATOR, N2));
+    assert_eq!(assert_violated(&split, AGREEMENT), broken::agreement(TRANSFER, COORDINATOR, N2));
     assert_eq!(promised(&split, AGREEMENT), Err(unless::SILENCE_IS_TRUSTED.to_string()));
     assert_eq!(balances(&split), ["$1,500", "$2,500"]);
-    breaks(&split, MONEY);
+    assert_violated(&split, MONEY);
     // A coordinator crash at any time, as the only fault, leaves all nodes in agreement and none
     // blocked.
     for after_us in (1..24).map(|step| step * 4_000) {
@@ -210,9 +212,9 @@ fn claim_10_three_phase() {
             let crash = format!("{query}&participants={nodes}&do={after_us}us.crash.C");
             for crash in [crash.clone(), format!("{crash}~3s.restart.C")] {
                 let trace = run(&crash);
-                holds(&trace, AGREEMENT);
-                holds(&trace, TERMINATION);
-                holds(&trace, GROUNDED);
+                assert_holds(&trace, AGREEMENT);
+                assert_holds(&trace, TERMINATION);
+                assert_holds(&trace, GROUNDED);
             }
         }
     }
@@ -224,7 +226,7 @@ fn claim_10_three_phase() {
             for crash in [crash.clone(), format!("{crash}~3s.restart.{who}")] {
                 let trace = run(&crash);
                 for property in [AGREEMENT, GROUNDED, TERMINATION, MONEY] {
-                    holds(&trace, property);
+                    assert_holds(&trace, property);
                 }
                 let back = crash.contains("restart");
                 assert!(!back || metric(&trace, "undecided") == Some(0.0), "{crash}");
@@ -232,13 +234,13 @@ fn claim_10_three_phase() {
         }
     }
     // For comparison, a coordinator crash blocks basic two-phase commit.
-    breaks(&run("latency=constant&do=30ms.crash.C"), TERMINATION);
+    assert_violated(&run("latency=constant&do=30ms.crash.C"), TERMINATION);
 }
 
 #[test]
 fn claim_12_a_transfer_waits_as_long_as_the_coordinator_is_down() {
     let trace = run(link("waits-in-doubt"));
-    assert!(announced(link("waits-in-doubt"), &Note::Queued { tx: T2, behind: T1 }));
+    assert!(has_note(link("waits-in-doubt"), &Note::Queued { tx: T2, behind: T1 }));
     assert_no_violations(&trace);
     for (restart_ms, seed) in [(500_u32, 1), (2_000, 2), (8_000, 3)] {
         let query = "latency=constant&concurrent=2";

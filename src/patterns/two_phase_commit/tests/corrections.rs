@@ -6,10 +6,10 @@
 //! mismatch.
 
 use super::{N1, N2, T1, applied, run, time_of};
-use crate::patterns::testing::{assert_no_violations, holds};
+use crate::patterns::testing::{assert_holds, assert_no_violations};
 use crate::patterns::two_phase_commit::guarantees::AGREEMENT;
 use crate::patterns::two_phase_commit::record::Decision;
-use crate::run::digest::{Reproduced, compare};
+use crate::run::digest::{DigestMatch, compare};
 
 /// A run in which a majority (the coordinator, Node 5 and Node 6) accepts COMMIT. Node 6 has a slow
 /// disk, so it accepts ballot 2 before it sends its promise for ballot 1. That promise used to omit
@@ -22,12 +22,12 @@ const HIDDEN_PROPOSAL: &str = "coordinators=5&latency=constant&do=0.drop.C-N3.1~
 #[test]
 fn a_promise_reports_a_proposal_even_after_a_higher_ballot_was_accepted() {
     let trace = run(HIDDEN_PROPOSAL);
-    holds(&trace, AGREEMENT);
+    assert_holds(&trace, AGREEMENT);
     assert_no_violations(&trace);
     let done = applied(HIDDEN_PROPOSAL).into_iter().map(|(who, tx, how, _)| (who, tx, how));
     assert_eq!(done.collect::<Vec<_>>(), [N1, N2].map(|who| (who, T1, Decision::Commit)));
     let old = "f161-maG0axnVrDFuVbPMCbaNCtZa-Gaf6tAqL43rYLWLuu8pLr2KRw_k5jMAYUKqB-5kDdWQ";
-    assert_eq!(compare(old, &trace), Reproduced::Earlier(161));
+    assert_eq!(compare(old, &trace), DigestMatch::Earlier(161));
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn three_phase_commit_sends_early_when_the_setting_says_so() {
     assert_eq!(time_of(&early, "decides-commit") + 10_000, time_of(&whole, "decides-commit"));
     assert_eq!(early.digest(), with("off=commit-point").digest());
     let old = "f22-uCWJ333TBgXctZCi-UNr_9WEsp";
-    assert_eq!(compare(old, &whole), Reproduced::Yes);
-    assert_eq!(compare(old, &early), Reproduced::Earlier(22));
-    assert!(matches!(compare(old, &with("off=commit-point")), Reproduced::Differs(..)));
+    assert_eq!(compare(old, &whole), DigestMatch::Yes);
+    assert_eq!(compare(old, &early), DigestMatch::Earlier(22));
+    assert!(matches!(compare(old, &with("off=commit-point")), DigestMatch::Differs(..)));
 }

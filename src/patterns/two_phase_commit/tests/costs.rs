@@ -15,16 +15,16 @@
 
 use super::{link, run};
 use crate::lesson::Costs;
-use crate::patterns::testing::{holds, mean, metric};
+use crate::patterns::testing::{assert_holds, mean, metric};
 use crate::patterns::two_phase_commit::guarantees::TERMINATION;
-use crate::patterns::two_phase_commit::measures::slowest_uniform;
+use crate::patterns::two_phase_commit::measures::expected_max_round_trip;
 use crate::run::Trace;
 use crate::sim::random::{Random, Tag, below};
 
 fn costs(protocol: &str, participants: u64, more: &str) -> Costs {
     let query = format!("protocol={protocol}&participants={participants}&latency=constant{more}");
     let trace: Trace = run(&query);
-    holds(&trace, TERMINATION);
+    assert_holds(&trace, TERMINATION);
     trace.costs
 }
 
@@ -141,21 +141,21 @@ fn five_protocols_on_the_same_seed() {
     }
 }
 
-/// Checks `slowest_uniform`, the expected maximum of n round-trip times, against random samples and
+/// Checks `expected_max_round_trip`, the expected maximum of n round-trip times, against random samples and
 /// against the closed form for n = 2.
 #[test]
 fn the_slowest_of_several_round_trips() {
-    assert_eq!(slowest_uniform(1), 2.0);
+    assert_eq!(expected_max_round_trip(1), 2.0);
     // Let X and Y be two round-trip times, each with a triangular distribution and a mean of 2.
     // Their expected maximum is 2 + E|X − Y| / 2, and E|X − Y| = 7/15.
-    assert!((slowest_uniform(2) - (2.0 + 7.0 / 30.0)).abs() < 1e-12);
+    assert!((expected_max_round_trip(2) - (2.0 + 7.0 / 30.0)).abs() < 1e-12);
     let mut rng = Random::stream(0, Tag::Test, [0; 3]);
     let mut leg = || 0.5 + below(&mut rng, 1 << 30) as f64 / f64::from(1 << 30);
     for n in [3_u32, 6] {
         let runs = 40_000;
         let mut trip = || leg() + leg();
         let total: f64 = (0..runs).map(|_| (0..n).map(|_| trip()).fold(0.0, f64::max)).sum();
-        let off = total / f64::from(runs) - slowest_uniform(n);
+        let off = total / f64::from(runs) - expected_max_round_trip(n);
         assert!(off.abs() < 0.006, "{n}: {off}");
     }
 }

@@ -13,7 +13,7 @@ const DEFAULT_FORCE_US: u64 = 10_000;
 
 /// Parses the `disk` interventions in `acts`, in order. Returns the time, the node, and the new
 /// duration of a forced write for each, with times in microseconds.
-fn settings(acts: &str) -> Vec<(u64, NodeId, u64)> {
+fn disk_overrides(acts: &str) -> Vec<(u64, NodeId, u64)> {
     let one = |act: &str| {
         let parts: Vec<&str> = act.split('.').collect();
         let [time, "disk", code, takes] = parts[..] else { return None };
@@ -27,7 +27,7 @@ fn settings(acts: &str) -> Vec<(u64, NodeId, u64)> {
 /// Returns the time at which a forced write becomes durable, in microseconds. `node` requested the
 /// write at the time `asked`. An override during the write changes its total duration, but cannot
 /// move its end into the past.
-fn durable(asked: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
+fn durable_at(asked: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
     let mine = settings.iter().filter(|(_, of, _)| *of == node);
     let before = mine.clone().rfind(|(time, ..)| *time < asked);
     let mut due = asked + before.map_or(DEFAULT_FORCE_US, |(.., takes)| *takes);
@@ -40,17 +40,21 @@ fn durable(asked: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
 }
 
 #[track_caller]
-fn check(acts: &str, least: usize) -> Trace {
+fn check(acts: &str, min_writes: usize) -> Trace {
     let trace = run(&format!("latency=constant&force=10ms&do={acts}"));
-    let settings = settings(acts);
+    let settings = disk_overrides(acts);
     let mut writes = 0;
     for record in trace.records.iter().filter(|record| record.kind == RecordKind::Forced) {
         let asked = trace.record(record.cause.expect("a forced write has a cause")).time.0;
         let node = record.node.expect("a disk is at a node");
-        assert_eq!(record.time, Time(durable(asked, node, &settings)), "{acts}: asked at {asked}");
+        assert_eq!(
+            record.time,
+            Time(durable_at(asked, node, &settings)),
+            "{acts}: asked at {asked}"
+        );
         writes += 1;
     }
-    assert!(writes >= least, "{acts}: only {writes} writes");
+    assert!(writes >= min_writes, "{acts}: only {writes} writes");
     trace
 }
 

@@ -2,17 +2,17 @@
 //! waiting for the decision. The coordinator then removes the transaction from its log.
 
 use super::{T1, applied, money::chaos_query, run};
-use crate::patterns::testing::{holds, metric, moments, standing};
+use crate::patterns::testing::{assert_holds, metric, moments, standing};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{AGREEMENT, MONEY, PROGRESS, STABILITY};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::Decision;
 use crate::run::Trace;
-use crate::run::trace::Standing;
+use crate::run::trace::PropertyStatus;
 use crate::sim::{Event, NodeId};
 
 /// Returns the event at which a forced write made exactly these records durable at the coordinator.
-fn brought(query: &str, records: &[&str]) -> Option<u32> {
+fn flush_event(query: &str, records: &[&str]) -> Option<u32> {
     let mut found = None;
     moments::<TwoPhaseCommit>(query, |now| {
         if let Some(Event::Forced { node: COORDINATOR, token }) = now.step.event
@@ -43,7 +43,7 @@ fn records_are_removed_once_end_is_durable() {
         let acts = "200ms.transfer.C.N2.N1.5";
         let query = format!("protocol={protocol}&latency=constant&do={acts}");
         let trace = run(&query);
-        let at = brought(&query, &["END T1", "BEGIN T2", then]);
+        let at = flush_event(&query, &["END T1", "BEGIN T2", then]);
         let at = at.unwrap_or_else(|| panic!("{protocol}: END is on no disk"));
         let before = log(&trace, at - 1);
         for what in ["BEGIN T1", "COMMIT T1", "END T1"] {
@@ -77,7 +77,7 @@ fn forgetting_transactions_preserves_agreement() {
             let query = format!("protocol={protocol}&latency=constant&seed={step}&do={acts}");
             let trace = run(&query);
             for property in [AGREEMENT, STABILITY, MONEY] {
-                holds(&trace, property);
+                assert_holds(&trace, property);
             }
             assert_eq!(metric(&trace, "undecided"), Some(0.0), "{query}");
         }
@@ -91,18 +91,18 @@ fn a_presumed_abort_for_a_stale_request_is_ignored() {
     let acts = "0.drop.C-N2.2~0.delay.N2-C.2.600ms~400ms.transfer.C.N1.N2.10";
     let query = format!("latency=constant&do={acts}");
     let trace = run(&query);
-    let answer = trace.letters.iter().rfind(|letter| letter.label == "ABORT T1");
-    assert_eq!(answer.map(|letter| letter.name.to), Some(NodeId(2)));
+    let answer = trace.letters.iter().rfind(|message| message.label == "ABORT T1");
+    assert_eq!(answer.map(|message| message.name.to), Some(NodeId(2)));
     let aborts = |(_, tx, how, _): &(_, _, _, _)| (*tx, *how) == (T1, Decision::Abort);
     assert!(!applied(&query).iter().any(aborts));
     for property in [AGREEMENT, STABILITY, MONEY] {
-        holds(&trace, property);
+        assert_holds(&trace, property);
     }
     assert_eq!(metric(&trace, "committed"), Some(2.0));
 }
 
 fn is_reached(trace: &Trace) -> bool {
-    matches!(standing(trace, PROGRESS), Standing::Reached(_))
+    matches!(standing(trace, PROGRESS), PropertyStatus::Reached(_))
 }
 
 /// The `committed` metric and the `progress` guarantee agree that a transfer is committed once

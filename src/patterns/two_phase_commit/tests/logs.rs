@@ -3,7 +3,7 @@
 
 use super::{link, run};
 use crate::lesson::{Durability, Tone};
-use crate::patterns::testing::{holds, metric};
+use crate::patterns::testing::{assert_holds, metric};
 use crate::patterns::two_phase_commit::guarantees::TERMINATION;
 use crate::patterns::two_phase_commit::record::{Log, Record, Tx};
 use crate::run::trace::Trace;
@@ -16,7 +16,7 @@ fn log_cells(trace: &Trace, at: u32, node: usize) -> Vec<(String, Durability, To
 }
 
 /// The last event at or before this time.
-fn at(trace: &Trace, us: u64) -> u32 {
+fn event_at(trace: &Trace, us: u64) -> u32 {
     trace.records.partition_point(|record| record.time.0 <= us) as u32 - 1
 }
 
@@ -47,7 +47,7 @@ fn log_cells_distinguish_durable_forced_and_lazy_records() {
             ],
         ),
     ] {
-        assert_eq!(log_cells(&trace, at(&trace, us), node), expected, "at {us} us");
+        assert_eq!(log_cells(&trace, event_at(&trace, us), node), expected, "at {us} us");
     }
 }
 
@@ -59,13 +59,13 @@ fn a_crash_loses_exactly_the_volatile_cells() {
             let query =
                 format!("latency=constant&concurrent=2&do={us}us.crash.{node}~1s.restart.{node}");
             let trace = run(&query);
-            let place = ["C", "N1", "N2"].iter().position(|code| *code == node).expect("one");
+            let node_index = ["C", "N1", "N2"].iter().position(|code| *code == node).expect("one");
             let crash = trace.records.iter().position(|r| r.text.contains("crashes"));
             let crash = crash.expect("a crash") as u32;
             let back = trace.records.iter().position(|r| r.text.contains("restarts"));
-            let before = log_cells(&trace, crash - 1, place);
+            let before = log_cells(&trace, crash - 1, node_index);
             // A coordinator may write records at boot, so compare only those from before the crash.
-            let after = log_cells(&trace, back.expect("a restart") as u32, place);
+            let after = log_cells(&trace, back.expect("a restart") as u32, node_index);
             for (index, (what, keep, tone)) in before.iter().enumerate() {
                 let kept = after
                     .get(index)
@@ -107,7 +107,7 @@ fn the_decision_is_resent_if_end_is_lost() {
     assert_eq!(commits, 4, "twice to each");
     assert_eq!(metric(&trace, "money"), Some(5_000.0));
     assert_eq!(trace.costs.messages, 12);
-    holds(&trace, TERMINATION);
+    assert_holds(&trace, TERMINATION);
 }
 
 /// The diagram draws the in-doubt state as a bar from the vote to the decision, and labels it with
@@ -126,8 +126,8 @@ fn in_doubt_is_a_bar_under_the_lane() {
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let ids: Vec<&str> = came.map(|part| part.name).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
         ["accounts", "order", "prepare", "yes", "votes", "commit-point", "carried-out", "end"]
@@ -136,7 +136,7 @@ fn the_default_story_is_the_scenario() {
     let asked = trace.beats.iter().filter(|beat| beat.at.is_some());
     let answers: Vec<Option<usize>> = asked
         .filter_map(|beat| beat.predict.as_ref())
-        .map(|puzzle| puzzle.answer.map(|(option, _)| option))
+        .map(|question| question.answer.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(0); 3]);
 }

@@ -3,7 +3,7 @@
 
 use super::{link, run};
 use crate::lesson::{Choice, Lesson};
-use crate::patterns::testing::{assert_no_violations, breaks, promised};
+use crate::patterns::testing::{assert_no_violations, assert_violated, promised};
 use crate::patterns::two_phase_commit::guarantees::{
     AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT,
 };
@@ -21,7 +21,7 @@ fn every_mistake_breaks_a_promised_property() {
         let link = link(id);
         let trace = run(link);
         for property in broken {
-            breaks(&trace, property);
+            assert_violated(&trace, property);
             assert_eq!(promised(&trace, property), Ok(()), "{id}");
         }
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a mistake");

@@ -11,7 +11,7 @@ mod corrections;
 mod costs;
 mod crashes;
 mod disks;
-mod grounds;
+mod abort_reasons;
 mod log_truncation;
 mod logs;
 mod mistakes;
@@ -49,7 +49,7 @@ fn link(id: &str) -> &'static str {
 }
 
 /// Whether any node reported `wanted` in the run of this query.
-fn announced(query: &str, wanted: &Note) -> bool {
+fn has_note(query: &str, wanted: &Note) -> bool {
     notes::<TwoPhaseCommit>(query).iter().any(|(.., note)| note == wanted)
 }
 

@@ -3,7 +3,7 @@
 //! check that such runs do lose money without a commit protocol (`protocol=none`).
 
 use super::run;
-use crate::patterns::testing::{holds, metric};
+use crate::patterns::testing::{assert_holds, metric};
 use crate::patterns::two_phase_commit::guarantees::{
     AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, STABILITY, TERMINATION, UNANIMITY,
 };
@@ -59,7 +59,7 @@ pub(super) fn chaos_query(protocol: &str, number: u64) -> String {
     )
 }
 
-fn opening(trace: &Trace) -> Option<f64> {
+fn initial_total(trace: &Trace) -> Option<f64> {
     Some((trace.cast.len() - 1) as f64 * 2_500.0)
 }
 
@@ -73,14 +73,14 @@ fn money_is_conserved_in_a_thousand_chaos_runs() {
         for property in
             [MONEY, OVERDRAFT, AGREEMENT, UNANIMITY, GROUNDED, STABILITY, LOGGED, LOCKED]
         {
-            holds(&trace, property);
+            assert_holds(&trace, property);
         }
         // Every node is up and the partition has healed, so all nodes eventually decide.
-        holds(&trace, TERMINATION);
+        assert_holds(&trace, TERMINATION);
         assert_eq!(metric(&trace, "undecided"), Some(0.0), "{query}");
-        assert_eq!(metric(&trace, "money"), opening(&trace), "{query}");
+        assert_eq!(metric(&trace, "money"), initial_total(&trace), "{query}");
         if let Some(found) = metric(&trace, "audit") {
-            assert_eq!(Some(found), opening(&trace), "an audit is a transaction: {query}");
+            assert_eq!(Some(found), initial_total(&trace), "an audit is a transaction: {query}");
             audits += 1;
         }
         committed += metric(&trace, "committed").expect("a count");
@@ -95,11 +95,12 @@ fn without_a_protocol_money_is_lost_and_the_audit_says_so() {
     let (mut lost, mut found) = (0, 0);
     for number in 0..300 {
         let trace = run(&chaos_query("none", number));
-        holds(&trace, OVERDRAFT);
+        assert_holds(&trace, OVERDRAFT);
         let money = metric(&trace, "money");
-        lost += u32::from(money < opening(&trace));
-        assert!(money <= opening(&trace), "nothing is ever credited twice");
-        found += u32::from(metric(&trace, "audit").is_some_and(|sum| Some(sum) < opening(&trace)));
+        lost += u32::from(money < initial_total(&trace));
+        assert!(money <= initial_total(&trace), "nothing is ever credited twice");
+        found +=
+            u32::from(metric(&trace, "audit").is_some_and(|sum| Some(sum) < initial_total(&trace)));
     }
     assert!(lost > 20, "money was lost in {lost} of 300 runs");
     assert!(found > 10, "{found} audits found less");

@@ -3,7 +3,9 @@
 
 use super::money::chaos_query;
 use super::{N1, N2, T1, applied, link, run, time_of};
-use crate::patterns::testing::{assert_no_violations, badges, breaks, holds, metric};
+use crate::patterns::testing::{
+    assert_holds, assert_no_violations, assert_violated, badges, metric,
+};
 use crate::patterns::two_phase_commit::guarantees::{AGREEMENT, TERMINATION};
 use crate::patterns::two_phase_commit::message::Why;
 use crate::patterns::two_phase_commit::record::Decision::{Abort, Commit};
@@ -13,10 +15,10 @@ const N3: NodeId = NodeId(3);
 
 #[test]
 fn claim_15_the_crash_that_blocks_with_one_coordinator_costs_a_timeout_with_three() {
-    breaks(&run(link("blocked")), TERMINATION);
+    assert_violated(&run(link("blocked")), TERMINATION);
     let query = link("three-coordinators");
     let trace = run(query);
-    holds(&trace, TERMINATION);
+    assert_holds(&trace, TERMINATION);
     for who in [N1, N2] {
         assert!(applied(query).contains(&(who, T1, Abort, Why::Told(N3))));
     }
@@ -58,7 +60,7 @@ fn one_coordinator_crash_blocks_no_participant() {
                 for crash in [format!("{at}ms.crash.{who}"), format!("{at}ms.crash.{who}.1")] {
                     let query = format!("protocol={protocol}&coordinators=3&latency=constant");
                     let trace = run(&format!("{query}&do={crash}"));
-                    holds(&trace, TERMINATION);
+                    assert_holds(&trace, TERMINATION);
                     assert_no_violations(&trace);
                 }
             }
@@ -83,5 +85,5 @@ fn guarantees_hold_in_chaos_runs_with_backups() {
 
 #[test]
 fn a_takeover_without_a_majority_can_break_agreement() {
-    breaks(&run(link("ask-majority")), AGREEMENT);
+    assert_violated(&run(link("ask-majority")), AGREEMENT);
 }

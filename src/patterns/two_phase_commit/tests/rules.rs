@@ -1,7 +1,7 @@
 //! Tests individual rules of the commit protocols. Where a full run would not isolate a rule, the
 //! test calls a node's handlers directly.
 
-use super::{N1, N2, T1, announced, applied, run, time_of, verdicts};
+use super::{N1, N2, T1, applied, has_note, run, time_of, verdicts};
 use crate::lesson::{Durability, Lesson};
 use crate::patterns::testing::{assert_no_violations, badges, metric, notes};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -100,9 +100,8 @@ fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
     ] {
         let query = format!("latency=constant&{query}");
         let trace = run(&query);
-        assert!(!announced(&query, &Note::Ended { tx: T1, decision: Decision::Commit }), "{query}");
-        let is_commit =
-            |letter: &&trace::Message| letter.label == "COMMIT T1" && letter.name.to == N2;
+        assert!(!has_note(&query, &Note::Ended { tx: T1, decision: Decision::Commit }), "{query}");
+        let is_commit = |sent: &&trace::Message| sent.label == "COMMIT T1" && sent.name.to == N2;
         let commits = trace.letters.iter().filter(is_commit).count();
         assert!(commits > 3, "{query}: sent {commits} times");
     }
@@ -114,23 +113,27 @@ fn a_commit_of_an_unknown_transfer_is_not_acknowledged() {
 fn a_forgotten_transaction_is_presumed_aborted() {
     let transfer = || Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 });
     for protocol in ["basic", "presumed-abort", "cooperative"] {
-        let mut desk = Harness::new(protocol, COORDINATOR);
+        let mut coordinator = Harness::new(protocol, COORDINATOR);
         for tx in [T1, Tx(2)] {
-            desk.step(transfer());
+            coordinator.step(transfer());
             for who in [N1, N2] {
-                desk.receive(who, Message::Yes { tx, balance: 0 });
+                coordinator.receive(who, Message::Yes { tx, balance: 0 });
             }
             if tx == T1 {
-                desk.forced();
+                coordinator.forced();
                 for who in [N1, N2] {
-                    desk.receive(who, Message::Ack { tx, decision: Decision::Commit });
+                    coordinator.receive(who, Message::Ack { tx, decision: Decision::Commit });
                 }
             }
         }
         let ask = Message::Ask { tx: T1 };
-        assert_eq!(desk.receive(N1, ask.clone()), [Message::Commit { tx: T1 }], "END is in memory");
-        desk.forced();
-        assert_eq!(desk.receive(N1, ask), [Message::Abort { tx: T1 }], "{protocol}");
+        assert_eq!(
+            coordinator.receive(N1, ask.clone()),
+            [Message::Commit { tx: T1 }],
+            "END is in memory"
+        );
+        coordinator.forced();
+        assert_eq!(coordinator.receive(N1, ask), [Message::Abort { tx: T1 }], "{protocol}");
     }
 }
 
@@ -139,35 +142,35 @@ fn a_forgotten_transaction_is_presumed_aborted() {
 /// decision that the participant still needs after a crash.
 #[test]
 fn a_commit_message_does_not_count_as_an_ack() {
-    let mut desk = Harness::new("three-phase", COORDINATOR);
-    desk.step(Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 }));
+    let mut coordinator = Harness::new("three-phase", COORDINATOR);
+    coordinator.step(Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 }));
     for who in [N1, N2] {
-        desk.receive(who, Message::Yes { tx: T1, balance: 0 });
+        coordinator.receive(who, Message::Yes { tx: T1, balance: 0 });
     }
-    desk.forced();
+    coordinator.forced();
     for who in [N1, N2] {
-        desk.receive(who, Message::Ready { tx: T1 });
+        coordinator.receive(who, Message::Ready { tx: T1 });
     }
-    assert_eq!(desk.forced(), [Message::Commit { tx: T1 }, Message::Commit { tx: T1 }]);
-    desk.receive(N1, Message::Ack { tx: T1, decision: Decision::Commit });
-    desk.receive(N2, Message::Commit { tx: T1 });
-    assert_eq!(desk.step(Input::Timer(Timer::Resend(T1))), [Message::Commit { tx: T1 }]);
+    assert_eq!(coordinator.forced(), [Message::Commit { tx: T1 }, Message::Commit { tx: T1 }]);
+    coordinator.receive(N1, Message::Ack { tx: T1, decision: Decision::Commit });
+    coordinator.receive(N2, Message::Commit { tx: T1 });
+    assert_eq!(coordinator.step(Input::Timer(Timer::Resend(T1))), [Message::Commit { tx: T1 }]);
 }
 
 /// An acknowledgment of the opposite decision does not count, so the coordinator keeps resending.
 #[test]
 fn the_coordinator_counts_no_acknowledgement_of_the_opposite() {
-    let mut desk = Harness::new("basic", COORDINATOR);
-    desk.step(Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 }));
+    let mut coordinator = Harness::new("basic", COORDINATOR);
+    coordinator.step(Input::Command(Command::Transfer { from: N1, to: N2, amount: 1 }));
     for who in [N1, N2] {
-        desk.receive(who, Message::Yes { tx: T1, balance: 0 });
+        coordinator.receive(who, Message::Yes { tx: T1, balance: 0 });
     }
-    assert_eq!(desk.forced(), [Message::Commit { tx: T1 }, Message::Commit { tx: T1 }]);
-    desk.receive(N1, Message::Ack { tx: T1, decision: Decision::Commit });
-    desk.receive(N2, Message::Ack { tx: T1, decision: Decision::Abort });
-    assert_eq!(desk.step(Input::Timer(Timer::Resend(T1))), [Message::Commit { tx: T1 }]);
-    desk.receive(N2, Message::Ack { tx: T1, decision: Decision::Commit });
-    assert_eq!(desk.step(Input::Timer(Timer::Resend(T1))), [], "it is over");
+    assert_eq!(coordinator.forced(), [Message::Commit { tx: T1 }, Message::Commit { tx: T1 }]);
+    coordinator.receive(N1, Message::Ack { tx: T1, decision: Decision::Commit });
+    coordinator.receive(N2, Message::Ack { tx: T1, decision: Decision::Abort });
+    assert_eq!(coordinator.step(Input::Timer(Timer::Resend(T1))), [Message::Commit { tx: T1 }]);
+    coordinator.receive(N2, Message::Ack { tx: T1, decision: Decision::Commit });
+    assert_eq!(coordinator.step(Input::Timer(Timer::Resend(T1))), [], "it is over");
 }
 
 #[test]
@@ -185,13 +188,13 @@ fn ready_is_sent_once_precommit_is_durable() {
 fn nothing_moves_from_an_account_to_itself() {
     let query = "skip=all&do=5ms.transfer.C.N1.N1.1000";
     let trace = run(query);
-    assert!(announced(query, &Note::Pointless { bank: N1 }));
+    assert!(has_note(query, &Note::Pointless { bank: N1 }));
     assert_eq!((trace.costs.messages, trace.costs.forced_writes), (0, 0));
     assert_eq!(metric(&trace, "committed"), Some(0.0));
     // No transaction id is consumed: the next transfer is T1.
     let changes = Changes::from_iter([(N1, -1_000), (N2, 1_000)]);
     let first = Note::Begun { tx: T1, task: Task::Transfer, changes };
-    assert!(announced("do=1ms.transfer.C.N2.N2.5", &first));
+    assert!(has_note("do=1ms.transfer.C.N2.N2.5", &first));
 }
 
 /// Node 1 refuses $3,000 and crashes. It then receives $1,000 from Node 3, and the old request is
@@ -241,7 +244,7 @@ fn a_peer_does_not_abort_a_queued_transfer_early() {
                      do=40ms.cut.C-N2~290ms.heal");
     assert_eq!(metric(&trace, "committed"), Some(2.0));
     assert_eq!(metric(&trace, "aborted"), Some(0.0));
-    let asked = |letter: &&trace::Message| letter.label == "DECISION T2?" && letter.name.to == N2;
+    let asked = |sent: &&trace::Message| sent.label == "DECISION T2?" && sent.name.to == N2;
     assert_eq!(trace.letters.iter().filter(asked).count(), 0);
 }
 
@@ -273,7 +276,7 @@ fn a_precommitted_node_is_not_in_doubt() {
     let query = "protocol=three-phase&latency=constant&do=70ms.crash.N1~200ms.restart.N1";
     let trace = run(query);
     assert_eq!(metric(&trace, "undecided"), Some(0.0));
-    assert!(announced(query, &Note::InDoubt { tx: T1, peers: true }));
+    assert!(has_note(query, &Note::InDoubt { tx: T1, peers: true }));
     assert_eq!(
         metric(&trace, "longest_doubt_ms"),
         Some(50.0),

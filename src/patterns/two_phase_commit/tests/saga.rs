@@ -3,10 +3,11 @@
 //! half done.
 
 use super::money::chaos_query;
-use super::{N1, N2, SECOND, T1, T2, TRANSFER, announced, link, part_text, run, time_of};
+use super::{N1, N2, SECOND, T1, T2, TRANSFER, has_note, link, part_text, run, time_of};
 use crate::lesson::Picture;
 use crate::patterns::testing::{
-    assert_no_violations, badges, breaks, holds, metric, moments, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, badges, metric, moments, promised,
+    standing,
 };
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{
@@ -15,10 +16,10 @@ use crate::patterns::two_phase_commit::guarantees::{
 use crate::patterns::two_phase_commit::message::{Note, Why};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Record};
-use crate::patterns::two_phase_commit::text::saga::Closes;
+use crate::patterns::two_phase_commit::text::saga::SagaEnding;
 use crate::patterns::two_phase_commit::text::{self, broken, card, open, unless};
 use crate::run::Trace;
-use crate::run::trace::Standing;
+use crate::run::trace::PropertyStatus;
 use crate::sim::NodeId;
 
 /// The balances at the end, without the coordinator.
@@ -42,7 +43,7 @@ fn a_saga_needs_no_vote_and_no_lock() {
     assert_eq!(metric(&trace, "everywhere_ms"), Some(90.0));
     assert_eq!(metric(&trace, "in_doubt_ms"), Some(0.0));
     for property in [ATOMIC, ISOLATED, MONEY, OVERDRAFT, RESOLVED] {
-        holds(&trace, property);
+        assert_holds(&trace, property);
     }
     assert_eq!(promised(&trace, ISOLATED), Err(unless::NOTHING_IS_LOCKED.to_string()));
     for participants in 2..=6_u64 {
@@ -59,7 +60,7 @@ fn claim_13_compensation_does_not_wait_for_a_crashed_node() {
     let trace = run(query);
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
     let (decision, why) = (Decision::Abort, Why::NoAnswer(N2));
-    assert!(announced(query, &Note::Verdict { tx: T1, decision, why }));
+    assert!(has_note(query, &Note::Verdict { tx: T1, decision, why }));
     // The step times out 300 ms after the credit was sent at 45 ms. Node 2 restarts at 1 s.
     assert_eq!(time_of(&trace, "decides-abort"), 355_000);
     assert_eq!(time_of(&trace, "compensates"), 465_000);
@@ -70,7 +71,7 @@ fn claim_13_compensation_does_not_wait_for_a_crashed_node() {
 #[test]
 fn claim_13_the_crash_that_blocks_two_phase_commit_locks_nothing() {
     let blocked = run(link("blocked"));
-    breaks(&blocked, TERMINATION);
+    assert_violated(&blocked, TERMINATION);
     let saga = run(link("saga-same-crash"));
     for node in [N1, N2] {
         assert_ne!(row(&blocked, node, card::LOCKED).as_deref(), Some("no"));
@@ -80,7 +81,7 @@ fn claim_13_the_crash_that_blocks_two_phase_commit_locks_nothing() {
     let query = link("saga-goes-on");
     let trace = run(query);
     assert_eq!(balances(&trace), ["$1,500", "$3,500"]);
-    assert!(announced(query, &Note::Recovered { open: 1 }));
+    assert!(has_note(query, &Note::Recovered { open: 1 }));
     assert_no_violations(&trace);
 }
 
@@ -90,37 +91,41 @@ fn claim_13_the_crash_that_blocks_two_phase_commit_locks_nothing() {
 fn a_saga_that_stays_half_done_says_so() {
     for query in [link("saga-same-crash"), "protocol=saga&do=28.271ms.crash.C"] {
         let trace = run(query);
-        let unjudged = Standing::Unjudged;
+        let unjudged = PropertyStatus::Unjudged;
         assert_eq!(*standing(&trace, ATOMIC), unjudged(open::half_done(TRANSFER)), "{query}");
         assert_eq!(
             *standing(&trace, MONEY),
-            unjudged(open::on_its_way(TRANSFER, 1_000)),
+            unjudged(open::in_transit(TRANSFER, 1_000)),
             "{query}"
         );
-        assert_eq!(breaks(&trace, RESOLVED), broken::half_done(TRANSFER, N1, N2), "{query}");
+        assert_eq!(
+            assert_violated(&trace, RESOLVED),
+            broken::half_done(TRANSFER, N1, N2),
+            "{query}"
+        );
         assert_eq!(promised(&trace, RESOLVED), Err(unless::STAYS_HALF_DONE.to_string()));
         assert!(trace.verdicts.iter().all(|verdict| verdict.name != TERMINATION));
-        let way = text::saga::on_its_way(TRANSFER, 1_000, 0);
+        let way = text::saga::in_transit(TRANSFER, 1_000, 0);
         let crash = part_text(&trace, "crash").expect("the coordinator crashes");
         assert!(crash.ends_with(&way), "{query}: {crash}");
         let shown = |at: u32| match trace.stage().card(at, N1).picture {
             Some(Picture::Money { change, .. }) => change,
             other => panic!("{other:?}"),
         };
-        assert_eq!(shown(trace.last()), Some(card::on_its_way(1_000)), "{query}");
+        assert_eq!(shown(trace.last()), Some(card::in_transit(1_000)), "{query}");
     }
     // The request is still in flight when the coordinator crashes.
     let later = run("protocol=saga&latency=constant&do=20ms.crash.C");
     assert_eq!(part_text(&later, "step"), Some(text::saga::step(N1, TRANSFER, 1_000, true)));
     // Every step is done, but Node 2 has not received the release of its credit.
     let pending = run("protocol=saga&latency=constant&do=80ms.crash.C");
-    assert_eq!(breaks(&pending, RESOLVED), broken::pending(TRANSFER, N2, 1_000));
-    holds(&pending, ATOMIC);
-    holds(&pending, MONEY);
+    assert_eq!(assert_violated(&pending, RESOLVED), broken::pending(TRANSFER, N2, 1_000));
+    assert_holds(&pending, ATOMIC);
+    assert_holds(&pending, MONEY);
     // Once the coordinator restarts, all three guarantees hold.
     let back = run(link("saga-goes-on"));
     for property in [ATOMIC, MONEY, RESOLVED] {
-        holds(&back, property);
+        assert_holds(&back, property);
     }
 }
 
@@ -132,7 +137,7 @@ fn a_compensation_does_not_wait_for_another() {
     assert_eq!(balances(&trace), ["$2,500", "$3,500"]);
     assert_eq!(
         *standing(&trace, MONEY),
-        Standing::Unjudged(open::on_its_way(TRANSFER, -1_000)),
+        PropertyStatus::Unjudged(open::in_transit(TRANSFER, -1_000)),
         "Node 2 has to undo its step, too"
     );
 }
@@ -143,7 +148,7 @@ fn only_the_end_of_a_transfer_is_narrated() {
     let trace = run(link("saga-audit"));
     assert_eq!(
         part_text(&trace, "end"),
-        Some(text::saga::end(TRANSFER, Closes::Finished, (5_000, 5_000), 0))
+        Some(text::saga::end(TRANSFER, SagaEnding::Finished, (5_000, 5_000), 0))
     );
     let part = trace.beats.iter().find(|part| part.name == "end").expect("listed");
     let audited = (0..=trace.last())
@@ -166,7 +171,7 @@ fn claim_13_a_step_that_is_rejected_undoes_the_others() {
     let trace = run(query);
     assert_eq!(balances(&trace), ["$4,500", "$2,500", "$500"]);
     let (decision, why) = (Decision::Abort, Why::Rejected(NodeId(3)));
-    assert!(announced(query, &Note::Verdict { tx: T2, decision, why }));
+    assert!(has_note(query, &Note::Verdict { tx: T2, decision, why }));
     // Two-phase commit reaches the same balances without a debit that must be undone.
     let votes = run(&query.replace("protocol=saga&", ""));
     assert_eq!(balances(&votes), balances(&trace));
@@ -183,10 +188,10 @@ fn claim_14_other_transactions_see_a_half_done_saga() {
     let audit = run(link("saga-audit"));
     assert_eq!(metric(&audit, "audit"), Some(4_000.0));
     assert_eq!(metric(&audit, "money"), Some(5_000.0), "nothing is lost");
-    assert_eq!(breaks(&audit, ISOLATED), broken::audit(4_000, 5_000));
+    assert_eq!(assert_violated(&audit, ISOLATED), broken::audit(4_000, 5_000));
     let seen = run(link("saga-seen"));
     assert_eq!(balances(&seen), ["$2,500", "$2,500"], "$2,000 could have been paid");
-    assert_eq!(breaks(&seen, ISOLATED), broken::isolated(N1, "Transfer 1", SECOND));
+    assert_eq!(assert_violated(&seen, ISOLATED), broken::isolated(N1, "Transfer 1", SECOND));
     // For comparison, two-phase commit makes the audit wait for the locks, so it finds the correct
     // total.
     let locked = run("latency=constant&do=30ms.audit.C");
@@ -202,10 +207,10 @@ fn claim_14_pending_money_cannot_be_spent() {
     assert_eq!(balances(&kept), ["$2,500"; 3]);
     assert_no_violations(&kept);
     let spent = run(link("pending"));
-    assert_eq!(breaks(&spent, OVERDRAFT), broken::overdraft(N2, -400));
-    holds(&spent, MONEY);
+    assert_eq!(assert_violated(&spent, OVERDRAFT), broken::overdraft(N2, -400));
+    assert_holds(&spent, MONEY);
     let twice = run(link("undo-once"));
-    assert_eq!(breaks(&twice, MONEY), broken::money_is(6_000, 5_000));
+    assert_eq!(assert_violated(&twice, MONEY), broken::wrong_total(6_000, 5_000));
 }
 
 /// The compensation overtakes the credit, which the network holds back, so the credit is never
@@ -216,7 +221,7 @@ fn a_step_that_comes_after_its_compensation_is_not_done() {
                  900ms.deliver.C-N2.1";
     let trace = run(query);
     assert_eq!(balances(&trace), ["$2,500", "$2,500"]);
-    let refused = trace.letters.iter().filter(|letter| letter.label == "REFUSED T1").count();
+    let refused = trace.letters.iter().filter(|message| message.label == "REFUSED T1").count();
     assert!(refused >= 1, "a late CREDIT is answered");
     assert_no_violations(&trace);
 }
@@ -261,11 +266,15 @@ fn money_is_back_when_every_compensation_is_done() {
         moments::<TwoPhaseCommit>(&query, |now| {
             let undoes = |(_, note): (NodeId, &Note)| note.fact() == "compensates";
             undone += u32::from(now.notes().any(undoes));
-            let desk = now.world.node(COORDINATOR).desk().expect("the coordinator");
+            let coordinator = now.world.node(COORDINATOR).desk().expect("the coordinator");
             let banks = now.protocol.banks().filter_map(|id| now.world.node(id).bank());
             let banks: Vec<_> = banks.collect();
             let sum: i64 = banks.iter().map(|bank| now.protocol.spendable_balance(bank)).sum();
-            end = Some((desk.deals.is_empty(), sum, banks.len() as i64 * now.protocol.balance));
+            end = Some((
+                coordinator.deals.is_empty(),
+                sum,
+                banks.len() as i64 * now.protocol.balance,
+            ));
         });
         let (is_over, sum, opening) = end.expect("a run has events");
         if is_over {

@@ -5,7 +5,7 @@ use super::{N1, N2, SECOND, TRANSFER, link, part_text, run};
 use crate::lesson::{AnyLesson, Entry, Lesson};
 use crate::patterns::testing::moments;
 use crate::patterns::testing::support::{
-    Rules, chance, disturbed, drawn, link as linked, pick, stories,
+    Rules, link as linked, pick, random_link, seeded_rng, stories, with_random_acts,
 };
 use crate::patterns::testing::wording::{common_prefix, common_suffix};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
@@ -13,7 +13,7 @@ use crate::patterns::two_phase_commit::algorithm::{Line, RULES};
 use crate::patterns::two_phase_commit::message::{Message, Note};
 use crate::patterns::two_phase_commit::nodes::COORDINATOR;
 use crate::patterns::two_phase_commit::record::{Decision, Tx};
-use crate::patterns::two_phase_commit::text::{self, Commits, Ends, Point};
+use crate::patterns::two_phase_commit::text::{self, CommittedAt, Ending, Finality};
 use crate::sim::Span;
 
 #[test]
@@ -27,7 +27,7 @@ fn a_missing_rule_is_named_when_it_matters() {
     ] {
         assert_eq!(
             part_text(&run(link(id)), "broken-rule"),
-            Some(text::without(line, who)),
+            Some(text::skipped_rule(line, who)),
             "{id}"
         );
     }
@@ -55,24 +55,24 @@ fn a_reversible_commit_is_not_called_final() {
             "{query}"
         );
     };
-    says("latency=constant", Point::Final);
-    says(link("commit-point"), Point::TooEarly);
-    says(link("three-phase-split"), Point::PerhapsSplit);
+    says("latency=constant", Finality::Final);
+    says(link("commit-point"), Finality::TooEarly);
+    says(link("three-phase-split"), Finality::PerhapsSplit);
     for id in ["log-then-vote", "never-guess", "lock-again"] {
-        says(link(id), Point::RuleOff);
+        says(link(id), Finality::RuleOff);
     }
 }
 
 #[test]
 fn an_abort_caption_names_a_conflicting_commit() {
     for (id, commits) in [
-        ("never-guess", Commits::Node(COORDINATOR)),
-        ("commit-point", Commits::Node(COORDINATOR)),
-        ("three-phase-split", Commits::Node(COORDINATOR)),
-        ("one-no", Commits::None),
+        ("never-guess", CommittedAt::Node(COORDINATOR)),
+        ("commit-point", CommittedAt::Node(COORDINATOR)),
+        ("three-phase-split", CommittedAt::Node(COORDINATOR)),
+        ("one-no", CommittedAt::None),
     ] {
         let words = part_text(&run(link(id)), "abort").expect("it aborts");
-        assert!(words.ends_with(&text::but(TRANSFER, commits)), "{id}: {words}");
+        assert!(words.ends_with(&text::commit_conflict(TRANSFER, commits)), "{id}: {words}");
     }
 }
 
@@ -111,7 +111,7 @@ fn the_release_of_a_lock_is_narrated() {
 #[test]
 fn the_story_names_the_account_that_stays_locked() {
     let words = |query: &str| part_text(&run(query), "carried-out").expect("it is committed");
-    let says = |hides| text::carried_out(N2, TRANSFER, Decision::Commit, true, 3_500, hides);
+    let says = |hides| text::decision_applied(N2, TRANSFER, Decision::Commit, true, 3_500, hides);
     assert_eq!(words(""), says(&[N1]));
     let (one, other) = (says(&[N1]), says(&[N2]));
     let stays_locked = common_suffix(&one, &other);
@@ -125,10 +125,10 @@ fn the_story_names_the_account_that_stays_locked() {
 #[test]
 fn a_node_that_decides_alone_is_narrated_without_asking_who_responds() {
     let trace = run("latency=constant&off=never-guess&do=0.drop.C-N1.2");
-    let told_at = |name: &str| trace.beats.iter().find(|part| part.name == name)?.at;
-    assert_eq!(told_at("doubt"), None);
-    let aborts = told_at("abort").expect("the abort is narrated");
-    assert_eq!(told_at("broken-rule"), Some(aborts));
+    let event_of = |name: &str| trace.beats.iter().find(|part| part.name == name)?.at;
+    assert_eq!(event_of("doubt"), None);
+    let aborts = event_of("abort").expect("the abort is narrated");
+    assert_eq!(event_of("broken-rule"), Some(aborts));
     assert_eq!(trace.record(aborts).node, Some(N1));
     assert!(!trace.record(aborts).breaks.is_empty(), "the coordinator has committed");
     for part in trace.beats.iter().filter(|part| part.at.is_some()) {
@@ -172,8 +172,8 @@ fn votes_that_were_not_heard_are_not_called_missing() {
 #[test]
 fn no_text_speaks_of_locks_that_are_not_there() {
     let trace = run(link("lock"));
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let mut words: Vec<&str> = came.map(|part| part.text.as_str()).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let mut words: Vec<&str> = occurred.map(|part| part.text.as_str()).collect();
     words.extend(trace.records.iter().flat_map(|r| &r.notes).map(|note| note.text.as_str()));
     for text in words {
         assert!(!text.contains("locks the account") && !text.contains("unlocks"), "{text}");
@@ -183,11 +183,11 @@ fn no_text_speaks_of_locks_that_are_not_there() {
 /// Every text stays within the length that fits on the page.
 #[test]
 fn no_text_is_too_long() {
-    let mut wrong = Vec::new();
-    let mut check = |what: &str, text: &str, most: usize| {
+    let mut problems = Vec::new();
+    let mut check = |what: &str, text: &str, max_len: usize| {
         let length = text.chars().count();
-        if length > most {
-            wrong.push(format!("{what} has {length} of {most}: {text}"));
+        if length > max_len {
+            problems.push(format!("{what} has {length} of {max_len}: {text}"));
         }
     };
     let phrases = TwoPhaseCommit::phrases();
@@ -222,7 +222,7 @@ fn no_text_is_too_long() {
             check("event", &line.join(" "), 230);
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 /// The events of a run that the story's predictions are checked against. Each tuple starts with the
@@ -245,15 +245,15 @@ fn predictions_of_the_story_hold() {
     let known = stories(&lesson);
     let (mut finals, mut ends) = (0, 0);
     for number in 0..600 {
-        let mut rng = chance(0x2bc0, number);
+        let mut rng = seeded_rng(0x2bc0, number);
         let base = match known.get(number as usize) {
             Some(link) => link.clone(),
             None if number % 2 == 0 => {
                 pick(&mut rng, &known).clone().with_param("seed", Some(&number.to_string()))
             }
-            None => drawn(&lesson, Rules::PerhapsBroken, &mut rng),
+            None => random_link(&lesson, Rules::MaybeOff, &mut rng),
         };
-        let link = disturbed(&lesson, &base, &lesson.run_within(&base, 400), 8, &mut rng);
+        let link = with_random_acts(&lesson, &base, &lesson.run_within(&base, 400), 8, &mut rng);
         let trace = lesson.run(&link);
         let query = link.to_string();
         let query = query.split_once('?').map_or("", |(_, query)| query);
@@ -286,7 +286,7 @@ fn predictions_of_the_story_hold() {
                     "the audit".to_string(),
                     format!("Audit {}", tx.0),
                 ];
-                if names.iter().any(|name| part.text == text::commit_point(name, Point::Final)) {
+                if names.iter().any(|name| part.text == text::commit_point(name, Finality::Final)) {
                     let early = |(event, of, how): &(u32, Tx, Decision)| {
                         of == tx && (*how == Decision::Abort || *event < at)
                     };
@@ -294,7 +294,7 @@ fn predictions_of_the_story_hold() {
                     finals += 1;
                 }
                 let is_final = |name: &String| {
-                    let [kept, lost] = [1, 0].map(|sum| text::end(name, Ends::Final, (sum, 1)));
+                    let [kept, lost] = [1, 0].map(|sum| text::end(name, Ending::Final, (sum, 1)));
                     part.text.starts_with(common_prefix(&kept, &lost))
                 };
                 if part.name == "end" && names.iter().any(is_final) {

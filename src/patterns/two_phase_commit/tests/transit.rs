@@ -2,13 +2,13 @@
 //! missing only if the message is lost.
 
 use super::{TRANSFER, part_text, run};
-use crate::patterns::testing::{badges, breaks, holds, measure, metric, standing};
+use crate::patterns::testing::{assert_holds, assert_violated, badges, measure, metric, standing};
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::guarantees::{ATOMIC, MONEY};
-use crate::patterns::two_phase_commit::text::saga::{self, Closes};
+use crate::patterns::two_phase_commit::text::saga::{self, SagaEnding};
 use crate::patterns::two_phase_commit::text::{broken, open};
 use crate::run::Trace;
-use crate::run::trace::{RecordKind, Standing};
+use crate::run::trace::{PropertyStatus, RecordKind};
 
 const SAGA: &str = "protocol=saga&latency=constant";
 
@@ -29,14 +29,14 @@ fn with(query: &str, act: &str) -> Trace {
 fn money_is_not_missing_if_its_message_arrives() {
     for (query, _) in ONLY_RECORD {
         let trace = with(query, "");
-        holds(&trace, MONEY);
+        assert_holds(&trace, MONEY);
         if query.contains("saga") {
-            holds(&trace, ATOMIC);
+            assert_holds(&trace, ATOMIC);
         }
     }
     let early = run("latency=constant&off=all-votes&do=0.delay.C-N2.1.80ms");
     assert_eq!(badges(&early)[1..], ["$1,500", "$3,500"]);
-    holds(&early, MONEY);
+    assert_holds(&early, MONEY);
 }
 
 #[test]
@@ -44,8 +44,8 @@ fn money_is_missing_from_the_event_at_which_its_message_is_lost() {
     for (query, message) in ONLY_RECORD {
         let act = format!("~0.drop.{message}");
         let trace = with(query, &act);
-        assert_eq!(breaks(&trace, MONEY), broken::money_is(4_000, 5_000), "{query}");
-        let Standing::Broken(event, _) = *standing(&trace, MONEY) else { unreachable!() };
+        assert_eq!(assert_violated(&trace, MONEY), broken::wrong_total(4_000, 5_000), "{query}");
+        let PropertyStatus::Broken(event, _) = *standing(&trace, MONEY) else { unreachable!() };
         assert_eq!(trace.record(event).kind, RecordKind::Lost, "{query}");
         let measured = measure::<TwoPhaseCommit>(&format!("latency=constant&{query}{act}"));
         let verdict = measured.verdicts.iter().find(|verdict| verdict.name == MONEY);
@@ -56,17 +56,17 @@ fn money_is_missing_from_the_event_at_which_its_message_is_lost() {
 #[test]
 fn money_in_a_message_that_is_held_is_not_judged() {
     let trace = with("protocol=none&do=40ms.crash.C", "~0.hold.C-N2.1");
-    assert_eq!(*standing(&trace, MONEY), Standing::Unjudged(open::IN_A_MESSAGE.to_string()));
+    assert_eq!(*standing(&trace, MONEY), PropertyStatus::Unjudged(open::IN_A_MESSAGE.to_string()));
     assert_eq!(metric(&trace, "money"), Some(5_000.0));
 }
 
 #[test]
 fn the_story_counts_money_in_flight() {
     let closed = run(&format!("{SAGA}&off=repeat-undo&do=5ms.crash.N2"));
-    let text = saga::end(TRANSFER, Closes::Unacknowledged, (5_000, 5_000), 1_000);
+    let text = saga::end(TRANSFER, SagaEnding::Unacknowledged, (5_000, 5_000), 1_000);
     assert_eq!(part_text(&closed, "end"), Some(text));
     let crashed = run(&format!("{SAGA}&do=50ms.crash.C"));
     let text = part_text(&crashed, "crash").expect("the coordinator crashes");
-    assert!(text.ends_with(&saga::on_its_way(TRANSFER, 1_000, 1_000)), "{text}");
+    assert!(text.ends_with(&saga::in_transit(TRANSFER, 1_000, 1_000)), "{text}");
     assert_eq!(badges(&crashed)[1..], ["$1,500", "$3,500"]);
 }

@@ -2,8 +2,8 @@
 //! inspector.
 
 use super::events::{account as letter_of, node, signed};
-use crate::patterns::kit::words::many;
-use crate::patterns::two_phase_commit::record::{Decision, Line, Record, Tx, Writing, money};
+use crate::patterns::kit::words::pluralize;
+use crate::patterns::two_phase_commit::record::{Decision, Line, Record, Tx, WriteMode, money};
 use crate::sim::NodeId;
 use crate::sim::sorted::SortedMap;
 
@@ -74,7 +74,7 @@ pub fn promised(change: i64) -> String {
 }
 
 /// Returns the label for money in transit.
-pub fn on_its_way(amount: i64) -> String {
+pub fn in_transit(amount: i64) -> String {
     format!("{} on its way", money(amount))
 }
 
@@ -126,7 +126,7 @@ pub fn participant(tx: Tx, who: NodeId) -> String {
 pub fn unfinished(transfers: usize) -> String {
     match transfers {
         0 => "No open transfer".to_string(),
-        open => many(open as u64, "open transfer"),
+        open => pluralize(open as u64, "open transfer"),
     }
 }
 
@@ -142,7 +142,7 @@ pub fn forcing(decision: Decision, record: Option<u32>) -> String {
     format!("{decision} is being forced{}", at(record))
 }
 
-pub fn telling(decision: Decision, record: Option<u32>) -> String {
+pub fn sending(decision: Decision, record: Option<u32>) -> String {
     format!("{decision} is being told{}", at(record))
 }
 
@@ -151,10 +151,10 @@ pub fn record(line: &Line, is_durable: bool) -> String {
     let record = &line.record;
     match (is_durable, line.writing) {
         (true, _) => format!("{record} is on disk."),
-        (false, Writing::Forced) => {
+        (false, WriteMode::Forced) => {
             format!("{record} is being forced to disk. A crash may lose it.")
         }
-        (false, Writing::Lazy) => {
+        (false, WriteMode::Lazy) => {
             format!("{record} is in memory until the next forced write.")
         }
     }

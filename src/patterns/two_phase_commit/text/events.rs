@@ -2,9 +2,9 @@
 //! messages, timers, commands and notes. A note is something that a node reports during a step.
 
 use super::names::Names;
-use crate::lesson::text::{capital, timer_fired};
+use crate::lesson::text::{capitalize, timer_fired};
 use crate::patterns::kit::names::letter;
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::patterns::two_phase_commit::message::{Command, Message, Note, Timer, Vote, Why};
 use crate::patterns::two_phase_commit::record::{Decision, Record, Task, money};
 use crate::sim::NodeId;
@@ -59,9 +59,9 @@ pub fn signed(dollars: i64) -> String {
 
 /// Describes a completed fsync that made `records` durable at the node `who`.
 pub fn on_disk(who: NodeId, records: &[Record], names: Names<'_>) -> String {
-    let says: Vec<String> = records.iter().map(|record| names.record(record)).collect();
+    let labels: Vec<String> = records.iter().map(|record| names.record(record)).collect();
     let are = if records.len() == 1 { "is" } else { "are" };
-    format!("{} {are} on {}'s disk.", listed(&says), node(who))
+    format!("{} {are} on {}'s disk.", listed(&labels), node(who))
 }
 
 /// The message labels that exports and the model checker use, unchanged since their release. The
@@ -154,7 +154,7 @@ impl fmt::Display for Why {
             Why::Refused(who) => write!(f, "{} voted no", node(*who)),
             Why::TimedOut { had: 0, .. } => f.write_str("no vote came in time"),
             Why::TimedOut { had, of, .. } => {
-                write!(f, "only {had} of {} came in time", many(*of, "vote"))
+                write!(f, "only {had} of {} came in time", pluralize(*of, "vote"))
             }
             Why::Recovered => f.write_str("the log held no decision after the crash"),
             Why::Logged => f.write_str("the log says so"),
@@ -171,7 +171,7 @@ impl fmt::Display for Why {
 }
 
 /// A participant's decision with its reason: “commits the transfer, as Node 1 says”.
-pub fn does(tx: impl fmt::Display, decision: Decision, why: Why) -> String {
+pub fn decision_clause(tx: impl fmt::Display, decision: Decision, why: Why) -> String {
     let does = match decision {
         Decision::Commit => "commits",
         Decision::Abort => "aborts",
@@ -228,7 +228,11 @@ pub fn note(note: &Note, names: Names<'_>) -> String {
                 Decision::Commit => "is now",
                 Decision::Abort => "is still",
             };
-            format!("It {}. The balance {is} {}.", does(&tx, *decision, *why), money(*balance))
+            format!(
+                "It {}. The balance {is} {}.",
+                decision_clause(&tx, *decision, *why),
+                money(*balance)
+            )
         }
         Note::InDoubt { peers: false, .. } => {
             format!("It is in doubt about {tx} and asks the coordinator.")
@@ -247,7 +251,7 @@ pub fn note(note: &Note, names: Names<'_>) -> String {
         Note::Ended { .. } => format!("It waits for no further reply and closes {tx}."),
         Note::Recovered { open: 0 } => "It has no transfer to resume.".to_string(),
         Note::Recovered { open } => {
-            format!("It finds {} in its log.", many(*open, "unfinished transfer"))
+            format!("It finds {} in its log.", pluralize(*open, "unfinished transfer"))
         }
         Note::Moved { change: 0, balance, .. } => {
             format!("{tx} reads the balance: {}.", money(*balance))
@@ -268,7 +272,7 @@ pub fn note(note: &Note, names: Names<'_>) -> String {
         Note::Compensated { change, balance, seen, .. } => {
             let (change, balance) = (signed(*change), money(*balance));
             let seen = seen.map_or_else(String::new, |by| {
-                format!(" {} has used the account in between.", capital(&names.of(by)))
+                format!(" {} has used the account in between.", capitalize(&names.of(by)))
             });
             format!("It undoes its step of {tx}: {change} makes the balance {balance}.{seen}")
         }
@@ -277,5 +281,5 @@ pub fn note(note: &Note, names: Names<'_>) -> String {
         }
         Note::Released { .. } => format!("The money from {tx} can be spent now."),
     };
-    capital(&sentence)
+    capitalize(&sentence)
 }

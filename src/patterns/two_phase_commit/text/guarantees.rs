@@ -128,7 +128,7 @@ pub mod open {
 
     /// Describes money in transit. `amount` is negative if a debit has been compensated while its
     /// credit is still in effect. The accounts then hold more than at the start.
-    pub fn on_its_way(tx: &str, amount: i64) -> String {
+    pub fn in_transit(tx: &str, amount: i64) -> String {
         match amount < 0 {
             true => {
                 format!("{} of {tx} is in two accounts until one step is undone", money(-amount))
@@ -144,8 +144,8 @@ pub mod open {
 /// Descriptions of guarantee violations.
 pub mod broken {
     use super::{account, node};
-    use crate::patterns::two_phase_commit::grounds::{Groundless, Lack};
-    use crate::patterns::two_phase_commit::history::Changed;
+    use crate::patterns::two_phase_commit::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
+    use crate::patterns::two_phase_commit::history::Reversal;
     use crate::patterns::two_phase_commit::record::money;
     use crate::sim::NodeId;
 
@@ -157,30 +157,35 @@ pub mod broken {
         format!("{} commits {tx}, but {} has not voted yes", node(who), node(missing))
     }
 
-    pub fn grounded(Groundless { who, lack, .. }: &Groundless, tx: &str) -> String {
+    pub fn unjustified_abort(
+        UnjustifiedAbort { who, lack, .. }: &UnjustifiedAbort,
+        tx: &str,
+    ) -> String {
         let why = match lack {
-            Lack::NoRefusal(voter) => {
+            ReasonFlaw::NoRefusal(voter) => {
                 format!("because {} voted no, which it did not do", node(*voter))
             }
-            Lack::AllInTime => "for want of votes, although all of them came in time".to_string(),
-            Lack::NoCrash => "after a crash, although it had decided before".to_string(),
-            Lack::NotLogged => "by its log, although it had not decided that".to_string(),
-            Lack::HasCommitted(by) => {
+            ReasonFlaw::AllInTime => {
+                "for want of votes, although all of them came in time".to_string()
+            }
+            ReasonFlaw::NoCrash => "after a crash, although it had decided before".to_string(),
+            ReasonFlaw::NotLogged => "by its log, although it had not decided that".to_string(),
+            ReasonFlaw::HasCommitted(by) => {
                 format!("because {} says so, which has committed it", node(*by))
             }
-            Lack::HasNotAborted(by) => {
+            ReasonFlaw::HasNotAborted(by) => {
                 format!("because {} says so, which has not aborted it", node(*by))
             }
-            Lack::NotRefused => "by itself, although it has not voted no".to_string(),
-            Lack::WasReady => "by itself, although it was ready to commit".to_string(),
-            Lack::NotTakenOver => "by itself, although it has not taken over".to_string(),
-            Lack::AllYes => "although every node voted yes".to_string(),
-            Lack::Impatience => "by itself, although it has voted yes".to_string(),
+            ReasonFlaw::NotRefused => "by itself, although it has not voted no".to_string(),
+            ReasonFlaw::WasReady => "by itself, although it was ready to commit".to_string(),
+            ReasonFlaw::NotTakenOver => "by itself, although it has not taken over".to_string(),
+            ReasonFlaw::AllYes => "although every node voted yes".to_string(),
+            ReasonFlaw::Impatience => "by itself, although it has voted yes".to_string(),
         };
         format!("{} aborts {tx} {why}", node(*who))
     }
 
-    pub fn stability(Changed { who, decisions, .. }: &Changed, tx: &str) -> String {
+    pub fn stability(Reversal { who, decisions, .. }: &Reversal, tx: &str) -> String {
         let who = node(*who);
         match decisions {
             None => format!("{who} voted on {tx} first one way and then the other"),
@@ -188,7 +193,7 @@ pub mod broken {
         }
     }
 
-    pub fn money_is(sum: i64, opening: i64) -> String {
+    pub fn wrong_total(sum: i64, opening: i64) -> String {
         match sum < opening {
             true => format!("{} of {} is missing", money(opening - sum), money(opening)),
             false => format!("there is {} more than at the start", money(sum - opening)),

@@ -16,14 +16,14 @@ mod story;
 
 use super::message::Command;
 use super::record::money;
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::tables::{bad, good};
 
 pub(super) use events::{COORDINATOR, flag, note, on_disk, timer_fires};
 pub use events::{account, node, signed};
 pub(super) use guarantees::{broken, open, unless};
-pub(super) use names::{Names, named};
+pub(super) use names::{Names, tx_name};
 pub(super) use story::*;
 
 // The pattern.
@@ -397,7 +397,7 @@ pub(super) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-pub(super) fn asked(command: &Command) -> String {
+pub(super) fn describe_command(command: &Command) -> String {
     match command {
         Command::Transfer { from, to, amount } => format!(
             "A customer orders a transfer of {} from {} to {}.",
@@ -571,7 +571,7 @@ const CHECKS: &[Phrase] = &[
 
 /// Returns the title of the check with this id.
 pub(super) const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }
 
 // Metrics.
@@ -595,9 +595,11 @@ pub(super) const METRICS: &[(&str, &str)] = &[
     ("in_no_account", "Money in no account at the end, $"),
 ];
 
-pub(super) const COUNTED: &str = "counted in the protocol: rounds × participants";
-pub(super) const SLOWEST: &str = "the slowest of all round trips, and the forced writes in a row";
-pub(super) const IN_A_ROW: &str = "a round trip and a forced write for each step, all in a row";
+pub(super) const COUNT_FORMULA: &str = "counted in the protocol: rounds × participants";
+pub(super) const PARALLEL_FORMULA: &str =
+    "the slowest of all round trips, and the forced writes in a row";
+pub(super) const SEQUENTIAL_FORMULA: &str =
+    "a round trip and a forced write for each step, all in a row";
 
 /// Sweeps: a title, and a hint on what to watch.
 pub(super) const SWEEPS: &[Phrase] = &[

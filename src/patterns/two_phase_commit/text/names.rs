@@ -1,7 +1,7 @@
 //! The names that the page displays for transactions, messages and log records.
 
 use super::events::signed;
-use crate::lesson::text::capital;
+use crate::lesson::text::capitalize;
 use crate::patterns::two_phase_commit::TwoPhaseCommit;
 use crate::patterns::two_phase_commit::history::History;
 use crate::patterns::two_phase_commit::message::Message;
@@ -22,7 +22,9 @@ impl Names<'_> {
     fn task(self, tx: Tx) -> Task {
         match self {
             Names::Codes => Task::Transfer,
-            Names::Words(_, history) => history.deed(tx).map_or(Task::Transfer, |deed| deed.task),
+            Names::Words(_, history) => {
+                history.deed(tx).map_or(Task::Transfer, |tx_history| tx_history.task)
+            }
         }
     }
 
@@ -30,7 +32,8 @@ impl Names<'_> {
     pub fn of(self, tx: Tx) -> String {
         let Names::Words(lesson, history) = self else { return tx.to_string() };
         let task = self.task(tx);
-        let has_several = history.deeds().filter(|(_, deed)| deed.task == task).nth(1).is_some();
+        let has_several =
+            history.deeds().filter(|(_, tx_history)| tx_history.task == task).nth(1).is_some();
         match task {
             Task::Transfer if has_several || lesson.concurrent > 1 => format!("Transfer {}", tx.0),
             Task::Transfer => ONLY_TRANSFER.to_string(),
@@ -79,9 +82,9 @@ impl Names<'_> {
 
     /// Returns "PREPARE −$1,000", or "Transfer 2: PREPARE −$1,000".
     pub fn message(self, message: &Message) -> String {
-        let (tx, words) = self.words(message);
+        let (tx, words) = self.message_label(message);
         match self.qualifier(tx) {
-            Some(name) => format!("{}: {words}", capital(name.trim_start_matches("the "))),
+            Some(name) => format!("{}: {words}", capitalize(name.trim_start_matches("the "))),
             None => words,
         }
     }
@@ -92,11 +95,11 @@ impl Names<'_> {
         match message {
             Message::Ask { .. } => "Decision?".to_string(),
             Message::Uncertain { .. } => "In doubt".to_string(),
-            _ => self.words(message).1.split(' ').next().unwrap_or_default().to_string(),
+            _ => self.message_label(message).1.split(' ').next().unwrap_or_default().to_string(),
         }
     }
 
-    fn words(self, message: &Message) -> (Tx, String) {
+    fn message_label(self, message: &Message) -> (Tx, String) {
         match *message {
             Message::Prepare { tx, change: 0, .. } => (tx, "PREPARE".into()),
             Message::Prepare { tx, change, .. } => (tx, format!("PREPARE {}", signed(change))),
@@ -130,7 +133,7 @@ impl Names<'_> {
 }
 
 /// Returns the name of `tx` inside a sentence.
-pub fn named(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> String {
+pub fn tx_name(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> String {
     Names::Words(lesson, world.history()).of(tx)
 }
 

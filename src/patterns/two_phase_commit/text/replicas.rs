@@ -1,7 +1,7 @@
 //! The sentences with which the story narrates a run that has a replicated coordinator.
 
 use super::events::node;
-use super::story::{Commits, but};
+use super::story::{CommittedAt, commit_conflict};
 use crate::patterns::two_phase_commit::record::Decision;
 use crate::sim::NodeId;
 
@@ -14,8 +14,8 @@ pub fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
 
 /// Narrates the commit point. `is_final` is whether all rules that make a decision final are
 /// enabled.
-pub fn commit_point(tx: &str, binds: bool) -> String {
-    let then = match binds {
+pub fn commit_point(tx: &str, is_final: bool) -> String {
+    let then = match is_final {
         true => "Any coordinator that takes over finds it, so no single crash can change that.",
         false => "But a rule is broken here, so a node may still decide otherwise.",
     };
@@ -30,7 +30,7 @@ pub fn takes_over(who: NodeId, tx: &str) -> String {
     )
 }
 
-pub fn found_out(who: NodeId, tx: &str, decision: Decision, commits: Commits) -> String {
+pub fn backup_decides(who: NodeId, tx: &str, decision: Decision, commits: CommittedAt) -> String {
     let node = node(who);
     match decision {
         Decision::Commit => format!(
@@ -40,7 +40,7 @@ pub fn found_out(who: NodeId, tx: &str, decision: Decision, commits: Commits) ->
         Decision::Abort => format!(
             "{node} has asked a majority about {tx} and found no COMMIT to complete. So it has \
              proposed ABORT, and a majority has accepted that. {}",
-            but(tx, commits)
+            commit_conflict(tx, commits)
         ),
     }
 }

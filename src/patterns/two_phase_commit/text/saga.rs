@@ -1,16 +1,16 @@
 //! The sentences with which the story narrates a saga.
 
 use super::events::{account, node, signed};
-use super::story::{because, in_all};
-use crate::lesson::text::capital;
+use super::story::{refusal_clause, total_sentence};
+use crate::lesson::text::capitalize;
 use crate::patterns::two_phase_commit::message::Why;
 use crate::patterns::two_phase_commit::record::money;
 use crate::patterns::two_phase_commit::refusal::Refusal;
 use crate::sim::NodeId;
 
 /// Narrates the first debit.
-pub fn step(who: NodeId, tx: &str, amount: i64, is_alone: bool) -> String {
-    let then = match is_alone {
+pub fn step(who: NodeId, tx: &str, amount: i64, is_coordinator_down: bool) -> String {
+    let then = match is_coordinator_down {
         true => " The coordinator is down, so it sends no further step for now.",
         false => "",
     };
@@ -25,7 +25,7 @@ pub fn step(who: NodeId, tx: &str, amount: i64, is_alone: bool) -> String {
 
 /// Describes the `amount` that is debited but not yet credited when the coordinator crashes.
 /// `carried` is the part of it that messages in flight will still credit.
-pub fn on_its_way(tx: &str, amount: i64, carried: i64) -> String {
+pub fn in_transit(tx: &str, amount: i64, carried: i64) -> String {
     let then = match carried {
         0 => "The coordinator's log says where it belongs, and no message carries it.".to_string(),
         _ => in_flight(carried),
@@ -59,11 +59,11 @@ pub fn complete(tx: &str, releases: bool) -> String {
     )
 }
 
-pub fn turn_back(tx: &str, why: Why) -> String {
+pub fn rollback(tx: &str, why: Why) -> String {
     format!(
         "{} cannot be completed, because {why}. A step that is committed cannot be aborted any \
          more, so it has to be undone by a compensation.",
-        capital(tx)
+        capitalize(tx)
     )
 }
 
@@ -74,7 +74,7 @@ pub fn rejected(tx: &str, who: NodeId, refusal: Option<Refusal>, done: usize) ->
         1 => "1 other step is done already.".to_string(),
         _ => format!("{done} other steps are done already."),
     };
-    format!("{} has rejected its step of {tx}{}. {then}", node(who), because(who, refusal))
+    format!("{} has rejected its step of {tx}{}. {then}", node(who), refusal_clause(who, refusal))
 }
 
 pub fn undone(who: NodeId, tx: &str, change: i64, balance: i64, seen: Option<&str>) -> String {
@@ -91,7 +91,7 @@ pub fn undone(who: NodeId, tx: &str, change: i64, balance: i64, seen: Option<&st
 
 /// The state in which the coordinator closes a saga.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Closes {
+pub enum SagaEnding {
     /// No node has anything left to do.
     Finished,
     /// The coordinator does not wait for acknowledgments, because a rule is disabled.
@@ -102,19 +102,19 @@ pub enum Closes {
 
 /// Narrates the end of a saga. `sum` is the bank's current total, `opening` is its initial total,
 /// and `carried` is the part of `sum` that is in messages in flight.
-pub fn end(tx: &str, closes: Closes, (sum, opening): (i64, i64), carried: i64) -> String {
+pub fn end(tx: &str, closes: SagaEnding, (sum, opening): (i64, i64), carried: i64) -> String {
     let closes = match closes {
-        Closes::Finished => format!(
+        SagaEnding::Finished => format!(
             "No node has anything left to do for {tx}, so the coordinator closes it and can forget \
              it."
         ),
-        Closes::Unacknowledged => {
+        SagaEnding::Unacknowledged => {
             format!("The coordinator closes {tx} without waiting for any acknowledgement.")
         }
-        Closes::GivingUp => format!("The coordinator closes {tx} without undoing any step."),
+        SagaEnding::GivingUp => format!("The coordinator closes {tx} without undoing any step."),
     };
     match carried {
-        0 => format!("{closes} {}", in_all(sum, opening)),
-        _ => format!("{closes} {} Of that, {}", in_all(sum, opening), in_flight(carried)),
+        0 => format!("{closes} {}", total_sentence(sum, opening)),
+        _ => format!("{closes} {} Of that, {}", total_sentence(sum, opening), in_flight(carried)),
     }
 }

@@ -1,11 +1,11 @@
 //! Text for the story that narrates a run. The story is divided into parts. Each part has a title
 //! and a narration, and some ask the learner a question.
 
-use super::events::{account, does, node, nodes};
+use super::events::{account, decision_clause, node, nodes};
 use super::names::entry;
 use crate::lesson::{Phrase, phrase};
-use crate::patterns::kit::story::Asked;
-use crate::patterns::kit::words::{capital, listed};
+use crate::patterns::kit::story::Question;
+use crate::patterns::kit::words::{capitalize, listed};
 use crate::patterns::two_phase_commit::algorithm::Line;
 use crate::patterns::two_phase_commit::message::{Command, Why};
 use crate::patterns::two_phase_commit::record::{Decision, money};
@@ -99,7 +99,7 @@ pub fn accounts(nodes: u16, balance: i64) -> String {
 
 /// The coordinator's first action on a transfer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Begins {
+pub enum FirstAction {
     /// Asks the nodes to prepare.
     Asks,
     /// With `protocol=none`: sends the debit.
@@ -107,26 +107,26 @@ pub enum Begins {
     /// Saga: logs all steps.
     Plans,
     /// Saga: sends the first step without waiting for the disk, because a rule is disabled.
-    Hurries,
+    SkipsFsync,
     /// Crashes before it has sent a message to every node concerned.
     Crashes,
 }
 
-pub fn order(command: &Command, begins: Begins) -> String {
-    let then = match begins {
-        Begins::Asks => {
+pub fn order(command: &Command, first_action: FirstAction) -> String {
+    let then = match first_action {
+        FirstAction::Asks => {
             "It notes BEGIN in its log, so far only in memory, and asks every node concerned to \
              prepare its part of the change."
         }
-        Begins::Debits => "There are no votes, so it sends the debit first.",
-        Begins::Plans => {
+        FirstAction::Debits => "There are no votes, so it sends the debit first.",
+        FirstAction::Plans => {
             "It writes all steps to its log before the first one, because after a crash it has to \
              know what is left to do."
         }
-        Begins::Hurries => {
+        FirstAction::SkipsFsync => {
             "It notes all steps in its log, so far only in memory, and sends the first one at once."
         }
-        Begins::Crashes => "It crashes before it has asked every node concerned.",
+        FirstAction::Crashes => "It crashes before it has asked every node concerned.",
     };
     format!("The coordinator gets an order: {command}. {then}")
 }
@@ -149,7 +149,7 @@ pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
 
 /// An account's role in a transaction that it prepares.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Can {
+pub enum AccountRole {
     /// Pays, with sufficient funds.
     Pay,
     /// Pays without sufficient funds, because the rule that checks the balance is disabled.
@@ -161,13 +161,15 @@ pub enum Can {
 }
 
 /// Narrates a prepare. `saves_first` is whether the node waits for its disk before it votes.
-pub fn prepare(who: NodeId, tx: &str, can: Can, locks: bool, saves_first: bool) -> String {
+pub fn prepare(who: NodeId, tx: &str, role: AccountRole, locks: bool, saves_first: bool) -> String {
     let (node, account) = (node(who), account(who));
-    let can = match can {
-        Can::Pay => format!("{node} has enough money in {account}"),
-        Can::Overdraw => format!("{node} does not check whether {account} holds enough money"),
-        Can::Receive => format!("{node} can add the money to {account}"),
-        Can::Read => format!("{node} can read the balance of {account}"),
+    let role = match role {
+        AccountRole::Pay => format!("{node} has enough money in {account}"),
+        AccountRole::Overdraw => {
+            format!("{node} does not check whether {account} holds enough money")
+        }
+        AccountRole::Receive => format!("{node} can add the money to {account}"),
+        AccountRole::Read => format!("{node} can read the balance of {account}"),
     };
     let record = entry("PREPARED", tx);
     let writes = match locks {
@@ -181,35 +183,35 @@ pub fn prepare(who: NodeId, tx: &str, can: Can, locks: bool, saves_first: bool) 
         }
         false => "It does not wait for its disk, but votes yes at once.",
     };
-    format!("{can}. {writes}. {then}")
+    format!("{role}. {writes}. {then}")
 }
 
 /// A participant's behavior after its yes vote.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Waits {
+pub enum AfterVote {
     /// Waits for the decision.
-    ForDecision,
+    WaitsForDecision,
     /// Three-phase: the nodes may decide among themselves.
-    ForOthers,
+    DecidesWithPeers,
     /// Three-phase: stays in doubt, because the rule that lets the nodes abort among themselves is
     /// disabled.
     InDoubt,
     /// Gives up after a timeout, because a rule is disabled.
-    NotForLong,
+    GivesUp,
 }
 
-pub fn yes(who: NodeId, tx: &str, waits: Waits) -> String {
-    let then = match waits {
-        Waits::ForDecision => {
+pub fn yes(who: NodeId, tx: &str, behavior: AfterVote) -> String {
+    let then = match behavior {
+        AfterVote::WaitsForDecision => {
             "It may not go back on that promise. Until it learns the decision, it is in doubt and \
              has to wait."
         }
-        Waits::ForOthers => {
+        AfterVote::DecidesWithPeers => {
             "Until it learns the decision, it is in doubt. If the coordinator falls silent, the \
              nodes may decide among themselves."
         }
-        Waits::InDoubt => "Until it learns the decision, it is in doubt.",
-        Waits::NotForLong => {
+        AfterVote::InDoubt => "Until it learns the decision, it is in doubt.",
+        AfterVote::GivesUp => {
             "Until it learns the decision, it is in doubt. Here it gives up if no decision comes \
              in time."
         }
@@ -218,7 +220,7 @@ pub fn yes(who: NodeId, tx: &str, waits: Waits) -> String {
 }
 
 /// The clause that gives the reason for a refusal of `who`; empty if the run does not show one.
-pub(super) fn because(who: NodeId, refusal: Option<Refusal>) -> String {
+pub(super) fn refusal_clause(who: NodeId, refusal: Option<Refusal>) -> String {
     let account = account(who);
     match refusal {
         Some(Refusal::Balance) => format!(", because {account} did not hold enough money"),
@@ -242,7 +244,7 @@ pub fn no(who: NodeId, tx: &str, refusal: Option<Refusal>, has_promised: bool) -
         "{} does not take part in {tx}{}. It has written REFUSED to its log, aborts on its own \
          and votes no. {then}",
         node(who),
-        because(who, refusal)
+        refusal_clause(who, refusal)
     )
 }
 
@@ -259,7 +261,7 @@ pub fn votes(tx: &str) -> String {
 
 /// The degree to which the coordinator's commit is final.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Point {
+pub enum Finality {
     /// The commit is final.
     Final,
     /// The commit is sent before it is on disk, because a rule is disabled.
@@ -271,22 +273,22 @@ pub enum Point {
     RuleOff,
 }
 
-pub fn commit_point(tx: &str, point: Point) -> String {
+pub fn commit_point(tx: &str, point: Finality) -> String {
     let then = match point {
-        Point::TooEarly => {
+        Finality::TooEarly => {
             return format!(
                 "The coordinator tells the nodes that {tx} is committed, but the record is not on \
                  its disk yet. If it crashes now, it may forget what the others carry out."
             );
         }
-        Point::Final => {
+        Finality::Final => {
             "From now on, no crash can change that. Only now may the coordinator tell the nodes."
         }
-        Point::PerhapsSplit => {
+        Finality::PerhapsSplit => {
             "A node that is cut off from all others may still decide otherwise, because it takes \
              their silence for a crash."
         }
-        Point::RuleOff => "But a rule is broken here, so a node may still decide otherwise.",
+        Finality::RuleOff => "But a rule is broken here, so a node may still decide otherwise.",
     };
     format!("The COMMIT record is on the coordinator's disk, so {tx} is committed. {then}")
 }
@@ -314,7 +316,7 @@ pub fn commits_in_crash(tx: &str) -> String {
 
 /// The place, if any, where a transaction is already committed when a node aborts it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Commits {
+pub enum CommittedAt {
     /// Nowhere.
     None,
     /// At the given node.
@@ -325,35 +327,37 @@ pub enum Commits {
     Majority,
 }
 
-pub fn but(tx: &str, commits: Commits) -> String {
+pub fn commit_conflict(tx: &str, commits: CommittedAt) -> String {
     match commits {
-        Commits::None => format!("No node has committed {tx}, so it has not changed any balance."),
-        Commits::Node(who) => format!("But {} has committed it.", node(who)),
-        Commits::Disk => format!("But {} is on the coordinator's disk.", entry("COMMIT", tx)),
-        Commits::Majority => {
+        CommittedAt::None => {
+            format!("No node has committed {tx}, so it has not changed any balance.")
+        }
+        CommittedAt::Node(who) => format!("But {} has committed it.", node(who)),
+        CommittedAt::Disk => format!("But {} is on the coordinator's disk.", entry("COMMIT", tx)),
+        CommittedAt::Majority => {
             format!("But a majority of the coordinators has {} on disk.", entry("COMMIT", tx))
         }
     }
 }
 
-pub fn aborted(tx: &str, why: Why, commits: Commits) -> String {
-    format!("{} is aborted, because {why}. {}", capital(tx), but(tx, commits))
+pub fn aborted(tx: &str, why: Why, commits: CommittedAt) -> String {
+    format!("{} is aborted, because {why}. {}", capitalize(tx), commit_conflict(tx, commits))
 }
 
 /// Narrates a participant's abort. `is_presumed` is whether the coordinator answered ABORT only
 /// because its log has no decision.
-pub fn aborts(who: NodeId, tx: &str, why: Why, is_presumed: bool, commits: Commits) -> String {
+pub fn aborts(who: NodeId, tx: &str, why: Why, is_presumed: bool, commits: CommittedAt) -> String {
     let does = match is_presumed {
         true => {
             format!("aborts {tx}: the coordinator finds no decision in its log, so it says ABORT")
         }
-        false => does(tx, Decision::Abort, why),
+        false => decision_clause(tx, Decision::Abort, why),
     };
-    format!("{} {does}. {}", capital(&node(who)), but(tx, commits))
+    format!("{} {does}. {}", capitalize(&node(who)), commit_conflict(tx, commits))
 }
 
 /// Narrates that the node `who` skips `line` of the algorithm, because that rule is disabled.
-pub fn without(line: Line, who: NodeId) -> String {
+pub fn skipped_rule(line: Line, who: NodeId) -> String {
     let (node, account) = (node(who), account(who));
     match line {
         Line::CheckMoney => format!(
@@ -400,11 +404,11 @@ pub fn without(line: Line, who: NodeId) -> String {
         Line::UndoOnce => format!(
             "UNDO arrives when nothing is left to undo, but {node} applies it to {account}."
         ),
-        line => without_at_coordinator(line).to_string(),
+        line => skipped_coordinator_rule(line).to_string(),
     }
 }
 
-fn without_at_coordinator(line: Line) -> &'static str {
+fn skipped_coordinator_rule(line: Line) -> &'static str {
     match line {
         Line::AllVotes => {
             "The coordinator does not wait for every vote: a yes from half of the nodes is enough \
@@ -461,7 +465,7 @@ pub fn crash(who: NodeId, doubt: &[NodeId]) -> String {
     };
     format!(
         "{} crashes. What is on its disk stays, but everything in its memory is lost.{doubt}",
-        capital(&node(who))
+        capitalize(&node(who))
     )
 }
 
@@ -514,7 +518,7 @@ pub fn takes_over(who: NodeId, tx: &str) -> String {
 pub fn waits(who: NodeId, tx: &str, behind: &str) -> String {
     format!(
         "{} has locked account {} at {}, so {tx} has to wait until {behind} is decided.",
-        capital(behind),
+        capitalize(behind),
         account(who),
         node(who)
     )
@@ -524,17 +528,17 @@ pub fn lock_free(who: NodeId, tx: &str, waited: Span) -> String {
     format!(
         "{} has waited {waited} for account {} at {}. Now the account is free, and the node \
          prepares {tx}.",
-        capital(tx),
+        capitalize(tx),
         account(who),
         node(who)
     )
 }
 
 /// Narrates a restart. `records` lists the records in the node's log, oldest first.
-pub fn restart(who: NodeId, says: &[String]) -> String {
+pub fn restart(who: NodeId, records: &[String]) -> String {
     const SHOWN: usize = 6;
-    let who = capital(&node(who));
-    let (earlier, last) = says.split_at(says.len().saturating_sub(SHOWN));
+    let who = capitalize(&node(who));
+    let (earlier, last) = records.split_at(records.len().saturating_sub(SHOWN));
     match (earlier, last) {
         (_, []) => format!(
             "{who} restarts and reads its log, which is empty. A crash loses every record that is \
@@ -552,13 +556,13 @@ pub const RESTARTS_UNREAD: &str =
 
 /// Narrates that a participant applies a decision. `still_locked` lists the other participants that
 /// have yet to apply the transfer. Their accounts stay locked until they do.
-pub fn carried_out(
+pub fn decision_applied(
     who: NodeId,
     tx: &str,
     decision: Decision,
     unlocks: bool,
     balance: i64,
-    hides: &[NodeId],
+    still_locked: &[NodeId],
 ) -> String {
     let (does, holds) = match decision {
         Decision::Commit => ("commits", "now holds"),
@@ -567,7 +571,7 @@ pub fn carried_out(
     let (node, account, balance) = (node(who), account(who), money(balance));
     match unlocks {
         true => {
-            let hidden = match hides {
+            let hidden = match still_locked {
                 [] => String::new(),
                 [one] => format!(
                     " {} stays locked until it has changed, too, so no audit sees half a transfer.",
@@ -585,7 +589,7 @@ pub fn carried_out(
 
 /// The way in which the coordinator closes a transfer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Ends {
+pub enum Ending {
     /// With `protocol=none`: every node has answered.
     Answered,
     /// All rules that make the decision final are enabled.
@@ -597,25 +601,25 @@ pub enum Ends {
     Kept,
 }
 
-pub fn end(tx: &str, ends: Ends, (sum, opening): (i64, i64)) -> String {
-    let known = match ends {
-        Ends::Answered => {
+pub fn end(tx: &str, ending: Ending, (sum, opening): (i64, i64)) -> String {
+    let known = match ending {
+        Ending::Answered => {
             format!("Every node concerned has answered about {tx}, so the coordinator forgets it.")
         }
-        Ends::Final => format!(
+        Ending::Final => format!(
             "Every node that was told the decision on {tx} has acknowledged it and will not ask \
              about it again. So the coordinator writes END and can forget {tx}."
         ),
-        Ends::RuleOff => format!(
+        Ending::RuleOff => format!(
             "Every node that was told has acknowledged the decision on {tx}. So the coordinator \
              writes END and can forget {tx}."
         ),
-        Ends::Kept => format!(
+        Ending::Kept => format!(
             "Every node that was told has acknowledged the decision on {tx}, so the coordinator \
              writes END. It keeps the records, because another coordinator may still ask."
         ),
     };
-    format!("{known} {}", in_all(sum, opening))
+    format!("{known} {}", total_sentence(sum, opening))
 }
 
 pub fn audit(sum: i64, opening: i64) -> String {
@@ -628,7 +632,7 @@ pub fn audit(sum: i64, opening: i64) -> String {
     format!("An audit has read every account. What it has read adds up to {}, {then}.", money(sum))
 }
 
-pub(super) fn in_all(sum: i64, opening: i64) -> String {
+pub(super) fn total_sentence(sum: i64, opening: i64) -> String {
     match sum == opening {
         true => format!("The bank still has {} in all.", money(sum)),
         false => {
@@ -640,17 +644,17 @@ pub(super) fn in_all(sum: i64, opening: i64) -> String {
 // Questions. The order of the options matters: `two_phase_commit/story.rs` identifies the correct
 // one by its index.
 
-pub const WHAT_FIRST: Asked = (
+pub const FIRST_RECORD_QUESTION: Question = (
     "A node is asked to take part. What will it write to its log first?",
     &["A promise to commit", "The change itself", "A refusal"],
 );
 
-pub const HOW_WILL_THE_VOTE_END: Asked = (
+pub const VOTE_OUTCOME_QUESTION: Question = (
     "One node has voted yes. How does the vote end?",
     &["Every node votes yes", "Another node votes no", "A vote does not arrive in time"],
 );
 
-pub const WHO_WILL_RESPOND: Asked = (
+pub const RESPONDER_QUESTION: Question = (
     "A node in doubt has asked for the decision. What will happen next?",
     &[
         "The coordinator sends the decision",
@@ -660,7 +664,7 @@ pub const WHO_WILL_RESPOND: Asked = (
     ],
 );
 
-pub const WHEN_COMMITTED: Asked = (
+pub const COMMIT_MOMENT_QUESTION: Question = (
     "Every node has voted yes. At which moment is the transfer committed?",
     &[
         "When COMMIT is on the coordinator's disk",
@@ -669,7 +673,7 @@ pub const WHEN_COMMITTED: Asked = (
     ],
 );
 
-pub const WHAT_IN_DOUBT: Asked = (
+pub const IN_DOUBT_QUESTION: Question = (
     "The coordinator is down. What will the nodes do that have voted yes?",
     &["Wait and keep asking", "Abort", "Commit"],
 );

@@ -37,15 +37,16 @@ impl Columns {
         let mut slots = slots(clocks, own);
         let values = clocks.iter().flat_map(|clock| clock.counts().entries());
         let largest = values.map(|(_, value)| value).max().unwrap_or_default();
-        let least = (text::width(&largest.to_string(), MIN_SIZE) + 4.0).max(CELL_MIN);
-        let places = slots.len().min(((area.width + 2.0) / (least + 2.0)) as usize).max(1);
-        let omitted = if places < slots.len() { slots.len() + 1 - places } else { 0 };
+        let min_width = (text::width(&largest.to_string(), MIN_SIZE) + 4.0).max(CELL_MIN);
+        let column_count =
+            slots.len().min(((area.width + 2.0) / (min_width + 2.0)) as usize).max(1);
+        let omitted = if column_count < slots.len() { slots.len() + 1 - column_count } else { 0 };
         slots.truncate(slots.len() - omitted);
-        let places = places as f64;
-        let spare = (area.width - places * widest) / (places - 1.0).max(1.0);
+        let column_count = column_count as f64;
+        let spare = (area.width - column_count * widest) / (column_count - 1.0).max(1.0);
         let gap = spare.clamp(2.0, 10.0);
-        let width = ((area.width + gap) / places - gap).min(widest);
-        let left = area.center().x - (places * (width + gap) - gap) / 2.0;
+        let width = ((area.width + gap) / column_count - gap).min(widest);
+        let left = area.center().x - (column_count * (width + gap) - gap) / 2.0;
         Columns { slots, omitted, left, width, gap }
     }
 
@@ -53,16 +54,16 @@ impl Columns {
     /// `top`.
     pub(super) fn cells(&self, top: f64, height: f64) -> impl Iterator<Item = (Slot, Rect)> {
         let slots = self.slots.iter().enumerate();
-        slots.map(move |(place, slot)| (*slot, self.cell(place, top, height)))
+        slots.map(move |(index, slot)| (*slot, self.cell(index, top, height)))
     }
 
-    fn cell(&self, place: usize, top: f64, height: f64) -> Rect {
-        Rect::new(self.left + place as f64 * (self.width + self.gap), top, self.width, height)
+    fn cell(&self, index: usize, top: f64, height: f64) -> Rect {
+        Rect::new(self.left + index as f64 * (self.width + self.gap), top, self.width, height)
     }
 
     /// Returns the column labels, such as "S1", vertically centered on `y`. A label starts with
     /// `prefix` if there is space for it.
-    pub(super) fn names(&self, prefix: &str, y: f64) -> Vec<Item> {
+    pub(super) fn headers(&self, prefix: &str, y: f64) -> Vec<Item> {
         let name = |(slot, cell): (Slot, Rect)| {
             let new = if slot.life > 0 { "new" } else { "" };
             let wordings: [&str; 4] = [&format!("{prefix}{slot}"), &slot.to_string(), new, ""];
@@ -94,12 +95,12 @@ impl Columns {
                 value.fit(frame.width - 4.0).fill(ink).counting(),
             ])
         };
-        self.cells(top, height).map(draw).chain(self.more(key, top, height)).collect()
+        self.cells(top, height).map(draw).chain(self.overflow_label(key, top, height)).collect()
     }
 
     /// Returns the label at the end of a row that gives the number of omitted entries, such as
     /// "+3", or `None` if all entries fit.
-    pub(super) fn more(&self, key: &str, top: f64, height: f64) -> Option<Item> {
+    pub(super) fn overflow_label(&self, key: &str, top: f64, height: f64) -> Option<Item> {
         let center = self.cell(self.slots.len(), top, height).center();
         let wordings: [&str; 2] = [&format!("+{}", self.omitted), "+"];
         let more = Shape::label(center, first_fitting(&wordings, MIN_SIZE, self.width), MIN_SIZE);
@@ -110,7 +111,7 @@ impl Columns {
 /// Formats `count` so that it fits in `max_width` at the smallest font size, abbreviating it as in
 /// "12k" or "3e9" if necessary. With `merge=add`, repeated merges can produce numbers of any
 /// length.
-pub(super) fn number(count: i128, room: f64) -> String {
+pub(super) fn fit_number(count: i128, max_width: f64) -> String {
     let (sign, size) = (if count < 0 { "−" } else { "" }, count.unsigned_abs());
     let digits = size.to_string();
     let mut wordings = vec![format!("{sign}{digits}")];
@@ -120,24 +121,24 @@ pub(super) fn number(count: i128, room: f64) -> String {
     if size >= 10_000_000 {
         wordings.push(format!("{sign}{}e{}", &digits[..1], digits.len() - 1));
     }
-    first_fitting(&wordings, MIN_SIZE, room).to_string()
+    first_fitting(&wordings, MIN_SIZE, max_width).to_string()
 }
 
 /// Returns a like count with its unit, such as "2 likes", or just the number if that is all that
 /// fits in `max_width`.
-pub(super) fn likes_within(count: i128, room: f64) -> String {
-    let number = number(count, room);
+pub(super) fn fit_likes(count: i128, max_width: f64) -> String {
+    let number = fit_number(count, max_width);
     let unit = if count == 1 { "like" } else { "likes" };
-    first_fitting(&[format!("{number} {unit}"), number], MIN_SIZE, room).to_string()
+    first_fitting(&[format!("{number} {unit}"), number], MIN_SIZE, max_width).to_string()
 }
 
 /// Returns bold text that starts at `start` and is vertically centered on it.
-pub(super) fn caption(start: Point, words: impl Into<String>, size: f64) -> Shape {
-    Shape::label(start, words, size).anchor(Anchor::Start)
+pub(super) fn caption(start: Point, content: impl Into<String>, size: f64) -> Shape {
+    Shape::label(start, content, size).anchor(Anchor::Start)
 }
 
 /// Returns a thin horizontal divider across the inset panel in `frame`, `y` below its top edge.
-pub(super) fn rule(frame: Rect, y: f64) -> Item {
+pub(super) fn divider(frame: Rect, y: f64) -> Item {
     let line = Shape::line(&[frame.at(14.0, y), frame.at(frame.width - 14.0, y)]);
     Item::new("rule", frame).shape(line.stroke(Color::Edge, 1.0)).backdrop()
 }

@@ -63,7 +63,7 @@ impl<'s> SceneContext<'s> {
 
     /// Returns the last click at server `id`. Returns `None` if the server is down, or if any node
     /// has since reported something other than a click.
-    pub(super) fn fresh_click(&self, id: NodeId) -> Option<&Click<'s>> {
+    pub(super) fn latest_click(&self, id: NodeId) -> Option<&Click<'s>> {
         let is_click = |note: &Note| matches!(note, Note::Liked(_) | Note::Unliked(_));
         let other = self.shot.notes().iter().rfind(|(.., note)| !is_click(note));
         let click = self.clicks.iter().rfind(|click| click.server == id)?;
@@ -122,8 +122,8 @@ pub(super) fn heart_row(
         return Vec::new();
     }
     let center =
-        |place: u32| area.center().offset(size * (f64::from(place) - (count - 1.0) / 2.0), 0.0);
-    (0..).zip(clicks).map(|(place, click)| click.heart(key(click), center(place), size)).collect()
+        |index: u32| area.center().offset(size * (f64::from(index) - (count - 1.0) / 2.0), 0.0);
+    (0..).zip(clicks).map(|(index, click)| click.heart(key(click), center(index), size)).collect()
 }
 
 /// Makes an item invisible but keeps its position. A visible item with the same key in the next or

@@ -48,27 +48,27 @@ pub(super) fn summary(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
 /// with that server.
 pub(super) fn beside_phone(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     const PITCH: f64 = 23.0;
-    let (area, all) = (ctx.layout.site(id).comments?, comments(ctx, id));
+    let (area, all) = (ctx.layout.server_layout(id).comments?, comments(ctx, id));
     let (omitted, listed) = latest(&all, (area.height / PITCH) as usize);
     let rows = (listed.len() + usize::from(omitted > 0)) as f64;
     // Align the list with the edge of its area that is nearest to the phone, so that it grows away
     // from the phone.
-    let is_above = area.bottom() <= ctx.layout.site(id).phone.y;
+    let is_above = area.bottom() <= ctx.layout.server_layout(id).phone.y;
     let top = if is_above { area.height - rows * PITCH } else { 0.0 };
     let frame = area.part(0.0, top, area.width, rows * PITCH);
-    let mut places =
+    let mut row_frames =
         (0..).map(|row| frame.part(0.0, f64::from(row) * PITCH, frame.width, PITCH - 2.0));
     let mut item = Item::new(format!("comments-{}", id.0 + 1), frame).part_of(id);
     if omitted > 0 {
-        item = item.children(places.next().map(|place| earlier(place, omitted)));
+        item = item.children(row_frames.next().map(|row_frame| omitted_label(row_frame, omitted)));
     }
-    let pills = listed.iter().zip(places).map(|((comment, state), place)| {
+    let pills = listed.iter().zip(row_frames).map(|((comment, state), row_frame)| {
         let waiting = ["waiting: ".to_string() + &comment.text, "1 waiting".to_string()];
         let wordings = wordings(comment);
         pill(
             comment,
             *state,
-            place,
+            row_frame,
             if *state == State::Waiting { &waiting } else { &wordings },
             MIN_SIZE,
         )
@@ -87,39 +87,40 @@ pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (size, status_width) = layout.pick((16.0, 104.0), (MIN_SIZE, 82.0));
     let width = frame.width - 2.0 * margin - status_width;
     let height = layout.pick(38.0, 26.0);
-    let mut places =
+    let mut row_frames =
         (0..).map(|row| frame.part(margin, top + f64::from(row) * pitch, width, height));
-    let status = |key: &str, place: Rect, (word, color, sign): (&str, Color, Sign)| {
+    let status = |key: &str, row_frame: Rect, (word, color, sign): (&str, Color, Sign)| {
         let sign = layout.is_wide().then_some(sign);
-        let center = place.at(width + 6.0 + things::chip_width(word, sign) / 2.0, height / 2.0);
+        let center = row_frame.at(width + 6.0 + things::chip_width(word, sign) / 2.0, height / 2.0);
         things::chip(&format!("{key}-{word}"), center, word, color, sign)
     };
     let has_gap = has(State::Early) || has(State::Waiting);
     let (omitted, listed) = latest(&all, rows - usize::from(has_gap));
     if omitted > 0 {
-        item = item.children(places.next().map(|place| earlier(place, omitted)));
+        item = item.children(row_frames.next().map(|row_frame| omitted_label(row_frame, omitted)));
     }
     let gap_before = listed.iter().position(|(_, state)| *state != State::Shown);
     for (index, (comment, state)) in listed.iter().enumerate() {
         if gap_before == Some(index)
-            && let Some(place) = places.next()
+            && let Some(row_frame) = row_frames.next()
         {
-            let outline = Shape::rect(place, 10.0).stroke(Color::Edge, 1.5).dash(Dash::Dashed);
-            let words = Shape::label(place.center(), "Earlier comment", MIN_SIZE).fill(Color::Soft);
-            item = item.child(Item::new("gap", place).shapes([outline, words])).child(status(
+            let outline = Shape::rect(row_frame, 10.0).stroke(Color::Edge, 1.5).dash(Dash::Dashed);
+            let label =
+                Shape::label(row_frame.center(), "Earlier comment", MIN_SIZE).fill(Color::Soft);
+            item = item.child(Item::new("gap", row_frame).shapes([outline, label])).child(status(
                 "gap",
-                place,
+                row_frame,
                 ("missing", Color::Ink, Sign::Cross),
             ));
         }
-        let Some(place) = places.next() else { break };
-        let pill = pill(comment, *state, place, &wordings(comment), size);
-        let words = match state {
+        let Some(row_frame) = row_frames.next() else { break };
+        let pill = pill(comment, *state, row_frame, &wordings(comment), size);
+        let label = match state {
             State::Shown => ("shown", Color::Answer, Sign::Check),
             State::Early => ("too early", Color::Bad, Sign::Alert),
             State::Waiting => ("waiting", Color::Warn, Sign::Wait),
         };
-        item = item.child(status(&pill.key, place, words)).child(pill);
+        item = item.child(status(&pill.key, row_frame, label)).child(pill);
     }
     item
 }
@@ -131,9 +132,9 @@ fn latest<T>(all: &[T], rows: usize) -> (usize, &[T]) {
     (omitted, &all[omitted..])
 }
 
-fn earlier(place: Rect, count: usize) -> Item {
-    let words = Shape::label(place.center(), format!("{count} more"), MIN_SIZE);
-    Item::of_text("earlier", words.fill(Color::Soft))
+fn omitted_label(row_frame: Rect, count: usize) -> Item {
+    let label = Shape::label(row_frame.center(), format!("{count} more"), MIN_SIZE);
+    Item::of_text("earlier", label.fill(Color::Soft))
 }
 
 fn wordings(comment: &Comment) -> [String; 3] {
@@ -147,10 +148,10 @@ fn pill(comment: &Comment, state: State, frame: Rect, wordings: &[String], size:
         State::Early => (Color::Bad, Color::Bad, Dash::Solid),
         State::Waiting => (Color::Warn, Color::Warn, Dash::Dashed),
     };
-    let words = first_fitting(wordings, size, frame.width - 8.0);
+    let label = first_fitting(wordings, size, frame.width - 8.0);
     let start = frame.at(0.2 * frame.height + 2.0, frame.height / 2.0 + 0.36 * size);
     Item::new(format!("comment-{}-{}", comment.dot.who, comment.dot.count), frame).shapes([
         Shape::rect(frame, 0.3 * frame.height).tinted(edge).stroke(edge, 1.0).dash(dash),
-        Shape::text(start, words, size).fit(frame.right() - start.x - 2.0).fill(ink),
+        Shape::text(start, label, size).fit(frame.right() - start.x - 2.0).fill(ink),
     ])
 }

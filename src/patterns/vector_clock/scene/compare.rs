@@ -2,20 +2,20 @@
 //! the upper half of the inset panel. `merge.rs` draws the lower half, which shows the result of
 //! the merge.
 
-use super::cells::{Columns, caption, rule, slots};
+use super::cells::{Columns, caption, divider, slots};
 use super::{Accuracy, INSET, SceneContext, color, cue, merge};
 use crate::draw::text::{self, MIN_SIZE};
 use crate::draw::{Anchor, Color, Item, Rect, Shape, things};
 use crate::patterns::vector_clock::Merge;
 use crate::patterns::vector_clock::algorithm::Line;
-use crate::patterns::vector_clock::feed::Found;
-use crate::patterns::vector_clock::message::{Comparison, Merges};
+use crate::patterns::vector_clock::feed::VersionOrder;
+use crate::patterns::vector_clock::message::{Comparison, MergeAction};
 use crate::patterns::vector_clock::slot;
 use crate::sim::NodeId;
 use std::cmp::Ordering;
 
 /// A comparison and its layout in the inset.
-pub(super) struct Sheet<'a, 's> {
+pub(super) struct ComparisonPanel<'a, 's> {
     pub(super) ctx: &'a SceneContext<'s>,
     /// The server that compares.
     pub(super) id: NodeId,
@@ -30,27 +30,27 @@ pub(super) struct Sheet<'a, 's> {
 }
 
 /// Returns the word and the color for the result of a comparison.
-pub(super) fn verdict(found: Found) -> (&'static str, Color) {
+pub(super) fn verdict(found: VersionOrder) -> (&'static str, Color) {
     match found {
-        Found::Same => ("equal", Color::Ink),
-        Found::Older => ("older", Color::Ink),
-        Found::Newer => ("newer", Color::Answer),
-        Found::Concurrent => ("concurrent", Color::Warn),
+        VersionOrder::Same => ("equal", Color::Ink),
+        VersionOrder::Older => ("older", Color::Ink),
+        VersionOrder::Newer => ("newer", Color::Answer),
+        VersionOrder::Concurrent => ("concurrent", Color::Warn),
     }
 }
 
 pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId, comparison: &Comparison) -> Item {
-    let sheet = Sheet::new(ctx, id, comparison);
+    let panel = ComparisonPanel::new(ctx, id, comparison);
     let is_wrong = ctx.accuracy(id) == Accuracy::Wrong && !ctx.shot.has_cue(cue::SAFE_MERGE);
     let border = if is_wrong { Color::Bad } else { Color::Edge };
-    things::inset(INSET, sheet.frame, &sheet.title(), border)
-        .children(sheet.clocks())
-        .children(sheet.verdict())
-        .child(rule(sheet.frame, ctx.layout.pick(176.0, 96.0)))
-        .children(merge::items(&sheet))
+    things::inset(INSET, panel.frame, &panel.title(), border)
+        .children(panel.clocks())
+        .children(panel.verdict())
+        .child(divider(panel.frame, ctx.layout.pick(176.0, 96.0)))
+        .children(merge::items(&panel))
 }
 
-impl<'a, 's> Sheet<'a, 's> {
+impl<'a, 's> ComparisonPanel<'a, 's> {
     fn new(ctx: &'a SceneContext<'s>, id: NodeId, comparison: &'a Comparison) -> Self {
         let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
         let clocks = [&comparison.theirs, &comparison.mine];
@@ -64,17 +64,18 @@ impl<'a, 's> Sheet<'a, 's> {
         let columns = Columns::new(&clocks, &[], area, layout.pick(44.0, 28.0));
         let tops = layout.pick([60.0, 127.0, 188.0], [30.0, 68.0, 110.0]).map(|top| frame.y + top);
         let row_height = layout.pick(36.0, 22.0);
-        Sheet { ctx, id, comparison, frame, columns, is_short, tops, row_height }
+        ComparisonPanel { ctx, id, comparison, frame, columns, is_short, tops, row_height }
     }
 
     fn title(&self) -> String {
         let name = slot::server(self.id);
-        let has_news = matches!(self.comparison.found, Found::Newer | Found::Concurrent);
+        let has_updates =
+            matches!(self.comparison.found, VersionOrder::Newer | VersionOrder::Concurrent);
         if self.ctx.shot.has_cue(cue::SAFE_MERGE) {
             "What a safe merge would give".to_string()
         } else if !(self.is_short && self.ctx.layout.is_wide()) {
             format!("{name} compares")
-        } else if has_news && self.comparison.merges == Merges::By(Merge::Add) {
+        } else if has_updates && self.comparison.merges == MergeAction::By(Merge::Add) {
             format!("{name} compares, then adds the totals")
         } else {
             format!("{name} compares the two clocks")
@@ -96,7 +97,7 @@ impl<'a, 's> Sheet<'a, 's> {
         let order = |slot| theirs.counts().get(slot).cmp(&mine.counts().get(slot));
         let mut items = vec![self.row_name(0, "Received"), self.row_name(1, "Its own")];
         if layout.is_wide() {
-            items.extend(self.columns.names("", self.tops[0] - 11.0));
+            items.extend(self.columns.headers("", self.tops[0] - 11.0));
         }
         items.extend(self.columns.row(
             "received",

@@ -2,35 +2,35 @@
 //! lower half of the inset panel. `compare.rs` draws the upper half, which compares the two version
 //! vectors.
 
-use super::cells::{caption, likes_within, number};
+use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{Click, HEART_MIN, heart_row, hidden};
-use super::compare::Sheet;
+use super::compare::ComparisonPanel;
 use super::{Accuracy, cue};
 use crate::draw::text::{MIN_SIZE, first_fitting};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Shape};
 use crate::patterns::vector_clock::Merge;
-use crate::patterns::vector_clock::feed::Found;
+use crate::patterns::vector_clock::feed::VersionOrder;
 use crate::patterns::vector_clock::likes::Likes;
-use crate::patterns::vector_clock::message::{Comparison, Merges};
+use crate::patterns::vector_clock::message::{Comparison, MergeAction};
 use crate::patterns::vector_clock::slot;
 use crate::sim::Dot;
 
-pub(super) fn items(sheet: &Sheet<'_, '_>) -> Vec<Item> {
-    let Comparison { found, merges, count, .. } = *sheet.comparison;
+pub(super) fn items(panel: &ComparisonPanel<'_, '_>) -> Vec<Item> {
+    let Comparison { found, merges, count, .. } = *panel.comparison;
     match (found, merges) {
-        _ if sheet.ctx.shot.has_cue(cue::COMPARE) => sheet.differences(),
-        _ if sheet.ctx.shot.has_cue(cue::SAFE_MERGE) => sheet.safe_merge(),
-        (Found::Same | Found::Older, _) if sheet.is_misjudged() => {
-            sheet.statement(&["Compared by their sums, so it is ignored", "Ignored by its sum"])
+        _ if panel.ctx.shot.has_cue(cue::COMPARE) => panel.differences(),
+        _ if panel.ctx.shot.has_cue(cue::SAFE_MERGE) => panel.safe_merge(),
+        (VersionOrder::Same | VersionOrder::Older, _) if panel.is_misjudged() => {
+            panel.sentence(&["Compared by their sums, so it is ignored", "Ignored by its sum"])
         }
-        (Found::Same | Found::Older, _) => {
-            sheet.statement(&["No new likes, so the count stays", "No new likes"])
+        (VersionOrder::Same | VersionOrder::Older, _) => {
+            panel.sentence(&["No new likes, so the count stays", "No new likes"])
         }
-        (_, Merges::Replaces) => sheet.statement(&["It overwrites its own copy", "Overwrites"]),
-        (_, Merges::By(Merge::LastWriterWins)) => sheet.later_write(),
-        (_, Merges::By(Merge::Add)) => sheet.addition(),
-        (_, Merges::By(Merge::PerSlotMax | Merge::SetOfUsers)) => {
-            sheet.maximum(count, sheet.count_color())
+        (_, MergeAction::Replaces) => panel.sentence(&["It overwrites its own copy", "Overwrites"]),
+        (_, MergeAction::By(Merge::LastWriterWins)) => panel.later_write(),
+        (_, MergeAction::By(Merge::Add)) => panel.addition(),
+        (_, MergeAction::By(Merge::PerSlotMax | Merge::SetOfUsers)) => {
+            panel.maximum(count, panel.count_color())
         }
     }
 }
@@ -44,7 +44,7 @@ fn is_among(click: &Click<'_>, others: &[&Click<'_>]) -> bool {
     others.iter().any(|other| other.index == click.index)
 }
 
-impl<'s> Sheet<'_, 's> {
+impl<'s> ComparisonPanel<'_, 's> {
     fn received(&self) -> Vec<&Click<'s>> {
         self.ctx.clicks_in(&self.comparison.theirs, self.comparison.from)
     }
@@ -76,10 +76,10 @@ impl<'s> Sheet<'_, 's> {
 
     /// Returns the resulting like count at the right edge, vertically centered on `y`.
     fn result(&self, y: f64, count: i128, color: Color) -> Item {
-        let (margin, room, size) = self.ctx.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
-        let start = Point::new(self.frame.right() - margin - room, y);
-        let words = caption(start, likes_within(count, room), size).fit(room);
-        Item::of_text("result", words.fill(color).counting())
+        let (margin, max_width, size) = self.ctx.layout.pick((18.0, 88.0, 23.0), (6.0, 51.0, 16.0));
+        let start = Point::new(self.frame.right() - margin - max_width, y);
+        let text = caption(start, fit_likes(count, max_width), size).fit(max_width);
+        Item::of_text("result", text.fill(color).counting())
     }
 
     fn arrow(&self, y: f64) -> Item {
@@ -89,13 +89,13 @@ impl<'s> Sheet<'_, 's> {
     }
 
     /// Returns a remark below the result.
-    fn footnote(&self, words: String) -> Item {
+    fn footnote(&self, text: String) -> Item {
         let end = self.frame.at(
             self.frame.width - self.ctx.layout.pick(18.0, 10.0),
             self.ctx.layout.pick(261.0, 141.0),
         );
-        let note = Shape::text(end, &words, MIN_SIZE).anchor(Anchor::End).fill(Color::Soft);
-        Item::of_text(words, note)
+        let note = Shape::text(end, &text, MIN_SIZE).anchor(Anchor::End).fill(Color::Soft);
+        Item::of_text(text, note)
     }
 
     /// Returns the row of the merged vector. In the animation, the larger cell of each column
@@ -180,22 +180,22 @@ impl<'s> Sheet<'_, 's> {
             let first = items.iter().find(|item| item.key == click.key()).cloned();
             items.extend(first.map(|first| hidden(Item { key: second_key(click), ..first })));
         }
-        let (words, shown) = (self.ctx.layout.pick("instead of", "not"), self.comparison.count);
-        items.push(self.footnote(format!("{words} {}", number(shown, 30.0))));
+        let (text, shown) = (self.ctx.layout.pick("instead of", "not"), self.comparison.count);
+        items.push(self.footnote(format!("{text} {}", fit_number(shown, 30.0))));
         items
     }
 
     /// Shows the first of `wordings` that fits, as a sentence about the server's action, and the
     /// resulting like count.
-    fn statement<S: AsRef<str>>(&self, wordings: &[S]) -> Vec<Item> {
+    fn sentence<S: AsRef<str>>(&self, wordings: &[S]) -> Vec<Item> {
         let (layout, frame) = (&self.ctx.layout, self.frame);
-        let (indent, size, room) =
+        let (indent, size, max_width) =
             layout.pick((16.0, 14.0, frame.width - 32.0), (12.0, MIN_SIZE, frame.width - 80.0));
-        let words = first_fitting(wordings, size, room);
+        let text = first_fitting(wordings, size, max_width);
         let start = frame.at(indent, layout.pick(200.0, 121.0));
         let y = frame.y + layout.pick(243.0, 121.0);
         let mut items = vec![
-            Item::of_text(words, caption(start, words, size)),
+            Item::of_text(text, caption(start, text, size)),
             self.result(y, self.comparison.count, self.count_color()),
         ];
         if layout.is_wide() {
@@ -216,7 +216,7 @@ impl<'s> Sheet<'_, 's> {
         if let Likes::Register(Some(register)) = &self.ctx.post(self.id).likes {
             wordings.insert(0, format!("It keeps the later write, from {}", register.written));
         }
-        self.statement(&wordings)
+        self.sentence(&wordings)
     }
 
     /// Shows the sum of the two like counts under `merge=add`, either as one heart per like or in
@@ -235,17 +235,17 @@ impl<'s> Sheet<'_, 's> {
         );
         let y = area.center().y;
         let mut items = vec![self.result(y, count, self.count_color())];
-        if self.ctx.accuracy(self.id) == Accuracy::Wrong && self.ctx.given() < 1_000 {
-            let given = self.ctx.given();
-            let words = layout.pick(format!("Likes given: {given}"), format!("{given} given"));
-            items.push(self.footnote(words));
+        if self.ctx.accuracy(self.id) == Accuracy::Wrong && self.ctx.expected_count() < 1_000 {
+            let given = self.ctx.expected_count();
+            let text = layout.pick(format!("Likes given: {given}"), format!("{given} given"));
+            items.push(self.footnote(text));
         }
         let hearts = (received.len() + own.len()) as f64;
         let pitch = ((area.width - 2.0 * sign) / hearts).min(largest);
         let is_plain = own.len() as i128 == had && received.len() as i128 == count - had;
         let size = layout.pick(22.0, 16.0);
         if !is_plain || pitch < HEART_MIN || own.is_empty() {
-            let sum = format!("{} + {} =", number(count - had, 50.0), number(had, 50.0));
+            let sum = format!("{} + {} =", fit_number(count - had, 50.0), fit_number(had, 50.0));
             let sum = Shape::label(area.at(area.width - 4.0, largest / 2.0), sum, size);
             items.push(Item::of_text("sum", sum.anchor(Anchor::End).fit(area.width - 4.0)));
             return items;
@@ -283,9 +283,9 @@ impl<'s> Sheet<'_, 's> {
         let (first, last) = (marks.first()?, marks.last()?);
         let (left, right) = (first.center().x, last.center().x);
         let y = self.frame.y + self.ctx.layout.pick(256.0, 137.0);
-        let words = if marks.len() > 2 { "same likes" } else { "same like" };
-        let words = Shape::label(Point::new((left + right) / 2.0, y), words, MIN_SIZE);
-        let item = Item::of_text("same", words.fill(Color::Bad));
+        let text = if marks.len() > 2 { "same likes" } else { "same like" };
+        let text = Shape::label(Point::new((left + right) / 2.0, y), text, MIN_SIZE);
+        let item = Item::of_text("same", text.fill(Color::Bad));
         let (start, end) = (item.bounds.x - 5.0, item.bounds.right() + 5.0);
         let hook = |x: f64, to: f64| {
             let corners = [Point::new(x, first.bottom()), Point::new(x, y), Point::new(to, y)];

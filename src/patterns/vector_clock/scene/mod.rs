@@ -2,7 +2,7 @@
 //! with their phones, and an explanatory panel called the inset. The inset shows, for example, what
 //! each server has seen, or how two copies of the post are compared and merged.
 
-mod cargo;
+mod messages;
 mod cells;
 mod clicks;
 mod comments;
@@ -11,14 +11,14 @@ mod layout;
 mod merge;
 mod phone;
 mod poster;
-mod seen;
+mod seen_panel;
 mod server;
-mod setup;
-mod site;
+mod intro_panel;
+mod server_layout;
 #[cfg(test)]
 mod tests;
 mod users;
-mod writes;
+mod last_write_panel;
 
 use super::cards::has_lost_disk;
 use super::feed::Post;
@@ -108,7 +108,7 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
             Room::Narrow => lesson.servers > 2,
         };
         if !(is_new_ack && (is_before_merge || is_crowded)) {
-            let cargo = cargo::cargo(&ctx, flight, &sent.message.body);
+            let cargo = messages::cargo(&ctx, flight, &sent.message.body);
             scene.send(flight, ctx.layout.track(sent.from, sent.to), cargo);
         }
     }
@@ -132,7 +132,7 @@ impl<'s> SceneContext<'s> {
     }
 
     /// Returns the like count that every server should end up with.
-    fn given(&self) -> i128 {
+    fn expected_count(&self) -> i128 {
         expected_likes(self.lesson, self.world)
     }
 
@@ -149,13 +149,13 @@ impl<'s> SceneContext<'s> {
     }
 
     fn accuracy(&self, id: NodeId) -> Accuracy {
-        let has_heard = |id| self.post(id).clock.counts().covers(self.world.history().given());
+        let has_seen_all = |id| self.post(id).clock.counts().covers(self.world.history().given());
         // If the scene hides the vectors, mark no like count as right or wrong until every server
         // has seen every like.
-        let is_early = !self.shows_clocks() && !self.lesson.ids().all(has_heard);
-        if self.is_down(id) || !has_heard(id) || is_early {
+        let is_early = !self.shows_clocks() && !self.lesson.ids().all(has_seen_all);
+        if self.is_down(id) || !has_seen_all(id) || is_early {
             Accuracy::Behind
-        } else if self.count(id) == self.given() {
+        } else if self.count(id) == self.expected_count() {
             Accuracy::Right
         } else {
             Accuracy::Wrong
@@ -163,7 +163,7 @@ impl<'s> SceneContext<'s> {
     }
 
     /// Returns the color of a server's like count.
-    fn ink(&self, id: NodeId) -> Color {
+    fn count_color(&self, id: NodeId) -> Color {
         if self.accuracy(id) == Accuracy::Wrong { Color::Bad } else { Color::Ink }
     }
 
@@ -175,14 +175,14 @@ impl<'s> SceneContext<'s> {
             return None;
         }
         if !self.shows_clocks() {
-            return writes::inset(self);
+            return last_write_panel::inset(self);
         }
         if self.shot.has_cue(cue::SETUP) {
-            return Some(setup::inset(self));
+            return Some(intro_panel::inset(self));
         }
         let notes = self.shot.notes();
         let Some((event, id, last)) = notes.last().filter(|_| !self.shot.has_cue(cue::SEEN)) else {
-            return Some(seen::inset(self));
+            return Some(seen_panel::inset(self));
         };
         let mut latest = notes.iter().rev().take_while(|(at, ..)| at == event);
         let comparison = latest.find_map(|(.., note)| match note {
@@ -190,12 +190,12 @@ impl<'s> SceneContext<'s> {
             _ => None,
         });
         Some(match (comparison, last) {
-            _ if self.is_down(*id) => seen::inset(self),
+            _ if self.is_down(*id) => seen_panel::inset(self),
             (Some(comparison), _) => compare::inset(self, *id, comparison),
             (_, Note::Commented { .. } | Note::Shown { .. } | Note::HeldBack { .. }) => {
                 comments::inset(self, *id)
             }
-            _ => seen::inset(self),
+            _ => seen_panel::inset(self),
         })
     }
 
@@ -221,16 +221,16 @@ impl<'s> SceneContext<'s> {
     fn verdict(&self) -> (String, Color) {
         let up = || self.lesson.ids().filter(|id| !self.is_down(*id));
         let counts = || up().map(|id| self.count(id));
-        let short = |count: i128| cells::number(count, 40.0);
-        let given = format!("Likes given {}", short(self.given()));
+        let short = |count: i128| cells::fit_number(count, 40.0);
+        let given = format!("Likes given {}", short(self.expected_count()));
         let (Some(least), Some(most)) = (counts().min(), counts().max()) else {
             return (format!("{given} · no server up"), Color::Soft);
         };
         let each: Vec<String> = counts().map(short).collect();
-        let mut words = format!("{given} · shown {}", each.join(", "));
-        if words.chars().count() > VERDICT_MAX {
+        let mut text = format!("{given} · shown {}", each.join(", "));
+        if text.chars().count() > VERDICT_MAX {
             let upto = if least < most { format!(" to {}", short(most)) } else { String::new() };
-            words = format!("{given} · shown {}{upto}", short(least));
+            text = format!("{given} · shown {}{upto}", short(least));
         }
         let color = if up().any(|id| self.accuracy(id) == Accuracy::Wrong) {
             Color::Bad
@@ -239,7 +239,7 @@ impl<'s> SceneContext<'s> {
         } else {
             Color::Soft
         };
-        (words, color)
+        (text, color)
     }
 
     fn summary(&self) -> String {
@@ -249,15 +249,15 @@ impl<'s> SceneContext<'s> {
             if self.has_lost_disk(id) {
                 facts.push("disk lost".to_string());
             } else {
-                let remark = if self.accuracy(id) == Accuracy::Wrong { " (wrong)" } else { "" };
-                facts.push(format!("{}{remark}", likes(self.count(id))));
+                let suffix = if self.accuracy(id) == Accuracy::Wrong { " (wrong)" } else { "" };
+                facts.push(format!("{}{suffix}", likes(self.count(id))));
                 facts.extend(self.shows_clocks().then(|| format!("clock {}", self.post(id).clock)));
                 facts.extend(comments::summary(self, id));
             }
             format!("{}: {}.", slot::server(id), facts.join(", "))
         };
         let mut sentences: Vec<String> = self.lesson.ids().map(describe).collect();
-        sentences.push(format!("Users have given {}.", likes(self.given())));
+        sentences.push(format!("Users have given {}.", likes(self.expected_count())));
         for (event, id, note) in self.shot.notes().iter().filter(|_| self.shows_clocks()) {
             if let Note::Compared(comparison) = note
                 && *event == self.shot.event

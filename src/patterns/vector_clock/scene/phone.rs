@@ -1,7 +1,7 @@
 //! Draws a user's phone, which shows its server's like count, and the heart that travels from the
 //! phone to the server.
 
-use super::cells::{caption, likes_within, number};
+use super::cells::{caption, fit_likes, fit_number};
 use super::clicks::{heart, hidden};
 use super::{Accuracy, HEART, SceneContext, color};
 use crate::draw::text::MIN_SIZE;
@@ -9,21 +9,21 @@ use crate::draw::{Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::sim::NodeId;
 
 /// Size of the heart that travels from the phone to the server.
-const TAP: f64 = 34.0;
+const TAP_HEART_SIZE: f64 = 34.0;
 
 pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
-    let site = ctx.layout.site(id);
+    let site = ctx.layout.server_layout(id);
     let key = format!("phone-{}", id.0 + 1);
     let body = Item::new(key, site.phone).part_of(id);
     let phone = if ctx.layout.is_spacious() { large(ctx, id, body) } else { small(ctx, id, body) };
-    let (link, fresh) = (format!("link-{}", id.0 + 1), ctx.fresh_click(id));
+    let (link, fresh) = (format!("link-{}", id.0 + 1), ctx.latest_click(id));
     let mut items = vec![phone];
     items.push(if fresh.is_some() {
         site.link.used(link, color(id))
     } else {
         site.link.idle(link)
     });
-    if site.link.length() > 2.0 * TAP {
+    if site.link.length() > 2.0 * TAP_HEART_SIZE {
         // Place an invisible heart for the next click at the phone, so that its animation starts
         // there.
         let number = ctx.clicks.iter().filter(|click| click.server == id).count();
@@ -31,12 +31,14 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         items.push(hidden(heart(
             key(number + 1),
             site.link.at(0.0),
-            TAP,
+            TAP_HEART_SIZE,
             "",
             color(id),
             Dash::Solid,
         )));
-        items.extend(fresh.map(|click| click.heart(key(number), site.link.at(0.62), TAP)));
+        items.extend(
+            fresh.map(|click| click.heart(key(number), site.link.at(0.62), TAP_HEART_SIZE)),
+        );
     }
     items
 }
@@ -52,23 +54,23 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
         .shapes(post(frame.at(16.0, 40.0), frame.at(16.0, 98.0)));
     let row = frame.part(13.0, 159.0, 108.0, 38.0);
     if ctx.is_down(id) {
-        let words = Shape::label(row.center(), "no connection", MIN_SIZE).fill(Color::Bad);
-        return item.child(Item::of_text("offline", words));
+        let label = Shape::label(row.center(), "no connection", MIN_SIZE).fill(Color::Bad);
+        return item.child(Item::of_text("offline", label));
     }
     let mut back = Shape::rect(row, 9.0).solid(Color::Panel);
     if ctx.accuracy(id) == Accuracy::Wrong {
         back = back.tinted(Color::Bad);
     }
-    let words = caption(row.at(37.0, 19.0), likes_within(ctx.count(id), 68.0), 18.0).fit(68.0);
+    let label = caption(row.at(37.0, 19.0), fit_likes(ctx.count(id), 68.0), 18.0).fit(68.0);
     item.child(Item::new("count", row).shapes([
         back,
         Sign::Heart.shape(row.at(19.0, 18.0), HEART, 1.4),
-        words.fill(ctx.ink(id)).counting(),
+        label.fill(ctx.count_color(id)).counting(),
     ]))
 }
 
 fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
-    let (frame, ink) = (item.bounds, ctx.ink(id));
+    let (frame, ink) = (item.bounds, ctx.count_color(id));
     let screen = Shape::rect(frame.grown(-3.5), 6.0).tinted(ink).stroke(ink, 1.0);
     let item = item.shapes([Shape::rect(frame, 9.0).fill(Color::METAL), screen]);
     if ctx.is_down(id) {
@@ -76,7 +78,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
         return item.child(Item::new("offline", frame).shape(cross));
     }
     let center = frame.center();
-    let (heart, value, room, size) = if frame.width > frame.height {
+    let (heart, value, max_width, size) = if frame.width > frame.height {
         (
             frame.at(14.0, frame.height / 2.0 - 1.0),
             center.offset(9.0, 0.0),
@@ -86,10 +88,10 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     } else {
         (center.offset(0.0, -13.0), center.offset(0.0, 12.0), frame.width - 8.0, 19.0)
     };
-    let value = Shape::label(value, number(ctx.count(id), room), size);
+    let value = Shape::label(value, fit_number(ctx.count(id), max_width), size);
     item.child(Item::new("count", frame).shapes([
         Sign::Heart.shape(heart, HEART, size / 17.3),
-        value.fit(room).fill(ink).counting(),
+        value.fit(max_width).fill(ink).counting(),
     ]))
 }
 

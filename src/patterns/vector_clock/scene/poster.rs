@@ -1,7 +1,7 @@
 //! Draws the pattern's picture on the home page: a phone that shows fewer likes than users gave.
 
 use super::HEART;
-use super::cells::{caption, likes_within};
+use super::cells::{caption, fit_likes};
 use super::clicks::heart;
 use crate::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape, Sign};
 use crate::lesson::Shot;
@@ -43,6 +43,6 @@ fn phone(shown: i128) -> Item {
         Shape::circle(frame.at(64.0, 33.0), 6.0).solid(Color::GOLD),
         Shape::path(frame.at(12.0, 68.0), "M0 0l19-28 15 19 9-9 21 18z").solid(Color::BANKNOTE),
         Sign::Heart.shape(frame.at(21.0, 86.0), HEART, 1.0),
-        caption(frame.at(32.0, 87.0), likes_within(shown, 48.0), 15.0).fill(Color::Bad),
+        caption(frame.at(32.0, 87.0), fit_likes(shown, 48.0), 15.0).fill(Color::Bad),
     ])
 }

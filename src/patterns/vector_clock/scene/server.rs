@@ -1,6 +1,6 @@
 //! Draws a server with its like count and its version vector.
 
-use super::cells::{Columns, caption, number};
+use super::cells::{Columns, caption, fit_number};
 use super::{HEART, SceneContext, color};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, TITLE_HEIGHT};
@@ -13,7 +13,7 @@ use crate::sim::NodeId;
 const TITLE_WITH_STATUS: f64 = 164.0;
 
 pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
-    let (frame, status) = (ctx.layout.site(id).server, ctx.shot.status(id));
+    let (frame, status) = (ctx.layout.server_layout(id).server, ctx.shot.status(id));
     let key = format!("server-{}", id.0 + 1);
     let mut item = things::server(&key, frame, &slot::server(id), color(id), status).node(id);
     let body = frame.part(0.0, TITLE_HEIGHT, frame.width, frame.height - TITLE_HEIGHT);
@@ -30,7 +30,7 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
         item = item.child(count(ctx, id, body));
     }
     if !ctx.shows_clocks() {
-        return item.children(written(ctx, id, body));
+        return item.children(timestamp_label(ctx, id, body));
     }
     let (names, cells) = clock(ctx, id, body);
     item.children(names.into_iter().filter(|_| outage.is_none())).children(cells)
@@ -38,15 +38,16 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
 
 fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
     let frame = body.part(14.0, body.height / 2.0 - 20.0, 0.38 * body.width - 4.0, 40.0);
-    let room = frame.width - 37.0;
-    let value = caption(frame.at(37.0, 20.0), number(ctx.count(id), room), 30.0).fit(room);
+    let max_width = frame.width - 37.0;
+    let value =
+        caption(frame.at(37.0, 20.0), fit_number(ctx.count(id), max_width), 30.0).fit(max_width);
     Item::new("count", frame).shapes([
         Sign::Heart.shape(frame.at(16.0, 19.0), HEART, 1.6),
-        value.fill(ctx.ink(id)).counting(),
+        value.fill(ctx.count_color(id)).counting(),
     ])
 }
 
-fn written(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
+fn timestamp_label(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Vec<Item> {
     let Likes::Register(Some(register)) = &ctx.post(id).likes else { return Vec::new() };
     let end = body.at(body.width - 16.0, body.height / 2.0);
     let label = Shape::text(end.offset(0.0, -5.0), "written at", 14.0).fill(Color::Soft);
@@ -68,8 +69,11 @@ fn clock(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item
     };
     let now = &ctx.post(id).clock;
     let before = ctx.shot.before.node(id).feed.post.clock.counts();
-    let clicked = ctx.fresh_click(id).map(|click| click.slot);
+    let clicked = ctx.latest_click(id).map(|click| click.slot);
     let has_grown = |slot| now.counts().get(slot) > before.get(slot) || clicked == Some(slot);
     let columns = Columns::new(&[now], &[ctx.world.node(id).slot], area, 44.0);
-    (columns.names("", body.y + name_y), columns.row("entry", now, &has_grown, area.y, area.height))
+    (
+        columns.headers("", body.y + name_y),
+        columns.row("entry", now, &has_grown, area.y, area.height),
+    )
 }

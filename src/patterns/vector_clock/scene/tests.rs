@@ -103,8 +103,8 @@ fn the_verdict_is_neutral_at_each_question_and_colored_at_the_end() {
     ] {
         assert_eq!(part(id, Room::Wide).verdict.expect("a verdict").1, color, "{id}");
     }
-    let (words, _) = last("servers=6&users=8").verdict.expect("a verdict");
-    assert!(words.chars().count() <= super::VERDICT_MAX, "{words}");
+    let (text, _) = last("servers=6&users=8").verdict.expect("a verdict");
+    assert!(text.chars().count() <= super::VERDICT_MAX, "{text}");
 }
 
 #[test]

@@ -14,23 +14,23 @@ use crate::sim::sorted::{SortedMap, SortedSet, sort_by_key};
 const NAME_WIDTH: f64 = 54.0;
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
-    let homes = homes(ctx);
+    let homes = last_servers(ctx);
     let mut items = Vec::new();
     for id in ctx.lesson.ids() {
-        let site = ctx.layout.site(id);
+        let site = ctx.layout.server_layout(id);
         let here = homes.iter().filter(|(_, (home, _))| *home == id);
         let mut here: Vec<(&str, u32)> = here.map(|(user, (_, event))| (*user, *event)).collect();
         // If the layout has fewer positions than there are users at this server, draw the most
         // recently active users.
         sort_by_key(&mut here, |(_, event)| u32::MAX - event);
-        here.truncate(site.seats.len().max(1));
+        here.truncate(site.user_positions.len().max(1));
         sort_by_key(&mut here, |(user, _)| *user);
         let mood = match ctx.accuracy(id) {
             Accuracy::Wrong => Mood::Sad,
-            Accuracy::Right if ctx.given() > 0 => Mood::Glad,
+            Accuracy::Right if ctx.expected_count() > 0 => Mood::Glad,
             _ => Mood::Plain,
         };
-        for ((user, _), feet) in here.iter().zip(&site.seats) {
+        for ((user, _), feet) in here.iter().zip(&site.user_positions) {
             let look = (color(id), Outfit::Casual);
             items.push(things::person(&format!("user-{user}"), *feet, &name(user), look, mood));
         }
@@ -41,7 +41,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
         }
         if let Some(slot) = site.speech.filter(|_| mood == Mood::Sad) {
             let key = format!("speech-{}", id.0 + 1);
-            items.push(things::bubble(&key, slot, &complaint(ctx, id), Color::Bad, Tail::Down));
+            items.push(things::bubble(&key, slot, &speech_text(ctx, id), Color::Bad, Tail::Down));
         }
     }
     items
@@ -54,7 +54,7 @@ fn name(user: &str) -> String {
 
 /// Maps each user to the server that they used last and to the index of that event. A user who has
 /// not acted yet is mapped to the server of their scripted like, with index 0.
-fn homes<'s>(ctx: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
+fn last_servers<'s>(ctx: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
     let fans = (0..).zip(&USERS[1..usize::from(ctx.lesson.users)]);
     let mut homes: SortedMap<&str, (NodeId, u32)> =
         fans.map(|(number, user)| (*user, (NodeId(number % ctx.lesson.servers), 0))).collect();
@@ -70,8 +70,8 @@ fn homes<'s>(ctx: &SceneContext<'s>) -> SortedMap<&'s str, (NodeId, u32)> {
     homes
 }
 
-fn complaint(ctx: &SceneContext<'_>, id: NodeId) -> String {
-    let (shown, given) = (ctx.count(id), ctx.given());
+fn speech_text(ctx: &SceneContext<'_>, id: NodeId) -> String {
+    let (shown, given) = (ctx.count(id), ctx.expected_count());
     let people: SortedSet<&str> = ctx.clicks.iter().map(|click| click.user).collect();
     let is_one_each = people.len() == ctx.clicks.len() && people.len() as i128 == given;
     let is_shared = ctx.lesson.ids().all(|id| ctx.accuracy(id) == Accuracy::Wrong);

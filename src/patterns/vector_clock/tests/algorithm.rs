@@ -33,7 +33,7 @@ fn a_mistake_is_a_line_that_is_off() {
 #[test]
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("");
-    let at = |fact: &str| rules::lit(&trace, events(&trace, fact)[0]);
+    let at = |fact: &str| rules::highlighted_lines(&trace, events(&trace, fact)[0]);
     let like = ["count-events", "on-like", "own-entry", "add-one", "show-likes"];
     assert_eq!(at("likes"), (like.to_vec(), "add-one"));
     assert_eq!(at("sends").1, "on-sync");
@@ -41,7 +41,7 @@ fn an_event_runs_several_lines_and_highlights_one() {
     assert_eq!(present, "keep-larger");
     assert!(lines.contains(&"merge-clock") && lines.contains(&"send-ack"), "{lines:?}");
     assert_eq!(at("finds-same").1, "by-entry");
-    assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
+    assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn the_listing_follows_the_settings() {
     assert!(text("merge=set-of-users").contains("show likes.size"));
     assert!(!text("merge=set-of-users").contains("unlikes"));
     assert!(!listing("").has("new-entry") && !text("").contains("Restart"));
-    assert_eq!(listing("disk=lost").switch("new-entry"), Some(true));
+    assert_eq!(listing("disk=lost").is_switched_on("new-entry"), Some(true));
     assert!(text("merge=add").contains("likes += msg.likes"));
 }
 
@@ -61,9 +61,12 @@ fn every_variant_lists_its_lines_and_fits_the_column() {
                show-likes on-sync send-again on-state by-entry if-news keep-larger send-ack \
                ack-this-state new-entry on-comment show-in-order";
     let kept = all.replace("new-entry", "");
-    rules::lists::<VectorClocks>("disk=lost&gossip=off&servers=4&topology=ring", all);
-    rules::lists::<VectorClocks>("off=own-entry~count-apart~by-entry~keep-larger", &kept);
+    rules::assert_lines::<VectorClocks>("disk=lost&gossip=off&servers=4&topology=ring", all);
+    rules::assert_lines::<VectorClocks>("off=own-entry~count-apart~by-entry~keep-larger", &kept);
     for merge in ["set-of-users", "last-writer-wins", "add"] {
-        rules::lists::<VectorClocks>(&format!("merge={merge}"), &kept.replace("count-apart", ""));
+        rules::assert_lines::<VectorClocks>(
+            &format!("merge={merge}"),
+            &kept.replace("count-apart", ""),
+        );
     }
 }

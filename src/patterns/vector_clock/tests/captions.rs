@@ -1,7 +1,7 @@
 //! Regression tests for narration and event descriptions that were wrong in particular runs.
 
 use super::run;
-use crate::patterns::testing::support::agreement::texts;
+use crate::patterns::testing::support::grammar::texts;
 
 #[test]
 fn concurrent_versions_are_not_called_older_or_newer_by_their_sums() {

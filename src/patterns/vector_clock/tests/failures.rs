@@ -2,7 +2,9 @@
 
 use super::{events, run, shown};
 use crate::lesson::{Durability, Lesson};
-use crate::patterns::testing::{assert_no_violations, badges, breaks, holds, metric};
+use crate::patterns::testing::{
+    assert_holds, assert_no_violations, assert_violated, badges, metric,
+};
 use crate::patterns::vector_clock::feed::Feed;
 use crate::patterns::vector_clock::guarantees::{EXACT, OWNER, SAME};
 use crate::patterns::vector_clock::message::{Body, Command, Message, Revision};
@@ -10,7 +12,7 @@ use crate::patterns::vector_clock::slot::Slot;
 use crate::patterns::vector_clock::{VectorClocks, text};
 use crate::run::trace::RecordKind;
 use crate::sim::random::Tag;
-use crate::sim::{Event, Fault, Listed, NodeId, Protocol, Random, Time, World};
+use crate::sim::{Event, Fault, NodeId, OrderedClock, Protocol, Random, Time, World};
 
 #[test]
 fn durable_state_survives_a_crash() {
@@ -36,7 +38,7 @@ fn durable_state_survives_a_crash() {
         (badges(&trace), shown(&trace)),
         (vec!["[4, 0]".into(); 2], vec!["2 likes".into(); 2])
     );
-    holds(&trace, EXACT);
+    assert_holds(&trace, EXACT);
     assert_no_violations(&trace);
 }
 
@@ -84,8 +86,8 @@ fn held_back_comments_are_lost_in_a_crash_and_restored_by_gossip() {
 #[test]
 fn a_violation_names_the_users_in_each_set() {
     let trace = run("merge=set-of-users&mistake=shared-slot");
-    let said = breaks(&trace, SAME);
-    assert!(said.contains("(user B)") && said.contains("(user C)"), "{said}");
+    let message = assert_violated(&trace, SAME);
+    assert!(message.contains("(user B)") && message.contains("(user C)"), "{message}");
 }
 
 /// A slot is retired when its owner loses its disk and stops using it. No server's count for a
@@ -93,8 +95,8 @@ fn a_violation_names_the_users_in_each_set() {
 /// produce such a count, so the test forges a message that has one.
 #[test]
 fn an_inflated_count_for_a_retired_slot_is_a_violation() {
-    let words = [("disk".to_string(), "lost".to_string())];
-    let (values, _) = VectorClocks::params().resolve(&words);
+    let params = [("disk".to_string(), "lost".to_string())];
+    let (values, _) = VectorClocks::params().resolve(&params);
     let protocol = VectorClocks::new(&values);
     let (s1, s2) = (NodeId(0), NodeId(1));
     let judged = |claimed: u64| {
@@ -105,7 +107,7 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
             feed.post.clock.tick(Slot::first(s1));
         });
         let body = Body::State { feed, revision: Revision::default() };
-        let message = Message { stamp: Listed::default(), body };
+        let message = Message { stamp: OrderedClock::default(), body };
         for event in [
             Event::Start,
             Event::Command { node: s1, command: Command::Like("B".to_string()) },

@@ -5,21 +5,22 @@
 mod algorithm;
 mod captions;
 #[cfg(not(target_arch = "wasm32"))]
-mod data;
+mod crdt;
 mod failures;
 mod story;
 
 use super::VectorClocks;
-use super::feed::Found;
+use super::feed::VersionOrder;
 use super::guarantees::{
     CAUSAL, COMPLETE, CONVERGED, EXACT, GROWS, LAWS, MET, NO_MORE, OWNER, SAME,
 };
 use super::message::{Comparison, Early, Note};
 use crate::patterns::testing::{
-    assert_no_violations, badges, breaks, experiment, holds, metric, notes, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
+    promised, standing,
 };
 use crate::run::Trace;
-use crate::run::trace::{Relation, Standing};
+use crate::run::trace::{PropertyStatus, Relation};
 
 fn run(query: &str) -> Trace {
     crate::patterns::testing::run::<VectorClocks>(query)
@@ -37,7 +38,7 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
 #[track_caller]
 fn reached(trace: &Trace, property: &str) {
     let found = standing(trace, property);
-    assert!(matches!(found, Standing::Reached(_)), "{property}: {found:?}");
+    assert!(matches!(found, PropertyStatus::Reached(_)), "{property}: {found:?}");
 }
 
 /// Returns the like count that each server shows at the end.
@@ -47,12 +48,12 @@ fn shown(trace: &Trace) -> Vec<String> {
 
 /// Returns the indexes of the events that emit a note named `fact`, in order.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
-    let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-    (0..=trace.last()).filter(is_it).collect()
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    (0..=trace.last()).filter(has_fact).collect()
 }
 
 /// Returns every comparison in the run as (local version, received version, result).
-fn comparisons(query: &str) -> Vec<(String, String, Found)> {
+fn comparisons(query: &str) -> Vec<(String, String, VersionOrder)> {
     let all = notes::<VectorClocks>(query).into_iter();
     let compared = all.filter_map(|(_, _, note)| match note {
         Note::Compared(Comparison { mine, theirs, found, .. }) => {
@@ -63,14 +64,14 @@ fn comparisons(query: &str) -> Vec<(String, String, Found)> {
     compared.collect()
 }
 
-fn found(mine: &str, theirs: &str, found: Found) -> (String, String, Found) {
+fn found(mine: &str, theirs: &str, found: VersionOrder) -> (String, String, VersionOrder) {
     (mine.to_string(), theirs.to_string(), found)
 }
 
 #[test]
 fn claim_1_concurrent_likes_are_found_concurrent() {
     let query = link("concurrent");
-    assert!(comparisons(query).contains(&found("[0, 1]", "[1, 0]", Found::Concurrent)));
+    assert!(comparisons(query).contains(&found("[0, 1]", "[1, 0]", VersionOrder::Concurrent)));
     let trace = run(query);
     let likes = events(&trace, "likes");
     let [b, c] = likes[..] else { panic!("two likes, not {likes:?}") };
@@ -101,7 +102,7 @@ fn claim_2_gossip_alone_reaches_everybody() {
     let trace = run(link("gossip"));
     assert_eq!(shown(&trace), ["7 likes"; 6]);
     assert!(metric(&trace, "converge_ms") > Some(1_000.0), "five hops take their time");
-    holds(&trace, EXACT);
+    assert_holds(&trace, EXACT);
     reached(&trace, MET);
 }
 
@@ -110,9 +111,9 @@ fn claim_3_last_writer_wins_loses_a_like() {
     let trace = run(link("last-writer-wins"));
     assert_eq!(shown(&trace), ["1 like", "1 like"]);
     assert_eq!(metric(&trace, "likes_lost"), Some(1.0));
-    breaks(&trace, COMPLETE);
-    breaks(&trace, EXACT);
-    holds(&trace, CONVERGED);
+    assert_violated(&trace, COMPLETE);
+    assert_violated(&trace, EXACT);
+    assert_holds(&trace, CONVERGED);
     for seed in 0..50 {
         let trace = run(&format!("merge=last-writer-wins&seed={seed}"));
         assert_eq!(shown(&trace), ["1 like", "1 like"], "seed {seed}");
@@ -138,7 +139,7 @@ fn claim_4_adding_counts_twice_the_second_time() {
     assert_eq!(shown(&trace), ["3 likes", "2 likes"]);
     assert_eq!(badges(&trace), ["[1, 1]", "[1, 1]"], "at the same version");
     for property in [NO_MORE, SAME, LAWS] {
-        breaks(&trace, property);
+        assert_violated(&trace, property);
     }
     assert!(promised(&trace, MET).is_err());
     for seed in 0..50 {
@@ -175,7 +176,7 @@ fn claim_5_both_sides_of_a_split_go_on() {
     assert!(events(&trace, "finds-concurrent").into_iter().any(|at| at > healed));
     assert_eq!(badges(&trace), ["1·1·2·1"; 4]);
     assert_eq!(shown(&trace), ["3 likes"; 4]);
-    holds(&trace, EXACT);
+    assert_holds(&trace, EXACT);
 }
 
 #[test]
@@ -187,8 +188,8 @@ fn claim_5_after_any_split_all_agree() {
              100ms.unlike.S2.C~200ms.like.S3.C~900ms.heal",
             ["per-slot-max", "set-of-users"][seed as usize % 2]
         ));
-        holds(&trace, CONVERGED);
-        holds(&trace, EXACT);
+        assert_holds(&trace, CONVERGED);
+        assert_holds(&trace, EXACT);
     }
 }
 
@@ -197,10 +198,10 @@ fn claim_6_a_reply_waits_for_what_it_answers() {
     let (early, waits) = (run(link("reply-first")), run(link("reply-waits")));
     let is_early = |note: &Note| matches!(note, Note::Shown { early: Early::Yes, .. });
     assert!(notes::<VectorClocks>(link("reply-first")).iter().any(|(.., note)| is_early(note)));
-    breaks(&early, CAUSAL);
+    assert_violated(&early, CAUSAL);
     assert!(promised(&early, CAUSAL).is_err());
     assert_eq!(events(&waits, "holds-back").len(), 1);
-    holds(&waits, CAUSAL);
+    assert_holds(&waits, CAUSAL);
     assert_eq!(metric(&waits, "comments_waited"), Some(1.0));
     for trace in [&early, &waits] {
         let cards = trace.stage().cards(trace.last());
@@ -220,9 +221,9 @@ fn claim_6_over_many_seeds() {
         let mut waited = 0.0;
         let broken = |seed: &u64| {
             let trace = run(&format!("{comments}&causal={causal}&seed={seed}"));
-            holds(&trace, CONVERGED);
+            assert_holds(&trace, CONVERGED);
             waited += metric(&trace, "comments_waited").expect("a number");
-            *standing(&trace, CAUSAL) != Standing::Held
+            *standing(&trace, CAUSAL) != PropertyStatus::Held
         };
         let early = (0..200).filter(broken).count();
         assert_eq!(waited > 20.0, causal == "on", "{waited} were held back");
@@ -239,14 +240,18 @@ fn claim_7_duplicates_and_order_change_nothing() {
     assert_eq!(badges(&trace), ["[3, 1]", "[3, 1]"]);
     assert_eq!(shown(&trace), ["4 likes", "4 likes"]);
     assert_eq!(trace.letters.iter().filter(|letter| letter.copy_of.is_some()).count(), 1);
-    let came: Vec<String> =
+    let received: Vec<String> =
         comparisons(query).into_iter().map(|(_, theirs, _)| theirs).take(4).collect();
-    assert_eq!(came.iter().filter(|one| *one == "[1, 0]").count(), 2, "it comes twice: {came:?}");
+    assert_eq!(
+        received.iter().filter(|one| *one == "[1, 0]").count(),
+        2,
+        "it comes twice: {received:?}"
+    );
     let all = comparisons(query);
-    let place = |version: &str| all.iter().position(|(_, theirs, _)| theirs == version);
-    assert!(place("[3, 0]") < place("[2, 0]"), "the newer one is first");
-    assert!(all.contains(&found("[1, 1]", "[1, 0]", Found::Older)));
-    assert!(all.contains(&found("[3, 1]", "[2, 0]", Found::Older)));
+    let position = |version: &str| all.iter().position(|(_, theirs, _)| theirs == version);
+    assert!(position("[3, 0]") < position("[2, 0]"), "the newer one is first");
+    assert!(all.contains(&found("[1, 1]", "[1, 0]", VersionOrder::Older)));
+    assert!(all.contains(&found("[3, 1]", "[2, 0]", VersionOrder::Older)));
     assert_no_violations(&trace);
 }
 
@@ -258,7 +263,7 @@ fn claim_7_six_servers_on_a_ring_converge_on_a_lossy_network() {
         let merge = ["per-slot-max", "set-of-users"][seed as usize % 2];
         let trace = run(&format!("{link}&merge={merge}&seed={seed}"));
         assert_eq!(shown(&trace), ["7 likes"; 6], "seed {seed}");
-        holds(&trace, EXACT);
+        assert_holds(&trace, EXACT);
         assert_no_violations(&trace);
         doubled += trace.letters.iter().filter(|letter| letter.copy_of.is_some()).count();
         lost += trace.costs.lost;
@@ -276,8 +281,8 @@ fn claim_8_a_server_that_forgets_its_entry_loses_likes() {
     assert_eq!(badges(&lost), ["[1, 1]"; 2]);
     assert_eq!(shown(&lost), ["2 likes"; 2], "three were given");
     assert_eq!(metric(&lost, "likes_lost"), Some(1.0));
-    breaks(&lost, OWNER);
-    breaks(&lost, COMPLETE);
+    assert_violated(&lost, OWNER);
+    assert_violated(&lost, COMPLETE);
 }
 
 #[test]
@@ -306,7 +311,7 @@ fn every_broken_rule_breaks_a_guarantee() {
         let link = link(id);
         let trace = run(link);
         assert_eq!(promised(&trace, property), Ok(()), "{id}");
-        breaks(&trace, property);
+        assert_violated(&trace, property);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
         assert_no_violations(&run(&link.replace(word, "mistake=none")));
     }

@@ -11,8 +11,8 @@ use crate::sim::NodeId;
 fn the_default_story_is_the_scenario() {
     let trace = run("");
     assert!(trace.records.len() <= 40, "{} events", trace.records.len());
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let ids: Vec<&str> = came.map(|part| part.name).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
         [
@@ -48,16 +48,17 @@ fn predictions_are_settled_by_the_run() {
         ("merge=add", [2, 2, 0]),
     ] {
         let trace = run(query);
-        let puzzles = trace.beats.iter().filter_map(|beat| beat.predict.as_ref());
-        let answers: Vec<usize> =
-            puzzles.filter_map(|puzzle| puzzle.answer.map(|(option, _)| option)).collect();
+        let predictions = trace.beats.iter().filter_map(|beat| beat.predict.as_ref());
+        let answers: Vec<usize> = predictions
+            .filter_map(|prediction| prediction.answer.map(|(option, _)| option))
+            .collect();
         assert_eq!(answers, expected, "{query}");
     }
 }
 
 /// Returns the questions asked in a run as (story part, answer). An answer is the index of the
 /// correct option and the event that settled it, or `None` if the run does not settle the question.
-fn asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
+fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
     let narrated = trace.beats.iter().filter(|part| part.at.is_some());
     narrated.filter_map(|part| Some((part.name, part.predict.as_ref()?.answer))).collect()
 }
@@ -67,12 +68,14 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
     // The second sync sends something new, so the story does not ask its question about receiving a
     // known copy again.
     let newer = "skip=all&do=10ms.like.S1.B~30ms.sync.S1~60ms.like.S2.C~70ms.sync.S2";
-    assert_eq!(asked(&run(newer)), []);
+    assert_eq!(questions_asked(&run(newer)), []);
     // Now Server 2 sends the same state again. Server 1 counts a like while that message is in
     // flight. The question must be settled by the message's arrival, not by this like.
     let again = format!("{newer}~90ms.sync.S2~91ms.like.S1.B");
     let trace = run(&format!("{again}&gossip=off&merge=add"));
-    let [(_, Some((0, at)))] = asked(&trace)[..] else { panic!("{:?}", asked(&trace)) };
+    let [(_, Some((0, at)))] = questions_asked(&trace)[..] else {
+        panic!("{:?}", questions_asked(&trace))
+    };
     let message = trace.record(at).message.expect("a message answers");
     assert!(trace.letters[message as usize].label.starts_with("STATE [1, 1]"), "{at}");
     // Server 3 sends first. The question about which copy is newer is asked only if Server 3's copy
@@ -82,7 +85,7 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
             "servers=3&users=4&topology=line&gossip=off&skip=all&do=10ms.like.S1.B~\
              12ms.like.S2.C{like}~30ms.sync.S3~60ms.sync.S1"
         ));
-        let all = asked(&trace);
+        let all = questions_asked(&trace);
         assert_eq!(all.len(), questions, "{all:?}");
         for (part, answer) in all {
             let (option, at) = answer.expect("answered");
@@ -98,7 +101,8 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
 fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
     for preset in VectorClocks::presets() {
-        let unanswered = asked(&run(preset.link)).into_iter().filter(|one| one.1.is_none());
+        let unanswered =
+            questions_asked(&run(preset.link)).into_iter().filter(|one| one.1.is_none());
         open.extend(unanswered.map(|(question, _)| (preset.title, question)));
     }
     assert!(open.is_empty(), "{open:?}");
@@ -144,14 +148,14 @@ fn a_like_by_an_unscripted_user_counts() {
 /// If a merge loses a like, the event's text must not say that the copies were merged.
 #[test]
 fn an_event_says_what_became_of_two_concurrent_copies() {
-    let said = |query: &str| {
+    let event_text = |query: &str| {
         let trace = run(query);
         let at = events(&trace, "finds-concurrent")[0];
         trace.record(at).notes[0].text.clone()
     };
-    assert!(said("").contains("merges"));
+    assert!(event_text("").contains("merges"));
     for query in ["merge=last-writer-wins", "mistake=overwrite"] {
-        let text = said(query);
+        let text = event_text(query);
         assert!(!text.contains("merges"), "{query}: {text}");
     }
 }
@@ -225,8 +229,8 @@ fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
     let answer = |query: &str| {
         let trace = run(query);
         let beat = trace.beats.iter().find(|part| part.name == "overtakes").expect("listed");
-        let puzzle = beat.predict.as_ref().unwrap_or_else(|| panic!("{query}: nothing asked"));
-        puzzle.answer.map(|(option, _)| option)
+        let prediction = beat.predict.as_ref().unwrap_or_else(|| panic!("{query}: nothing asked"));
+        prediction.answer.map(|(option, _)| option)
     };
     let story = "servers=3&gossip=off&skip=all";
     let acts = "0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~30ms.comment.S2.C.To the lake!";

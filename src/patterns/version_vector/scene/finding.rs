@@ -4,16 +4,16 @@
 //! (siblings), a write that replaced them, a comparison of two version vectors, or the recorded
 //! stock next to the true stock.
 
-use super::figures::{Words, amount, width};
+use super::labels::{TextSpans, amount, width};
 use super::{Accuracy, SceneContext, color, cue};
 use crate::draw::Color;
 use crate::draw::text::MIN_SIZE;
 use crate::patterns::version_vector::Resolve;
 use crate::patterns::version_vector::algorithm::Line;
-use crate::patterns::version_vector::message::{By, Note};
+use crate::patterns::version_vector::message::{CompareBy, Note};
 use crate::patterns::version_vector::record::Tag;
 use crate::patterns::version_vector::resolve::merge_movements;
-use crate::patterns::version_vector::vectors::Occurred;
+use crate::patterns::version_vector::vectors::CausalOrder;
 use crate::patterns::version_vector::version::{Vector, Version, letter, number};
 use crate::sim::{Dot, NodeId};
 
@@ -21,12 +21,12 @@ pub(super) enum Finding {
     /// The warehouse holds several versions.
     Conflict(Conflict),
     /// A write has replaced this many siblings.
-    Settled(usize),
+    SiblingsReplaced(usize),
     /// A received or newly written vector has been compared with the warehouse's previous one.
-    Compared(Compared),
+    Compared(VectorComparison),
     /// There is no comparison to show, or the recorded stock is wrong. The inset shows the recorded
     /// stock beside the true stock.
-    Balance,
+    StockVsTruth,
 }
 
 pub(super) struct Conflict {
@@ -34,7 +34,7 @@ pub(super) struct Conflict {
     /// "conflict", or "false conflict" if the author of one sibling had read another.
     pub name: &'static str,
     /// The reason why neither sibling replaces the other.
-    pub reason: Words,
+    pub reason: TextSpans,
     /// The evidence that two siblings are concurrent. Each pair is a sibling's dot, and a vector
     /// entry in which that sibling has the higher count. The list is empty unless there are exactly
     /// two siblings and their vectors are concurrent.
@@ -43,7 +43,7 @@ pub(super) struct Conflict {
     pub rule: String,
 }
 
-pub(super) struct Compared {
+pub(super) struct VectorComparison {
     /// The new vector and the old one, each with its label.
     pub rows: [(String, Vector); 2],
     pub verdict: (&'static str, Color),
@@ -55,7 +55,7 @@ pub(super) struct Compared {
 /// sent or received a record. But the story's current text may be about other warehouses only. The
 /// first of those is then used instead.
 pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
-    let Some((id, note)) = ctx.latest() else { return (NodeId(0), Finding::Balance) };
+    let Some((id, note)) = ctx.latest() else { return (NodeId(0), Finding::StockVsTruth) };
     let named = ctx.shot.named().find(|it| *it == id).or_else(|| ctx.shot.named().next());
     let (is_other, id) = (named.is_some_and(|it| it != id), named.unwrap_or(id));
     let stock = ctx.stock(id);
@@ -63,14 +63,14 @@ pub(super) fn latest(ctx: &SceneContext<'_>) -> (NodeId, Finding) {
         _ if stock.siblings().is_some() => Some(Finding::Conflict(conflict(ctx, id))),
         _ if is_other || stock.accuracy == Accuracy::Wrong => None,
         Note::Booked(booking) if booking.gone.len() > 1 => {
-            Some(Finding::Settled(booking.gone.len()))
+            Some(Finding::SiblingsReplaced(booking.gone.len()))
         }
         _ => compared(ctx, note).map(Finding::Compared),
     };
-    (id, finding.unwrap_or(Finding::Balance))
+    (id, finding.unwrap_or(Finding::StockVsTruth))
 }
 
-fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<Compared> {
+fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<VectorComparison> {
     const NEWER: ((&str, Color), &str) = (("newer", Color::Answer), "keeps the newer one");
     let (rows, (verdict, reason)) = match note {
         Note::Booked(booking) => {
@@ -91,20 +91,24 @@ fn compared(ctx: &SceneContext<'_>, note: &Note) -> Option<Compared> {
                 return None;
             };
             let outcome = match (it.by, it.found) {
-                (By::Sum, Occurred::After) => (("newer", Color::Warn), "sees a larger sum"),
-                (By::Sum, Occurred::Before) => (("older", Color::Warn), "sees a smaller sum"),
-                (By::Sum, _) => (("equal", Color::Warn), "sees equal sums"),
-                (_, Occurred::After) => NEWER,
-                (_, Occurred::Before) => (("older", Color::Soft), "keeps its own"),
-                (_, Occurred::Same) => (("equal", Color::Soft), "sees no difference"),
-                (_, Occurred::Concurrent) => return None,
+                (CompareBy::Sum, CausalOrder::After) => {
+                    (("newer", Color::Warn), "sees a larger sum")
+                }
+                (CompareBy::Sum, CausalOrder::Before) => {
+                    (("older", Color::Warn), "sees a smaller sum")
+                }
+                (CompareBy::Sum, _) => (("equal", Color::Warn), "sees equal sums"),
+                (_, CausalOrder::After) => NEWER,
+                (_, CausalOrder::Before) => (("older", Color::Soft), "keeps its own"),
+                (_, CausalOrder::Same) => (("equal", Color::Soft), "sees no difference"),
+                (_, CausalOrder::Concurrent) => return None,
             };
             ([("sent", theirs), ("own", mine)], outcome)
         }
         _ => return None,
     };
     let rows = rows.map(|(label, vector)| (label.to_string(), vector.clone()));
-    Some(Compared { rows, verdict, reason })
+    Some(VectorComparison { rows, verdict, reason })
 }
 
 fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
@@ -127,11 +131,11 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
             let describe_entry = |dot: Dot, id, sign, end| {
                 let ((left, right), entry) = (entries(id), letter(id));
                 let version = versions.iter().find(|it| it.dot == dot);
-                let words = match version.filter(|_| ctx.shot.has_cue(cue::UNRESOLVED)) {
+                let text = match version.filter(|_| ctx.shot.has_cue(cue::UNRESOLVED)) {
                     Some(it) => format!("{} ahead in {entry}{end}", number(it.value.stock)),
                     None => format!("{entry}: {left} {sign} {right}{end}"),
                 };
-                (words, color(id))
+                (text, color(id))
             };
             reason = if ctx.shot.has_cue(cue::CHANGES) || ctx.shot.has_cue(cue::NO_ACKS) {
                 // These cues mark later parts of a chapter, where the story has already compared
@@ -161,7 +165,7 @@ fn conflict(ctx: &SceneContext<'_>, id: NodeId) -> Conflict {
 /// Returns the calculation that derives the stock at warehouse `id` from its siblings, such as
 /// "100 + 20 − 40 = 80". Returns `None` if the siblings are unresolved or no form of the
 /// calculation fits in `max_width`.
-pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Option<Words> {
+pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, max_width: f64) -> Option<TextSpans> {
     let (lesson, stock) = (ctx.lesson, ctx.stock(id));
     let (versions, shown) = (stock.record.versions(), amount(stock.shown?, 48.0));
     let result = (format!("= {shown}"), stock.ink());
@@ -169,14 +173,14 @@ pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Opti
         let sign = if delta < 0 { '−' } else { '+' };
         (format!("{sign} {}", delta.unsigned_abs()), color(who))
     };
-    let stocks = |joint: &str| -> Words {
+    let stocks = |operator: &str| -> TextSpans {
         let piece = |(at, it): (usize, &&Version)| {
-            let joint = if at == 0 { "" } else { joint };
-            (format!("{joint}{}", number(it.value.stock)), color(it.dot.who))
+            let operator = if at == 0 { "" } else { operator };
+            (format!("{operator}{}", number(it.value.stock)), color(it.dot.who))
         };
         versions.iter().enumerate().map(piece).collect()
     };
-    let forms: Vec<Words> = if !lesson.is_enabled(Line::MovementsOnce) {
+    let forms: Vec<TextSpans> = if !lesson.is_enabled(Line::MovementsOnce) {
         vec![[stocks("+ "), vec![result]].concat()]
     } else if lesson.is_enabled(Line::SameForAll) && lesson.resolve == Resolve::MergeMovements {
         let movements = merge_movements(lesson.opening, &versions).movements;
@@ -187,24 +191,25 @@ pub(super) fn calculation(ctx: &SceneContext<'_>, id: NodeId, room: f64) -> Opti
         };
         let counted = vec![(format!("+ {} movements", movements.len()), Color::Soft)];
         let opening = (number(lesson.opening), Color::Ink);
-        let framed = |terms: Words| [vec![opening.clone()], terms, vec![result.clone()]].concat();
+        let framed =
+            |terms: TextSpans| [vec![opening.clone()], terms, vec![result.clone()]].concat();
         if ctx.shot.has_cue(cue::CUSTOMERS) {
             let sold: u64 = movements.values().map(|delta| delta.min(&0).unsigned_abs()).sum();
-            let words = format!("{} in stock − {sold} sold {}", opening.0, result.0);
-            return Some(vec![(words, result.1)]);
+            let formula = format!("{} in stock − {sold} sold {}", opening.0, result.0);
+            return Some(vec![(formula, result.1)]);
         }
         [each, lesson.ids().filter_map(total).collect(), counted].map(framed).into()
     } else {
         vec![[stocks("or "), vec![(format!("gives {shown}"), stock.ink())]].concat()]
     };
-    forms.into_iter().find(|words| width(words, MIN_SIZE) <= room)
+    forms.into_iter().find(|formula| width(formula, MIN_SIZE) <= max_width)
 }
 
 /// If the stock recorded at warehouse `id` is wrong, returns a note that gives the true stock or
 /// the number of oversold items.
-pub(super) fn harm(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
-    let oversold = amount(ctx.truth.saturating_neg(), 48.0);
-    (ctx.stock(id).accuracy == Accuracy::Wrong).then(|| match ctx.truth {
+pub(super) fn error_note(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
+    let oversold = amount(ctx.true_stock.saturating_neg(), 48.0);
+    (ctx.stock(id).accuracy == Accuracy::Wrong).then(|| match ctx.true_stock {
         -1 => "1 item too many was sold".to_string(),
         ..0 => format!("{oversold} items too many sold"),
         truth => format!("the true stock is {}", amount(truth, 48.0)),
@@ -212,7 +217,7 @@ pub(super) fn harm(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
 }
 
 /// Returns the color of the card that shows the resolved stock of the siblings at warehouse `id`.
-pub(super) fn outcome(ctx: &SceneContext<'_>, id: NodeId) -> Color {
+pub(super) fn outcome_color(ctx: &SceneContext<'_>, id: NodeId) -> Color {
     match (ctx.stock(id).shown, ctx.stock(id).accuracy) {
         (None, _) => Color::Warn,
         (_, Accuracy::Pending) => Color::Ink,

@@ -2,10 +2,10 @@
 //! record's version history, from top to bottom. The lower part shows the outcome of the latest
 //! write or sync (a `Finding`). On narrow screens, `narrow_inset.rs` draws the inset instead.
 
-use super::figures::{self, caption, cells, letters};
-use super::finding::{self, Compared, Conflict, Finding};
-use super::graph::{Graph, Placed, edge, tag_place, with_stock};
-use super::{Accuracy, INSET, SceneContext, color, cue, leader, remarks, versions};
+use super::finding::{self, Conflict, Finding, VectorComparison};
+use super::history_graph::{Graph, PlacedCard, edge, tag_frame, with_stock};
+use super::labels::{self, caption, cells, letters};
+use super::{Accuracy, INSET, SceneContext, color, cue, inset_notes, leader, versions};
 use crate::draw::things::{self, chip};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape, Sign};
 use crate::patterns::version_vector::record::Tag;
@@ -38,8 +38,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     }
     let (id, finding) = finding::latest(ctx);
     let rows = match finding {
-        Finding::Settled(_) if ctx.shot.has_cue(cue::MERGED) => 5,
-        Finding::Settled(_) => 4,
+        Finding::SiblingsReplaced(_) if ctx.shot.has_cue(cue::MERGED) => 5,
+        Finding::SiblingsReplaced(_) => 4,
         _ => 3,
     };
     let cards = versions::recent(ctx, finding.siblings());
@@ -50,9 +50,11 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let panel = Panel { ctx, id, frame, graph, scale };
     let below = match &finding {
         Finding::Conflict(conflict) => panel.conflict(conflict),
-        Finding::Settled(siblings) => panel.settled(*siblings),
-        Finding::Compared(compared) => panel.compared(compared).unwrap_or_else(|| panel.balance()),
-        Finding::Balance => panel.balance(),
+        Finding::SiblingsReplaced(siblings) => panel.siblings_replaced(*siblings),
+        Finding::Compared(compared) => {
+            panel.compared(compared).unwrap_or_else(|| panel.stock_vs_truth())
+        }
+        Finding::StockVsTruth => panel.stock_vs_truth(),
     };
     things::inset(INSET, frame, title, border).children(panel.history(&finding)).children(below)
 }
@@ -68,7 +70,7 @@ impl Panel<'_> {
         (34.0 * self.scale).floor()
     }
 
-    fn card(&self, placed: &Placed) -> Rect {
+    fn card(&self, placed: &PlacedCard) -> Rect {
         let center = self.middle(56.0 + 68.0 * f64::from(placed.row));
         if self.graph.lanes <= 2 {
             let center = center.offset(placed.side * (self.frame.width / 2.0 - 70.0), 0.0);
@@ -124,9 +126,9 @@ impl Panel<'_> {
     /// Returns the labels under the last row of the history, and the divider below them. The labels
     /// say which version was overwritten and which was kept. If none was overwritten, one label
     /// points out that there are several branches.
-    fn fates(&self) -> Vec<Item> {
+    fn outcome_labels(&self) -> Vec<Item> {
         let has_loser = self.graph.tips().any(|it| it.card.is_overwritten);
-        let fate = |placed: &Placed| {
+        let outcome = |placed: &PlacedCard| {
             let (card, frame, is_wide) = (&placed.card, self.card(placed), self.graph.lanes <= 2);
             let (long, short, color, sign) = match card.tag {
                 _ if card.is_overwritten => ("overwritten", "lost", Color::Bad, Sign::Cross),
@@ -135,48 +137,48 @@ impl Panel<'_> {
                 _ => ("kept", "kept", Color::Ink, Sign::Check),
             };
             let center = frame.at(frame.width / 2.0, frame.height + 19.0);
-            let words = if is_wide { long } else { short };
+            let text = if is_wide { long } else { short };
             Some(chip(
                 &format!("fate-{}", card.event),
                 center,
-                words,
+                text,
                 color,
                 is_wide.then_some(sign),
             ))
         };
-        let mut fates: Vec<Item> = self.graph.tips().filter_map(fate).collect();
+        let mut labels: Vec<Item> = self.graph.tips().filter_map(outcome).collect();
         let branches = self.graph.tips().count();
-        if branches > 1 && fates.is_empty() {
+        if branches > 1 && labels.is_empty() {
             let center = self.middle(68.0 * f64::from(self.graph.rows) + 26.0);
             let all_shipped = self.graph.tips().all(|it| it.card.change.starts_with('−'));
-            let (words, ink) = if branches == 2 && all_shipped && self.ctx.truth < 0 {
+            let (text, ink) = if branches == 2 && all_shipped && self.ctx.true_stock < 0 {
                 ("sold on both branches".to_string(), Color::Warn)
             } else {
                 (format!("{branches} separate branches"), Color::Soft)
             };
-            fates.push(chip("branches", center, &words, ink, None));
+            labels.push(chip("branches", center, &text, ink, None));
         }
         let rule = [-1.0, 1.0].map(|side| self.middle(256.0).offset(side * 120.0, 0.0));
         let rule = Shape::line(&rule).stroke(Color::Edge, 1.0);
-        fates.push(Item::new("rule", self.frame).shape(rule).backdrop());
-        fates
+        labels.push(Item::new("rule", self.frame).shape(rule).backdrop());
+        labels
     }
 
-    fn balance(&self) -> Vec<Item> {
-        let (stock, truth) = (self.ctx.stock(self.id), self.ctx.truth);
+    fn stock_vs_truth(&self) -> Vec<Item> {
+        let (stock, truth) = (self.ctx.stock(self.id), self.ctx.true_stock);
         let column = |key: &str, side: f64, label: &str, value: Option<i64>, ink: Color| {
             let at = |y: f64| self.middle(y).offset(side * 74.0, 0.0);
-            let figure = figures::stock(at(336.0), value, 36.0, 100.0).fill(ink);
+            let figure = labels::stock(at(336.0), value, 36.0, 100.0).fill(ink);
             let frame = Rect::around(at(326.0), 108.0, 88.0);
             Item::new(key, frame).shapes([caption(at(298.0), label), figure])
         };
         let sign = if stock.shown == Some(truth) { EQUAL } else { NOT_EQUAL };
         let sign = Shape::path(self.middle(336.0), sign).stroke(stock.ink(), 2.6);
-        let mut items = self.fates();
-        if let Some([heading, words]) = remarks::introduction(self.ctx) {
+        let mut items = self.outcome_labels();
+        if let Some([heading, text]) = inset_notes::introduction(self.ctx) {
             items.extend([
                 Item::of_text("heading", Shape::label(self.middle(180.0), heading, 15.0)),
-                Item::of_text("remark", caption(self.middle(206.0), &words)),
+                Item::of_text("remark", caption(self.middle(206.0), &text)),
             ]);
         }
         items.extend([
@@ -200,12 +202,14 @@ impl Panel<'_> {
     }
 
     /// Returns the two vectors, one above the other, or `None` if their numbers do not fit.
-    fn compared(&self, compared: &Compared) -> Option<Vec<Item>> {
-        let Compared { rows: [(_, new), (_, old)], verdict: (verdict, ink), reason } = compared;
+    fn compared(&self, compared: &VectorComparison) -> Option<Vec<Item>> {
+        let VectorComparison { rows: [(_, new), (_, old)], verdict: (verdict, ink), reason } =
+            compared;
         let count = f64::from(new.warehouses);
         let width = (30.0 * count).min(self.frame.width - 136.0);
-        let place = |y: f64| Rect::new(self.frame.x + 52.0, self.middle(y).y - 13.0, width, 26.0);
-        let (upper, lower) = (place(300.0), place(358.0));
+        let row_frame =
+            |y: f64| Rect::new(self.frame.x + 52.0, self.middle(y).y - 13.0, width, 26.0);
+        let (upper, lower) = (row_frame(300.0), row_frame(358.0));
         let order = |id: NodeId| new.counts.0.get(id).cmp(&old.counts.0.get(id));
         let mut grid = Item::new("comparison", self.frame).backdrop();
         grid = grid.shapes(letters(upper, new.warehouses));
@@ -230,7 +234,7 @@ impl Panel<'_> {
         let beside = Point::new((upper.right() + self.frame.right()) / 2.0, self.middle(329.0).y);
         let sign = (*ink == Color::Answer && new.warehouses <= 3).then_some(Sign::Check);
         let reason = format!("Warehouse {} {reason}", letter(self.id));
-        let mut items = self.fates();
+        let mut items = self.outcome_labels();
         items.extend([
             grid,
             chip("verdict", beside, verdict, *ink, sign),
@@ -239,7 +243,7 @@ impl Panel<'_> {
         Some(items)
     }
 
-    fn settled(&self, siblings: usize) -> Vec<Item> {
+    fn siblings_replaced(&self, siblings: usize) -> Vec<Item> {
         let all = if siblings == 2 { "both".to_string() } else { siblings.to_string() };
         let verdict = format!("{} replaces {all} siblings", letter(self.id));
         let reason = caption(self.middle(397.0), "the others find out in a later sync");
@@ -250,24 +254,26 @@ impl Panel<'_> {
     }
 
     fn conflict(&self, conflict: &Conflict) -> Vec<Item> {
-        let (ctx, id, room) = (self.ctx, self.id, self.frame.width - 20.0);
+        let (ctx, id, max_width) = (self.ctx, self.id, self.frame.width - 20.0);
         let last = 68.0 * f64::from(self.graph.rows) - 12.0;
         let at = |y: f64| self.middle(last + y);
         let verdict = chip("verdict", at(64.0), conflict.name, Color::Warn, Some(Sign::Alert));
-        let found = [figures::line("reason", at(36.0), &conflict.reason, 14.0, room), verdict];
+        let found = [labels::line("reason", at(36.0), &conflict.reason, 14.0, max_width), verdict];
         if ctx.shot.has_cue(cue::UNRESOLVED) {
             let lines = ["Each has a write that the other lacks,", "so both are kept as siblings."];
-            let line = |(y, words)| Item::of_text(words, caption(at(y), words));
+            let line = |(y, text)| Item::of_text(text, caption(at(y), text));
             return found
                 .into_iter()
                 .chain([106.0, 130.0].into_iter().zip(lines).map(line))
                 .collect();
         }
-        let (join, ink) =
-            (Rect::around(at(128.0), CARD_WIDTH, self.card_height()), finding::outcome(ctx, id));
+        let (join, ink) = (
+            Rect::around(at(128.0), CARD_WIDTH, self.card_height()),
+            finding::outcome_color(ctx, id),
+        );
         let is_sibling =
-            |it: &&Placed| it.card.dot.is_some_and(|it| conflict.siblings.contains(&it));
-        let arrow = |placed: &Placed| {
+            |it: &&PlacedCard| it.card.dot.is_some_and(|it| conflict.siblings.contains(&it));
+        let arrow = |placed: &PlacedCard| {
             let frame = self.card(placed);
             let ends = (
                 frame.at(frame.width / 2.0, frame.height),
@@ -280,16 +286,17 @@ impl Panel<'_> {
         items.extend(found);
         let (stock, writers) = (ctx.stock(id), conflict.siblings.iter().map(|dot| dot.who));
         let writers: Vec<NodeId> = writers.collect();
-        let vector = tag_place(join).and_then(|it| cells(it, &stock.record.context(), &writers));
+        let vector = tag_frame(join).and_then(|it| cells(it, &stock.record.context(), &writers));
         let card =
             Item::new("join", join).shape(Shape::rect(join, 8.0).tinted(ink).stroke(ink, 2.0));
         items.push(with_stock(card, stock.shown, ink, vector));
-        let sum = finding::calculation(ctx, id, room);
-        items.extend(sum.map(|words| figures::line("sum", at(161.0), &words, 18.0, room)));
+        let sum = finding::calculation(ctx, id, max_width);
+        items.extend(sum.map(|text| labels::line("sum", at(161.0), &text, 18.0, max_width)));
         items.push(Item::of_text("rule-used", caption(at(183.0), &conflict.rule)));
-        let harm = finding::harm(ctx, id).map(|harm| (harm, Color::Bad));
-        let remark = harm.or_else(|| Some((remarks::changes(ctx, id)?, Color::Ink)));
-        items.extend(remark.map(|it| figures::line("remark", at(206.0), &vec![it], 15.0, room)));
+        let harm = finding::error_note(ctx, id).map(|harm| (harm, Color::Bad));
+        let remark = harm.or_else(|| Some((inset_notes::changes(ctx, id)?, Color::Ink)));
+        items
+            .extend(remark.map(|it| labels::line("remark", at(206.0), &vec![it], 15.0, max_width)));
         items
     }
 }

@@ -6,15 +6,15 @@ use crate::patterns::version_vector::VersionVectors;
 use crate::sim::NodeId;
 
 /// The height of a small warehouse and of a clerk.
-const SMALL: f64 = 94.0;
+const SMALL_HEIGHT: f64 = 94.0;
 /// The height of a large warehouse.
-const LARGE: f64 = 156.0;
+const LARGE_HEIGHT: f64 = 156.0;
 /// Minimum width of a vector entry in a small warehouse.
-const ENTRY: f64 = 18.0;
+const MIN_ENTRY_WIDTH: f64 = 18.0;
 
 /// The arrangement of the nodes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(super) enum Plan {
+pub(super) enum Arrangement {
     /// Warehouses A and B in the top corners, and C centered below them.
     Triangle,
     /// Two rows that face each other, with the clerks at the end of the lower one.
@@ -23,7 +23,7 @@ pub(super) enum Plan {
 
 pub(super) struct Layout {
     pub room: Room,
-    pub plan: Plan,
+    pub arrangement: Arrangement,
     /// The area in which the warehouses and clerks are drawn.
     pub stage: Rect,
     pub inset: Rect,
@@ -36,40 +36,46 @@ impl Layout {
     /// vectors.
     pub fn new(lesson: &VersionVectors, room: Room) -> Option<Layout> {
         let (warehouses, nodes) = (lesson.warehouses, lesson.warehouses + lesson.clerks);
-        let plan = if nodes <= 3 && lesson.clerks == 0 { Plan::Triangle } else { Plan::Rows };
+        let plan = if nodes <= 3 && lesson.clerks == 0 {
+            Arrangement::Triangle
+        } else {
+            Arrangement::Rows
+        };
         let (stage, inset) = match (room, plan) {
             (Room::Wide, _) => ((6.0, 12.0, 726.0, 416.0), (742.0, 12.0, 286.0, 416.0)),
             (Room::Presenting, _) => ((2.0, 4.0, 584.0, 344.0), (590.0, 4.0, 270.0, 344.0)),
-            (Room::Narrow, Plan::Triangle) => {
+            (Room::Narrow, Arrangement::Triangle) => {
                 ((0.0, 3.0, 360.0, 194.0), (4.0, 203.0, 352.0, 114.0))
             }
-            (Room::Narrow, Plan::Rows) => ((0.0, 3.0, 360.0, 256.0), (4.0, 265.0, 352.0, 52.0)),
+            (Room::Narrow, Arrangement::Rows) => {
+                ((0.0, 3.0, 360.0, 256.0), (4.0, 265.0, 352.0, 52.0))
+            }
         };
         let [stage, inset] = [stage, inset].map(|(x, y, w, h)| Rect::new(x, y, w, h));
         let (width, height) = match room {
-            Room::Wide => (228.0, LARGE),
-            Room::Presenting => (208.0, LARGE),
-            Room::Narrow => (108.0, SMALL),
+            Room::Wide => (228.0, LARGE_HEIGHT),
+            Room::Presenting => (208.0, LARGE_HEIGHT),
+            Room::Narrow => (108.0, SMALL_HEIGHT),
         };
         let (right, low) = (stage.width - width, stage.height - height);
         let corners = [(6.0, 0.0), (right - 6.0, 0.0), (right / 2.0, low)];
         let corners = corners.map(|(x, y)| stage.part(x, y, width, height));
-        let frames = if plan == Plan::Triangle {
+        let frames = if plan == Arrangement::Triangle {
             corners[..usize::from(nodes)].to_vec()
         } else if warehouses == 2 && room != Room::Narrow {
-            let clerks = row(stage, lesson.clerks, stage.height - SMALL, 200.0);
+            let clerks = row(stage, lesson.clerks, stage.height - SMALL_HEIGHT, 200.0);
             corners[..2].iter().copied().chain(clerks).collect()
         } else {
             let upper = nodes.div_ceil(2).min(warehouses);
             let slot = stage.width / f64::from(upper.max(nodes - upper));
             let width = (slot - 5.0).min(176.0);
-            if width < ENTRY * f64::from(warehouses) + 13.0 || width < 100.0 {
+            if width < MIN_ENTRY_WIDTH * f64::from(warehouses) + 13.0 || width < 100.0 {
                 return None;
             }
-            let lower = row(stage, nodes - upper, stage.height - SMALL, width);
+            let lower = row(stage, nodes - upper, stage.height - SMALL_HEIGHT, width);
             row(stage, upper, 0.0, width).chain(lower).collect()
         };
-        Some(Layout { room, plan, stage, inset, frames })
+        Some(Layout { room, arrangement: plan, stage, inset, frames })
     }
 
     pub fn frame(&self, id: NodeId) -> Rect {
@@ -78,17 +84,17 @@ impl Layout {
 
     /// Returns whether the warehouses are drawn large enough to show their crates.
     pub fn is_large(&self) -> bool {
-        self.frames[0].height > SMALL
+        self.frames[0].height > SMALL_HEIGHT
     }
 
     /// Returns the center of the road for a warehouse's truck, if the layout has room for one.
     pub fn road(&self, id: NodeId) -> Option<Point> {
         let frame = self.frame(id);
-        match (self.room, self.plan, id.0) {
-            (Room::Narrow, ..) | (_, Plan::Rows, _) | (Room::Presenting, _, 2) => None,
+        match (self.room, self.arrangement, id.0) {
+            (Room::Narrow, ..) | (_, Arrangement::Rows, _) | (Room::Presenting, _, 2) => None,
             (Room::Wide, _, 2) => Some(Point::new(frame.right() + 58.0, frame.bottom() - 4.0)),
-            (_, _, 0) => Some(frame.at(88.0, LARGE + 84.0)),
-            _ => Some(frame.at(frame.width - 88.0, LARGE + 84.0)),
+            (_, _, 0) => Some(frame.at(88.0, LARGE_HEIGHT + 84.0)),
+            _ => Some(frame.at(frame.width - 88.0, LARGE_HEIGHT + 84.0)),
         }
     }
 
@@ -97,12 +103,12 @@ impl Layout {
             return self.track(to, from).reversed();
         }
         let (a, b) = (self.frame(from), self.frame(to));
-        let is_pair = self.plan == Plan::Triangle || self.is_large();
+        let is_pair = self.arrangement == Arrangement::Triangle || self.is_large();
         if is_pair && to.0 == 1 {
             let y = a.y + a.height * 0.52;
             return Track::from(Point::new(a.right(), y)).line_to(Point::new(b.x, y));
         }
-        if self.plan == Plan::Rows {
+        if self.arrangement == Arrangement::Rows {
             return self.across(a, b);
         }
         // The track connects A or B with C below. `side` is the horizontal direction from the upper
@@ -128,10 +134,10 @@ impl Layout {
 
     /// Returns a track through the space between the two rows.
     fn across(&self, a: Rect, b: Rect) -> Track {
-        let gap = self.stage.height - SMALL - self.frames[0].height;
-        let apart = b.center().x - a.center().x;
-        let shift = (apart * 0.1).clamp(-30.0, 30.0);
-        let reach = if a.y == b.y { 0.4 + apart.abs() / 1_600.0 } else { 0.5 } * gap;
+        let gap = self.stage.height - SMALL_HEIGHT - self.frames[0].height;
+        let dx = b.center().x - a.center().x;
+        let shift = (dx * 0.1).clamp(-30.0, 30.0);
+        let reach = if a.y == b.y { 0.4 + dx.abs() / 1_600.0 } else { 0.5 } * gap;
         let port = |frame: Rect, shift: f64| {
             let is_upper = frame.y == self.stage.y;
             let (y, inward) = if is_upper { (frame.bottom(), reach) } else { (frame.y, -reach) };
@@ -147,6 +153,7 @@ impl Layout {
 fn row(stage: Rect, count: u16, top: f64, width: f64) -> impl Iterator<Item = Rect> {
     let slot = stage.width / f64::from(count);
     let width = width.min(slot - 5.0);
-    (0..count)
-        .map(move |at| stage.part(slot * (f64::from(at) + 0.5) - width / 2.0, top, width, SMALL))
+    (0..count).map(move |at| {
+        stage.part(slot * (f64::from(at) + 0.5) - width / 2.0, top, width, SMALL_HEIGHT)
+    })
 }

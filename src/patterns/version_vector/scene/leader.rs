@@ -1,9 +1,9 @@
 //! Draws the inset panel that shows how to prevent overselling: a single leader warehouse handles
 //! every customer order.
 
-use super::crates::wooden;
-use super::figures::{arrowhead, caption};
-use super::{INSET, color, house};
+use super::crate_piles::crate_shapes;
+use super::labels::{arrowhead, caption};
+use super::{INSET, color, warehouse};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, chip};
 use crate::draw::{Color, Item, Point, Rect, Shape, Sign};
@@ -25,8 +25,8 @@ pub(super) fn inset(frame: Rect) -> Item {
         .child(chip("limit", at(52.0, 46.0), "not prevented", Color::Bad, Some(Sign::Cross)))
         .shape(Shape::line(&[at(-120.0, 68.0), at(120.0, 68.0)]).stroke(Color::Edge, 1.0))
         .shape(heading.bold().fill(Color::Soft))
-        .shapes(house::building(house, 26.0, color(NodeId(0)), Status::Up))
-        .shapes(wooden(Rect::around(house.at(42.0, 42.0), 20.0, 20.0)))
+        .shapes(warehouse::building(house, 26.0, color(NodeId(0)), Status::Up))
+        .shapes(crate_shapes(Rect::around(house.at(42.0, 42.0), 20.0, 20.0)))
         .shapes([
             Shape::label(house.at(75.0, 16.0), "Leader", 15.0).fill(color(NodeId(0))),
             Shape::label(house.at(90.0, 42.0), "1 item", 17.0),
@@ -34,7 +34,7 @@ pub(super) fn inset(frame: Rect) -> Item {
             caption(at(0.0, 327.0), "leader cannot be reached."),
         ]);
     let outcomes = [("sold", Color::Answer, Sign::Check), ("sold out", Color::Warn, Sign::Cross)];
-    for (number, (words, ink, sign)) in (1_u16..).zip(outcomes) {
+    for (number, (label, ink, sign)) in (1_u16..).zip(outcomes) {
         let dx = 110.0 * f64::from(number) - 165.0;
         let (feet, tip) = (at(dx, 240.0), Point::new(at(dx, 0.0).x, house.bottom() + 5.0));
         let (name, look) =
@@ -43,7 +43,7 @@ pub(super) fn inset(frame: Rect) -> Item {
             .shape(Shape::line(&[feet.offset(0.0, -60.0), tip.offset(0.0, 6.0)]).stroke(ink, 2.5))
             .shape(arrowhead(tip, 0.0, ink))
             .child(things::person(&name, feet, &name, look, things::Mood::Plain))
-            .child(chip(words, feet.offset(0.0, 40.0), words, ink, Some(sign)));
+            .child(chip(label, feet.offset(0.0, 40.0), label, ink, Some(sign)));
     }
     inset
 }

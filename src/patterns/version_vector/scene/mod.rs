@@ -1,20 +1,20 @@
 //! Draws the scene of the version vector pattern: the warehouses with their records, the people and
 //! trucks around them, and the inset, an explanatory panel with the record's version history.
 
-mod cargo;
-mod crates;
-mod figures;
+mod messages;
+mod crate_piles;
+mod labels;
 mod finding;
-mod graph;
-mod house;
+mod history_graph;
+mod warehouse;
 mod inset;
 mod layout;
 mod leader;
 mod network;
 mod people;
 mod poster;
-mod remarks;
-mod strip;
+mod inset_notes;
+mod narrow_inset;
 #[cfg(test)]
 mod tests;
 mod versions;
@@ -22,8 +22,8 @@ mod versions;
 pub(super) use poster::poster;
 
 use super::VersionVectors;
-use super::guarantees::knows_all;
-use super::message::{Booking, Note, Shows, What};
+use super::guarantees::has_seen_all;
+use super::message::{Note, ShownStock, StoredWrite, WriteKind};
 use super::record::{Record, Tag};
 use super::version::{Writer, number, warehouse};
 use crate::draw::{Color, Room, Scene, things};
@@ -72,21 +72,21 @@ struct SceneContext<'s> {
     shot: &'s Shot<'s, VersionVectors>,
     layout: Layout,
     /// The state of each warehouse.
-    stocks: Vec<Stock<'s>>,
+    stocks: Vec<WarehouseState<'s>>,
     /// The stock that every record should end up with.
-    truth: i64,
+    true_stock: i64,
     /// Number of items per crate, which is uniform across the scene.
-    unit: i64,
+    items_per_crate: i64,
 }
 
 /// The state of a warehouse.
-struct Stock<'s> {
+struct WarehouseState<'s> {
     record: &'s Record,
     /// The stock in its record, or `None` while its siblings are unresolved.
     shown: Option<i64>,
     accuracy: Accuracy,
     /// The latest write that the warehouse made itself, as opposed to one made for a clerk.
-    write: Option<&'s Booking>,
+    write: Option<&'s StoredWrite>,
 }
 
 /// The accuracy of a record, relative to the true stock.
@@ -108,10 +108,10 @@ pub(super) fn draw(
     let ctx = SceneContext::new(lesson, shot, room)?;
     let mut scene = Scene::new(room);
     network::add(&ctx, &mut scene);
-    scene.items.extend(lesson.ids().map(|id| house::house(&ctx, id)));
-    scene.items.extend(crates::legend(&ctx));
+    scene.items.extend(lesson.ids().map(|id| warehouse::draw_warehouse(&ctx, id)));
+    scene.items.extend(crate_piles::legend(&ctx));
     scene.items.extend(people::items(&ctx));
-    scene.add(if room == Room::Narrow { strip::strip(&ctx) } else { inset::inset(&ctx) });
+    scene.add(if room == Room::Narrow { narrow_inset::strip(&ctx) } else { inset::inset(&ctx) });
     scene.summary = ctx.summary();
     scene.verdict = Some(ctx.verdict());
     Some(scene)
@@ -122,13 +122,13 @@ fn color(id: NodeId) -> Color {
     Color::Id(id.0)
 }
 
-impl Stock<'_> {
+impl WarehouseState<'_> {
     /// Returns the change in stock, if the warehouse's latest own write was a delivery or a
     /// shipment.
     fn movement(&self) -> Option<i64> {
         match self.write?.what {
-            What::Movement(delta) => Some(delta),
-            What::Counted(_) | What::Merged | What::Picked(_) => None,
+            WriteKind::Movement(delta) => Some(delta),
+            WriteKind::Counted(_) | WriteKind::Merged | WriteKind::Picked(_) => None,
         }
     }
 
@@ -157,7 +157,7 @@ impl<'s> SceneContext<'s> {
         let truth = world.history().due(lesson.opening);
         let warehouses =
             || lesson.ids().filter_map(|id| Some((id, world.node(id).as_warehouse()?)));
-        let informed = warehouses().filter(|(id, _)| knows_all(world, *id));
+        let informed = warehouses().filter(|(id, _)| has_seen_all(world, *id));
         let informed: Vec<_> = informed.map(|(_, it)| it.record.dots()).collect();
         let actor = shot.trace.record(shot.event).node;
         let stock = |(id, it)| {
@@ -184,15 +184,22 @@ impl<'s> SceneContext<'s> {
                 Note::Booked(booking) if booking.by == Writer::Warehouse(id) => Some(booking),
                 _ => None,
             });
-            Stock { record: &it.record, shown, accuracy, write }
+            WarehouseState { record: &it.record, shown, accuracy, write }
         };
-        let stocks: Vec<Stock<'s>> = warehouses().map(stock).collect();
+        let stocks: Vec<WarehouseState<'s>> = warehouses().map(stock).collect();
         let amounts = stocks.iter().flat_map(|it| [it.shown, it.movement()]).flatten();
-        let unit = crates::unit(lesson.opening, amounts);
-        Some(SceneContext { lesson, shot, layout, stocks, truth, unit })
+        let unit = crate_piles::items_per_crate(lesson.opening, amounts);
+        Some(SceneContext {
+            lesson,
+            shot,
+            layout,
+            stocks,
+            true_stock: truth,
+            items_per_crate: unit,
+        })
     }
 
-    fn stock(&self, id: NodeId) -> &Stock<'s> {
+    fn stock(&self, id: NodeId) -> &WarehouseState<'s> {
         &self.stocks[id.index()]
     }
 
@@ -211,11 +218,11 @@ impl<'s> SceneContext<'s> {
     }
 
     fn verdict(&self) -> (String, Color) {
-        let short = |stock: i64| figures::amount(stock, 40.0);
+        let short = |stock: i64| labels::amount(stock, 40.0);
         let known = || self.stocks.iter().filter_map(|it| it.shown);
         let each = self.stocks.iter().map(|it| it.shown.map_or("?".to_string(), short));
         let mut records = each.collect::<Vec<_>>().join(", ");
-        let start = format!("Stock {} · records", short(self.truth));
+        let start = format!("Stock {} · records", short(self.true_stock));
         if start.chars().count() + 1 + records.chars().count() > VERDICT_MAX {
             records = match (known().min(), known().max()) {
                 _ if known().count() < self.stocks.len() => "in conflict".to_string(),
@@ -240,21 +247,19 @@ impl<'s> SceneContext<'s> {
         let describe = |id: NodeId| {
             let (stock, mut facts) = (self.stock(id), Vec::new());
             facts.extend(things::outage(self.shot.status(id)).map(|(word, ..)| word.to_string()));
-            let remark = if stock.accuracy == Accuracy::Wrong { " (wrong)" } else { "" };
-            facts.extend(stock.shown.map(|shown| format!("stock {}{remark}", number(shown))));
+            let suffix = if stock.accuracy == Accuracy::Wrong { " (wrong)" } else { "" };
+            facts.extend(stock.shown.map(|shown| format!("stock {}{suffix}", number(shown))));
             facts.extend(stock.record.newness().map(|tag| match tag {
                 Tag::Time(time) => format!("written at {time}"),
                 tag => format!("vector {tag}"),
             }));
-            facts.extend(
-                stock.siblings().map(|all| {
-                    format!("{} siblings in conflict ({})", all.len(), Shows::Open(all))
-                }),
-            );
+            facts.extend(stock.siblings().map(|all| {
+                format!("{} siblings in conflict ({})", all.len(), ShownStock::Open(all))
+            }));
             format!("{}: {}.", warehouse(id), facts.join(", "))
         };
         let mut sentences: Vec<String> = self.lesson.ids().map(describe).collect();
-        sentences.push(format!("The true stock is {}.", number(self.truth)));
+        sentences.push(format!("The true stock is {}.", number(self.true_stock)));
         if !self.shot.world.cuts().is_empty() {
             sentences.push("The network is partitioned.".to_string());
         }

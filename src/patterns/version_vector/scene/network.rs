@@ -1,8 +1,8 @@
 //! Draws the network: the tracks (lines) that connect the nodes, the messages that travel on them,
 //! and a jagged crack that marks a network partition.
 
-use super::cargo::cargo;
-use super::layout::Plan;
+use super::layout::Arrangement;
+use super::messages::cargo;
 use super::{SceneContext, cue};
 use crate::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track, things};
 use crate::patterns::version_vector::message::Message;
@@ -14,7 +14,7 @@ const SPARSE_MAX: u16 = 4;
 pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let (shot, flights) = (ctx.shot, ctx.shot.flights());
     let nodes = ctx.lesson.warehouses + ctx.lesson.clerks;
-    if ctx.layout.plan == Plan::Triangle {
+    if ctx.layout.arrangement == Arrangement::Triangle {
         scene.items.extend(partition(ctx));
     }
     for from in ctx.lesson.ids() {
@@ -67,10 +67,10 @@ fn partition(ctx: &SceneContext<'_>) -> Vec<Item> {
     if !ids().any(|a| ctx.lesson.others(a).any(|b| ctx.shot.is_cut(a, b))) {
         return Vec::new();
     }
-    let (words, y) =
+    let (label, y) =
         if layout.is_large() { ("network partition", 38.0) } else { ("partition", 14.0) };
     let top = layout.stage.at(layout.stage.width / 2.0, y);
-    let mut items = vec![things::chip("partition", top, words, Color::Bad, Some(Sign::Bolt))];
+    let mut items = vec![things::chip("partition", top, label, Color::Bad, Some(Sign::Bolt))];
     let is_alone = |id: &NodeId| ctx.lesson.others(*id).all(|other| ctx.shot.is_cut(*id, other));
     let Some(alone) = ids().take(2).find(is_alone) else { return items };
     let mut corners = vec![top.offset(0.0, 13.0), layout.track(NodeId(0), NodeId(1)).at(0.5)];

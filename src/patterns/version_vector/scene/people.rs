@@ -1,20 +1,20 @@
 //! Draws the workers, customers and clerks, and the trucks that deliver and collect items.
 
-use super::crates::Pile;
-use super::figures::{amount, arrowhead, caption, cells};
-use super::layout::Plan;
+use super::crate_piles::Pile;
+use super::labels::{amount, arrowhead, caption, cells};
+use super::layout::Arrangement;
 use super::{Accuracy, SceneContext, color, cue};
 use crate::draw::text::MIN_SIZE;
 use crate::draw::things::{self, Mood, Outfit, Tail};
 use crate::draw::{Anchor, Color, Item, Point, Rect, Room, Shape};
-use crate::patterns::version_vector::message::{Note, Shows};
+use crate::patterns::version_vector::message::{Note, ShownStock};
 use crate::patterns::version_vector::version::{letter, signed};
 use crate::patterns::version_vector::warehouse::Node;
 use crate::sim::{NodeId, Status};
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
     let mut items: Vec<Item> = ctx.lesson.ids().filter_map(|id| truck(ctx, id)).collect();
-    if ctx.layout.plan == Plan::Triangle && ctx.layout.is_large() {
+    if ctx.layout.arrangement == Arrangement::Triangle && ctx.layout.is_large() {
         items.extend([NodeId(0), NodeId(1)].into_iter().flat_map(|id| person(ctx, id)));
     }
     let first = ctx.lesson.warehouses;
@@ -26,7 +26,8 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
 /// shows that more items were sold than exist.
 fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     let latest = ctx.shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Booked(_)));
-    let is_known = ctx.truth < 0 && ctx.stocks.iter().any(|it| it.shown.is_some_and(|it| it < 0));
+    let is_known =
+        ctx.true_stock < 0 && ctx.stocks.iter().any(|it| it.shown.is_some_and(|it| it < 0));
     let has_shipped = ctx.stock(id).movement().is_some_and(|delta| delta < 0);
     is_known && has_shipped && latest.is_some_and(|(_, at, _)| *at == id)
 }
@@ -35,11 +36,12 @@ fn has_oversold(ctx: &SceneContext<'_>, id: NodeId) -> bool {
 fn truck(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (road, stock, own) = (ctx.layout.road(id)?, ctx.stock(id), color(id));
     let (delta, write) = (stock.movement()?, stock.write?.dot.count);
-    let crates = delta.unsigned_abs().div_ceil(ctx.unit.unsigned_abs());
+    let crates = delta.unsigned_abs().div_ceil(ctx.items_per_crate.unsigned_abs());
     let columns = if crates <= 4 { 4 } else { 8 };
     let pitch = 76.0 / f64::from(columns);
-    let pile = Pile { corner: road.offset(-53.0, -14.5), pitch, columns, unit: ctx.unit };
-    let missing = if has_oversold(ctx, id) { ctx.truth } else { 0 };
+    let pile =
+        Pile { corner: road.offset(-53.0, -14.5), pitch, columns, unit: ctx.items_per_crate };
+    let missing = if has_oversold(ctx, id) { ctx.true_stock } else { 0 };
     // Place the arrow between the truck and its warehouse. A and B are above their trucks, and C is
     // to the left of its truck.
     let (outer, inner, degrees, label) = if id.0 < 2 {
@@ -80,7 +82,7 @@ fn person(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         (feet, slot, if is_left { Tail::Left } else { Tail::Right })
     };
     let is_customer = ctx.shot.has_cue(cue::CUSTOMERS);
-    let speech = if is_customer { Some(customer(ctx, id)) } else { worker(ctx, id) };
+    let speech = if is_customer { Some(customer_speech(ctx, id)) } else { worker_speech(ctx, id) };
     let mood = speech.as_ref().map_or(Mood::Plain, |(.., mood)| *mood);
     let key = format!("person-{}", letter(id));
     let person = if is_customer {
@@ -90,22 +92,22 @@ fn person(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         let helmet = Shape::path(feet, "M-16-43c0-17 32-17 32 0h3v3h-38v-3z").fill(Color::GOLD);
         things::person(&key, feet, "Worker", (color(id), Outfit::Casual), mood).shape(helmet)
     };
-    let bubble = speech.map(|(words, color, _)| {
-        things::bubble(&format!("says-{}", letter(id)), slot, &words, color, tail)
+    let bubble = speech.map(|(text, color, _)| {
+        things::bubble(&format!("says-{}", letter(id)), slot, &text, color, tail)
     });
     [person.part_of(id)].into_iter().chain(bubble).collect()
 }
 
-fn customer(ctx: &SceneContext<'_>, id: NodeId) -> (String, Color, Mood) {
-    let (words, color, mood) = match ctx.stock(id).movement() {
+fn customer_speech(ctx: &SceneContext<'_>, id: NodeId) -> (String, Color, Mood) {
+    let (text, color, mood) = match ctx.stock(id).movement() {
         None => ("I want the last one.", Color::Ink, Mood::Plain),
         Some(_) if has_oversold(ctx, id) => ("But I paid for it!", Color::Bad, Mood::Sad),
         Some(_) => ("I got the last one!", Color::Ink, Mood::Glad),
     };
-    (words.to_string(), color, mood)
+    (text.to_string(), color, mood)
 }
 
-fn worker(ctx: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
+fn worker_speech(ctx: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
     let (stock, short) = (ctx.stock(id), |value: i64| amount(value, 40.0));
     if ctx.shot.status(id) != Status::Up {
         return None;
@@ -114,32 +116,32 @@ fn worker(ctx: &SceneContext<'_>, id: NodeId) -> Option<(String, Color, Mood)> {
         return Some(("Not enough in stock.".to_string(), Color::Warn, Mood::Sad));
     }
     let Some(shown) = stock.shown else {
-        let words = match stock.siblings()?.as_slice() {
+        let text = match stock.siblings()?.as_slice() {
             [a, b] if a.unsigned_abs().max(b.unsigned_abs()) < 10_000 => {
-                format!("Is it {}?", Shows::Open(vec![*a, *b]))
+                format!("Is it {}?", ShownStock::Open(vec![*a, *b]))
             }
             _ => "Which one is right?".to_string(),
         };
-        return Some((words, Color::Warn, Mood::Plain));
+        return Some((text, Color::Warn, Mood::Plain));
     };
     let (write, delta) = (stock.write?, stock.movement()?);
-    let did = format!("I {} {}.", if delta < 0 { "shipped" } else { "received" }, delta.abs());
+    let action = format!("I {} {}.", if delta < 0 { "shipped" } else { "received" }, delta.abs());
     let value = ctx.lesson.value(id, &stock.record.versions())?;
     if stock.accuracy == Accuracy::Wrong && !value.movements.contains_key(&write.dot) {
-        let did = if ctx.layout.room == Room::Wide || delta.abs() < 100 { &did } else { "" };
-        let words = format!("{did}\nWhy does it say\u{a0}{}?", short(shown));
-        Some((words.trim_start().to_string(), Color::Bad, Mood::Sad))
+        let action = if ctx.layout.room == Room::Wide || delta.abs() < 100 { &action } else { "" };
+        let text = format!("{action}\nWhy does it say\u{a0}{}?", short(shown));
+        Some((text.trim_start().to_string(), Color::Bad, Mood::Sad))
     } else if stock.accuracy == Accuracy::Right && stock.siblings().is_some() {
         Some((format!("{} is correct.", short(shown)), Color::Answer, Mood::Glad))
     } else {
-        let is_news = stock.accuracy != Accuracy::Wrong && stock.record.dots() == [write.dot];
+        let is_current = stock.accuracy != Accuracy::Wrong && stock.record.dots() == [write.dot];
         let own = value.movements.iter().filter(|(dot, _)| dot.who == id);
         let own: Vec<i64> = own.map(|(_, delta)| *delta).take(3).collect();
-        let did = match own[..] {
+        let action = match own[..] {
             [first @ 1..100, second @ 1..100] => format!("I received {first}, then {second}."),
-            _ => did,
+            _ => action,
         };
-        is_news.then_some((did, Color::Ink, Mood::Plain))
+        is_current.then_some((action, Color::Ink, Mood::Plain))
     }
 }
 
@@ -148,7 +150,7 @@ fn clerk(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let Node::Clerk(clerk) = ctx.shot.world.node(id) else { return None };
     let (frame, status) = (ctx.layout.frame(id), ctx.shot.status(id));
     let read = clerk.read.as_ref().filter(|_| status != Status::Down);
-    let (words, ink) = match (things::outage(status), read.map(|it| &it.value)) {
+    let (text, ink) = match (things::outage(status), read.map(|it| &it.value)) {
         (Some((word, color, _)), _) => (word.to_string(), color),
         _ if ctx.rejects(id) => ("rejected".to_string(), Color::Warn),
         (_, None) => ("has not read".to_string(), Color::Soft),
@@ -163,17 +165,20 @@ fn clerk(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let mood = if status == Status::Up { Mood::Plain } else { Mood::Sad };
     let item = Item::new(format!("clerk-{}", number + 1), frame).node(id);
     let item = item.child(things::person("person", feet, &name, look, mood));
-    let state = |at| Item::of_text("state", Shape::label(at, words, MIN_SIZE).fill(ink));
+    let state = |at| Item::of_text("state", Shape::label(at, text, MIN_SIZE).fill(ink));
     if !has_clipboard {
         return Some(item.child(state(feet.offset(0.0, 30.0))));
     }
     let board = frame.part(62.0, 8.0, frame.width - 66.0, 68.0);
-    let place = |width: f64| Rect::around(board.at(board.width / 2.0, 47.0), width, 22.0);
+    let vector_frame = |width: f64| Rect::around(board.at(board.width / 2.0, 47.0), width, 22.0);
     let width = (26.0 * f64::from(ctx.lesson.warehouses)).min(board.width - 6.0);
     let vector = read.filter(|it| it.context.warehouses > 0);
-    let vector = vector.and_then(|it| cells(place(width), &it.context, &[]));
+    let vector = vector.and_then(|it| cells(vector_frame(width), &it.context, &[]));
     let source = read.filter(|_| vector.is_none()).map(|it| {
-        Item::of_text("source", caption(place(0.0).center(), &format!("at {}", letter(it.at))))
+        Item::of_text(
+            "source",
+            caption(vector_frame(0.0).center(), &format!("at {}", letter(it.at))),
+        )
     });
     let clip = Rect::around(board.at(board.width / 2.0, 0.0), 34.0, 10.0);
     let item = item.shapes([Shape::rect(board, 7.0), Shape::rect(clip, 3.0).fill(Color::METAL)]);

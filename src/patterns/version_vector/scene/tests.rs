@@ -1,7 +1,7 @@
 //! Checks that the runs and scenes of the chapters show what the chapters' text says.
 
 use crate::draw::{Color, Geometry, Item, Room, Scene};
-use crate::lesson::{AnyLesson, ArgKind, Catalog, Direction, Entry, Listed};
+use crate::lesson::{AnyLesson, ArgKind, Catalog, CatalogEntry, Direction, Entry};
 use crate::link::Link;
 use crate::patterns::testing::{experiment, metric, run};
 use crate::patterns::version_vector::VersionVectors;
@@ -9,7 +9,7 @@ use crate::patterns::version_vector::chapters::STORYBOARD;
 use crate::session::{Action, NodeId, Session};
 use crate::view::stage;
 
-const HOUSES: [&str; 3] = ["warehouse-A", "warehouse-B", "warehouse-C"];
+const WAREHOUSES: [&str; 3] = ["warehouse-A", "warehouse-B", "warehouse-C"];
 
 fn part(id: &str, room: Room) -> Scene {
     let mut parts =
@@ -25,7 +25,7 @@ fn at(query: &str, event: u32) -> Scene {
         .expect("a scene")
 }
 
-fn words<'i>(items: impl IntoIterator<Item = &'i Item>) -> String {
+fn text_of<'i>(items: impl IntoIterator<Item = &'i Item>) -> String {
     let texts = items.into_iter().flat_map(Item::texts).map(|text| text.content.as_str());
     texts.collect::<Vec<_>>().join(" ").replace('\u{a0}', " ")
 }
@@ -35,7 +35,7 @@ fn child<'s>(scene: &'s Scene, key: &str, child: &str) -> Option<&'s Item> {
 }
 
 fn stocks(scene: &Scene) -> [String; 3] {
-    HOUSES.map(|key| words(child(scene, key, "stock")))
+    WAREHOUSES.map(|key| text_of(child(scene, key, "stock")))
 }
 
 /// Returns the number of crates in the warehouse `key` whose item key starts with `kind`, which is
@@ -74,7 +74,11 @@ fn every_part_shows_the_stocks_and_vectors_that_its_text_states() {
         for room in Room::ALL {
             let scene = part(id, room);
             assert_eq!(stocks(&scene), shown, "{id}");
-            assert_eq!(HOUSES.map(|key| words(child(&scene, key, "vector"))), vectors, "{id}");
+            assert_eq!(
+                WAREHOUSES.map(|key| text_of(child(&scene, key, "vector"))),
+                vectors,
+                "{id}"
+            );
         }
     }
 }
@@ -96,14 +100,14 @@ fn every_room_shows_the_point_of_a_part_and_not_before_its_question() {
         ("coordinate", "sold out", "too-late"),
     ] {
         for room in Room::ALL {
-            assert!(words(&part(id, room).items).contains(point), "{id} in {room:?}");
-            assert!(!words(&part(before, room).items).contains(point), "{before} in {room:?}");
+            assert!(text_of(&part(id, room).items).contains(point), "{id} in {room:?}");
+            assert!(!text_of(&part(before, room).items).contains(point), "{before} in {room:?}");
         }
     }
     for room in Room::ALL {
         let point = "130 ahead in A, 60 ahead in B";
-        assert!(words(&part("compared", room).items).contains(point), "{room:?}");
-        assert!(!words(&part("sends-record", room).items).contains(point), "{room:?}");
+        assert!(text_of(&part("compared", room).items).contains(point), "{room:?}");
+        assert!(!text_of(&part("sends-record", room).items).contains(point), "{room:?}");
     }
 }
 
@@ -114,14 +118,14 @@ fn the_inset_keeps_the_merge_on_view_as_long_as_the_text_is_about_it() {
     for event in 6..12 {
         let direction = STORYBOARD.direction(chapter, event, "");
         let scene = stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
-        assert!(words(scene.item("inset")).contains("− 40 = 90"), "at {event}");
+        assert!(text_of(scene.item("inset")).contains("− 40 = 90"), "at {event}");
     }
 }
 
 #[test]
 fn the_write_that_replaces_the_siblings_starts_from_their_merged_stock() {
     for room in Room::ALL {
-        let shown = words(part("next-write", room).item("inset"));
+        let shown = text_of(part("next-write", room).item("inset"));
         let (merged, change) = (shown.find("90").expect("90"), shown.find("−25").expect("−25"));
         assert!(merged < change, "{shown}");
     }
@@ -132,13 +136,13 @@ fn the_right_answers_are_what_the_runs_do() {
     let answers = STORYBOARD.chapters.iter().flat_map(|it| it.parts).filter_map(|part| part.quiz);
     let answers: Vec<&str> = answers.map(|quiz| quiz.options[quiz.answer]).collect();
     assert_eq!(answers[0], stocks(&part("last-write", Room::Wide))[1]);
-    let kept = words(child(&part("compared", Room::Wide), HOUSES[1], "state"));
+    let kept = text_of(child(&part("compared", Room::Wide), WAREHOUSES[1], "state"));
     assert_eq!((answers[1], kept.as_str()), ("Both versions", "siblings: 130 and 60"));
-    let sold = words(part("second-sale", Room::Wide).item("truck-B-1"));
+    let sold = text_of(part("second-sale", Room::Wide).item("truck-B-1"));
     assert_eq!((answers[2], sold.as_str()), ("It sells the item", "−1"));
     let offered = at(STORYBOARD.chapters[2].parts.last().expect("a part").runs[0].1, u32::MAX);
     assert_eq!(stocks(&offered), ["0"; 3]);
-    assert_eq!(words(child(&offered, HOUSES[0], "state")), "order rejected");
+    assert_eq!(text_of(child(&offered, WAREHOUSES[0], "state")), "order rejected");
 }
 
 #[test]
@@ -151,13 +155,14 @@ fn crates_are_in_proportion_to_the_stock() {
         ("skip=all&do=1ms.receive.A.900", 1, 50.0),
     ] {
         let scene = at(query, event);
-        assert_eq!(words(scene.item("legend")), format!("1 crate = {unit} items"));
-        for (key, stock) in HOUSES.iter().zip(stocks(&scene)) {
+        assert_eq!(text_of(scene.item("legend")), format!("1 crate = {unit} items"));
+        for (key, stock) in WAREHOUSES.iter().zip(stocks(&scene)) {
             let stock: f64 = stock.parse().expect("a stock");
             assert!((crates(&scene, key, "crate") * unit - stock).abs() < 0.01, "{query}: {key}");
         }
     }
-    let kinds = |id| ["crate", "missing"].map(|it| crates(&part(id, Room::Wide), HOUSES[1], it));
+    let kinds =
+        |id| ["crate", "missing"].map(|it| crates(&part(id, Room::Wide), WAREHOUSES[1], it));
     assert_eq!((kinds("last-write"), kinds("too-late")), ([9.0, 4.0], [0.0, 1.0]));
 }
 
@@ -181,7 +186,7 @@ fn every_variant_shows_its_own_state() {
         ("skip=all&do=1ms.count.B.88", 1, "shelves counted"),
         (of("clock-ahead"), u32::MAX, "overwritten"),
     ] {
-        let shown = words(&at(query, event).items);
+        let shown = text_of(&at(query, event).items);
         assert!(shown.contains(expected), "{query}: {shown}");
     }
 }
@@ -225,9 +230,9 @@ fn the_suggested_shipment_fits_the_opening_stock() {
 #[test]
 fn the_suggested_shipment_fits_the_current_stock_of_its_warehouse() {
     let link = Link::parse("version-vector?sync=off&skip=all&do=5ms.ship.A.93~9ms.ship.B.100");
-    let start = Session::open(&Catalog::new(vec![Listed::new::<VersionVectors>()]), link)
+    let start = Session::open(&Catalog::new(vec![CatalogEntry::new::<VersionVectors>()]), link)
         .expect("a known pattern");
-    let end = start.update(&Catalog::new(vec![Listed::new::<VersionVectors>()]), Action::End);
+    let end = start.update(&Catalog::new(vec![CatalogEntry::new::<VersionVectors>()]), Action::End);
     let suggested = |session: &Session, verb| {
         [0, 1, 2].map(|node| session.suggested_number_at(NodeId(node), verb, (1, 20)))
     };

@@ -2,9 +2,9 @@
 //! becomes a `VersionCard`, which also lists the versions that its author had read.
 
 use super::{SceneContext, cue};
-use crate::patterns::version_vector::counts::pieces_found;
-use crate::patterns::version_vector::message::{Booking, Note, Read, What};
+use crate::patterns::version_vector::message::{Note, Read, StoredWrite, WriteKind};
 use crate::patterns::version_vector::record::{Record, Tag};
+use crate::patterns::version_vector::stock_counts::items_counted;
 use crate::patterns::version_vector::version::{Vector, signed};
 use crate::sim::{Dot, NodeId, VectorClock};
 
@@ -14,7 +14,7 @@ const RECENT: usize = 8;
 type Notes<'s> = &'s [(u32, NodeId, Note)];
 
 /// One version in the history.
-pub(super) struct Card {
+pub(super) struct VersionCard {
     /// The index of the event that wrote it. It is 0 for the opening stock and `u32::MAX` for the
     /// merged stock of conflicting versions.
     pub event: u32,
@@ -36,10 +36,10 @@ pub(super) struct Card {
 
 /// Returns a card for the opening stock, followed by the recent versions, oldest first. If
 /// `siblings` is not empty, only those conflicting versions and their ancestors are included.
-pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
+pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<VersionCard> {
     let (history, notes) = (ctx.shot.world.history(), ctx.shot.notes());
     let records: Vec<Vec<Dot>> = ctx.stocks.iter().map(|it| it.record.dots()).collect();
-    let heard: Vec<_> = ctx.lesson.ids().map(|id| history.heard(id)).collect();
+    let seen: Vec<_> = ctx.lesson.ids().map(|id| history.heard(id)).collect();
     let leads_to = |dot: Dot, tips: &[Dot]| tips.iter().any(|tip| history.is_past(dot, *tip));
     let mut held = if siblings.is_empty() { records.concat() } else { siblings.to_vec() };
     let mut cards = Vec::new();
@@ -49,11 +49,11 @@ pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
         held.retain(|other| *other != dot);
         let is_wanted = cards.len() < RECENT && (siblings.is_empty() || leads_to(dot, siblings));
         if is_held || is_wanted {
-            let mut states = heard.iter().zip(&records);
+            let mut states = seen.iter().zip(&records);
             let is_overwritten = siblings.is_empty()
-                && states.any(|(heard, tips)| heard.contains(&dot) && !leads_to(dot, tips));
+                && states.any(|(seen, tips)| seen.contains(&dot) && !leads_to(dot, tips));
             let card = card(ctx, *event, booking, &notes[..index]);
-            cards.push(Card { is_held, is_overwritten, ..card });
+            cards.push(VersionCard { is_held, is_overwritten, ..card });
         }
         if cards.len() >= RECENT && held.is_empty() {
             break;
@@ -69,14 +69,14 @@ pub(super) fn recent(ctx: &SceneContext<'_>, siblings: &[Dot]) -> Vec<Card> {
 
 /// If the last card is a write that replaced several siblings, inserts a card with the siblings'
 /// merged stock between the siblings and that write.
-fn insert_merged(ctx: &SceneContext<'_>, cards: &mut Vec<Card>) {
+fn insert_merged(ctx: &SceneContext<'_>, cards: &mut Vec<VersionCard>) {
     let Some(write) = cards.last_mut() else { return };
     let holder = ctx.stocks.iter().find(|it| {
         let dots = it.record.dots();
         dots.len() > 1 && dots.iter().all(|dot| write.parents.contains(&Some(*dot)))
     });
     let Some(holder) = holder else { return };
-    let merged = Card {
+    let merged = VersionCard {
         event: u32::MAX,
         stock: holder.shown,
         tag: Some(Tag::Vector(holder.record.context())),
@@ -86,9 +86,9 @@ fn insert_merged(ctx: &SceneContext<'_>, cards: &mut Vec<Card>) {
     cards.insert(cards.len() - 1, merged);
 }
 
-fn opening(ctx: &SceneContext<'_>, record: &Record) -> Card {
+fn opening(ctx: &SceneContext<'_>, record: &Record) -> VersionCard {
     let vector = Vector::new(record.context().warehouses, VectorClock::new());
-    Card {
+    VersionCard {
         event: 0,
         dot: None,
         stock: Some(ctx.lesson.opening),
@@ -100,8 +100,13 @@ fn opening(ctx: &SceneContext<'_>, record: &Record) -> Card {
     }
 }
 
-fn card(ctx: &SceneContext<'_>, event: u32, booking: &Booking, earlier: Notes<'_>) -> Card {
-    let Booking { what, read, dot, tag, held, .. } = booking;
+fn card(
+    ctx: &SceneContext<'_>,
+    event: u32,
+    booking: &StoredWrite,
+    earlier: Notes<'_>,
+) -> VersionCard {
+    let StoredWrite { what, read, dot, tag, held, .. } = booking;
     let is_alone = held.dots.len() == 1;
     let (parents, base) = match read {
         Read::Nothing => (Vec::new(), Some(ctx.lesson.opening)),
@@ -111,8 +116,8 @@ fn card(ctx: &SceneContext<'_>, event: u32, booking: &Booking, earlier: Notes<'_
         Read::Here(dots) => (dots.clone(), held.shows.agreed().filter(|_| tag.is_none())),
     };
     let stock = match (what, base) {
-        (What::Movement(delta), Some(base)) => Some(base.saturating_add(*delta)),
-        (What::Counted(_), _) if is_alone => pieces_found(booking),
+        (WriteKind::Movement(delta), Some(base)) => Some(base.saturating_add(*delta)),
+        (WriteKind::Counted(_), _) if is_alone => items_counted(booking),
         _ if is_alone => held.shows.agreed(),
         _ => {
             let versions = ctx.stock(dot.who).record.versions();
@@ -120,19 +125,19 @@ fn card(ctx: &SceneContext<'_>, event: u32, booking: &Booking, earlier: Notes<'_
         }
     };
     let change = match what {
-        What::Movement(delta) => signed(*delta),
-        What::Counted(_) => "count".to_string(),
-        What::Merged => "merge".to_string(),
-        What::Picked(_) => "pick".to_string(),
+        WriteKind::Movement(delta) => signed(*delta),
+        WriteKind::Counted(_) => "count".to_string(),
+        WriteKind::Merged => "merge".to_string(),
+        WriteKind::Picked(_) => "pick".to_string(),
     };
     let parents =
         if parents.is_empty() { vec![None] } else { parents.into_iter().map(Some).collect() };
     let (dot, tag) = (Some(*dot), tag.clone());
-    Card { event, dot, stock, tag, change, parents, is_held: false, is_overwritten: false }
+    VersionCard { event, dot, stock, tag, change, parents, is_held: false, is_overwritten: false }
 }
 
 /// Returns the versions and the stock that a clerk had read when it sent this write.
-fn clerk_reading(booking: &Booking, earlier: Notes<'_>) -> Option<(Vec<Dot>, Option<i64>)> {
+fn clerk_reading(booking: &StoredWrite, earlier: Notes<'_>) -> Option<(Vec<Dot>, Option<i64>)> {
     let own = earlier.iter().rev().filter(|(_, at, _)| *at == booking.op.at);
     let is_sent = |note: &Note| matches!(note, Note::Sends { op, .. } if *op == booking.op);
     own.skip_while(|(.., note)| !is_sent(note)).find_map(|(.., note)| match note {

@@ -8,7 +8,7 @@ use crate::patterns::version_vector::algorithm::RULES;
 
 /// Link queries for cases that no experiment covers: equal timestamps at two warehouses, and a
 /// duplicated message.
-const MORE: &[&str] = &[
+const EXTRA_QUERIES: &[&str] = &[
     "scheme=last-writer-wins&warehouses=2&skip=all&do=10ms.receive.A.20~10ms.ship.B.40~20ms.sync.A",
     "scheme=last-writer-wins&clerks=1&skip=all&do=0.dup.K1-A.1~30ms.in.K1.A.20",
     "clerks=1&skip=all&do=0.dup.K1-A.1~30ms.in.K1.A.20",
@@ -23,7 +23,7 @@ fn every_line_runs_in_a_story_or_an_experiment() {
         "resolve=keep-highest",
         "resolve=keep-siblings",
     ] {
-        rules::every_line_runs::<VersionVectors>(query, MORE);
+        rules::every_line_runs::<VersionVectors>(query, EXTRA_QUERIES);
     }
 }
 
@@ -52,7 +52,7 @@ fn a_mistake_is_a_line_that_is_off() {
 #[test]
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("");
-    let at = |fact: &str| rules::lit(&trace, events(&trace, fact)[0]);
+    let at = |fact: &str| rules::highlighted_lines(&trace, events(&trace, fact)[0]);
     let write = [
         "on-movement",
         "say-what-you-read",
@@ -69,15 +69,18 @@ fn an_event_runs_several_lines_and_highlights_one() {
     assert!(shown.iter().all(|line| lines.contains(line)), "{lines:?}");
     assert_eq!(at("finds-newer").1, "keep-newer");
     assert_eq!(at("finds-same").1, "by-entry");
-    assert_eq!(rules::lit(&trace, 0), (vec![], ""), "a start runs nothing");
+    assert_eq!(rules::highlighted_lines(&trace, 0), (vec![], ""), "a start runs nothing");
     let rejected = run("skip=all&do=10ms.ship.A.400");
-    let lines = rules::lit(&rejected, events(&rejected, "rejects")[0]);
+    let lines = rules::highlighted_lines(&rejected, events(&rejected, "rejects")[0]);
     assert_eq!(lines, (vec!["on-movement", "check-stock"], "check-stock"));
     let dotted = run("scheme=dotted");
-    assert_eq!(rules::lit(&dotted, events(&dotted, "finds-concurrent")[0]).1, "keep-both");
+    assert_eq!(
+        rules::highlighted_lines(&dotted, events(&dotted, "finds-concurrent")[0]).1,
+        "keep-both"
+    );
     let times = run("scheme=last-writer-wins");
-    assert_eq!(rules::lit(&times, events(&times, "records")[0]).1, "stamp-write");
-    assert_eq!(rules::lit(&times, events(&times, "finds-later")[0]).1, "later-time");
+    assert_eq!(rules::highlighted_lines(&times, events(&times, "records")[0]).1, "stamp-write");
+    assert_eq!(rules::highlighted_lines(&times, events(&times, "finds-later")[0]).1, "later-time");
 }
 
 /// Each scheme and each resolution rule has its own lines. The clerks' lines are listed only if
@@ -93,24 +96,24 @@ fn the_listing_follows_the_settings() {
     };
     assert!(listing("sync=200ms").shows("send-again", "200ms"));
     assert!(listing("sync=200ms").has("by-entry"));
-    assert_eq!(listing("sync=off").switch("send-again"), Some(false));
+    assert_eq!(listing("sync=off").is_switched_on("send-again"), Some(false));
     has("sync=off", &["periodically:"]);
-    assert_eq!(listing("").switch("say-what-you-read"), Some(true));
-    assert_eq!(listing("").switch("movements-once"), Some(true));
+    assert_eq!(listing("").is_switched_on("say-what-you-read"), Some(true));
+    assert_eq!(listing("").is_switched_on("movements-once"), Some(true));
     has("scheme=dotted", &["dot = (me, vector[me])", "vector = max(vector, theirs.vector)"]);
     has("scheme=last-writer-wins", &["now()", "if equal:"]);
-    assert_eq!(listing("scheme=last-writer-wins").switch("keep-both"), Some(false));
+    assert_eq!(listing("scheme=last-writer-wins").is_switched_on("keep-both"), Some(false));
     assert!(listing("resolve=priority").has("first-warehouse"));
     assert!(listing("resolve=keep-siblings").has("show-all"));
     has("clerks=1", &["Clerk"]);
-    assert_eq!(listing("clerks=1").switch("book-once"), Some(true));
+    assert_eq!(listing("clerks=1").is_switched_on("book-once"), Some(true));
     assert!(!text("").contains("Clerk") && !text("").contains("now()"));
     assert!(!text("resolve=priority").contains("sum(moves)"));
     assert!(!text("scheme=last-writer-wins").contains("sum(moves)"));
     // With `movements-once` off, the stocks are summed whatever `resolve` says. So the listing
     // shows that disabled line in place of the line for the chosen resolution rule.
     assert_eq!(
-        listing("resolve=priority&off=movements-once").switch("movements-once"),
+        listing("resolve=priority&off=movements-once").is_switched_on("movements-once"),
         Some(false)
     );
     assert!(listing("resolve=priority&off=movements-once").replacement("movements-once").is_some());
@@ -119,7 +122,7 @@ fn the_listing_follows_the_settings() {
 
 #[test]
 fn every_variant_lists_its_own_lines_and_fits_the_column() {
-    let lists = rules::lists::<VersionVectors>;
+    let lists = rules::assert_lines::<VersionVectors>;
     let start = "on-movement check-stock say-what-you-read";
     let (write, sync) = ("keep-entries replace-what-was-read", "on-sync send-again on-record");
     let end = "keep-both send-merged send-ack";

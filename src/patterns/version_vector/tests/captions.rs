@@ -1,8 +1,8 @@
 //! Regression tests for captions that were wrong in particular runs.
 
 use super::{narration, run, shown};
-use crate::patterns::testing::holds;
-use crate::patterns::testing::support::agreement::texts;
+use crate::patterns::testing::assert_holds;
+use crate::patterns::testing::support::grammar::texts;
 use crate::patterns::version_vector::guarantees::STOCK;
 
 #[test]
@@ -11,7 +11,7 @@ fn siblings_with_the_same_stock_show_that_stock() {
         "resolve=keep-siblings&skip=all&do=10ms.receive.A.20~10ms.ship.B.5~3s.merge.A~3s.merge.B",
     );
     assert_eq!(shown(&trace), ["115"; 3]);
-    holds(&trace, STOCK);
+    assert_holds(&trace, STOCK);
     for text in texts(&trace) {
         assert!(!text.contains("115 or 115") && !text.contains("115 and 115"), "{text}");
     }

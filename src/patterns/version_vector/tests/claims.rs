@@ -3,23 +3,23 @@
 //! claims by number.
 
 use super::{
-    A, B, C, bookings, comparisons, dot, due, events, link, mean, met, narration, run, shown,
-    stocks, versions,
+    A, B, C, comparison_row, comparisons, dot, events, expected_stock, link, mean, narration, run,
+    shown, stocks, stored_writes, versions,
 };
 use crate::patterns::testing::{
-    assert_no_violations, badges, breaks, holds, metric, notes, promised, standing,
+    assert_holds, assert_no_violations, assert_violated, badges, metric, notes, promised, standing,
 };
 use crate::patterns::version_vector::guarantees::{
     CONVERGED, COUNTED, KEEPS, MET, NOT_OVERSOLD, STOCK, TRUE_CONFLICTS,
 };
-use crate::patterns::version_vector::message::{Note, Shows, What};
+use crate::patterns::version_vector::message::{Note, ShownStock, WriteKind};
 use crate::patterns::version_vector::record::Tag;
-use crate::patterns::version_vector::text::story::{self, Resolves};
+use crate::patterns::version_vector::text::story::{self, Resolution};
 use crate::patterns::version_vector::text::{broken, card};
-use crate::patterns::version_vector::vectors::Occurred::{After, Concurrent};
+use crate::patterns::version_vector::vectors::CausalOrder::{After, Concurrent};
 use crate::patterns::version_vector::version::Vector;
 use crate::patterns::version_vector::{Resolve, VersionVectors};
-use crate::run::trace::Standing;
+use crate::run::trace::PropertyStatus;
 use crate::sim::{LocalTime, Time, VectorClock};
 
 #[test]
@@ -28,7 +28,10 @@ fn claim_1_vectors_that_do_not_descend_from_each_other_are_in_conflict() {
         let query = link(id);
         let trace = run(query);
         let at = events(&trace, "finds-concurrent")[0];
-        assert!(comparisons(query).contains(&met(B, "[0, 1, 0]", "[2, 0, 0]", Concurrent)), "{id}");
+        assert!(
+            comparisons(query).contains(&comparison_row(B, "[0, 1, 0]", "[2, 0, 0]", Concurrent)),
+            "{id}"
+        );
         assert_eq!(versions(&trace, B, at), ["A.2", "B.1"], "{id}");
         assert_eq!(trace.stage().cards(at - 1)[1].badge, "[0, 1, 0]");
         assert_eq!(trace.stage().cards(at)[1].badge, "[2, 1, 0]");
@@ -39,19 +42,19 @@ fn claim_1_vectors_that_do_not_descend_from_each_other_are_in_conflict() {
 }
 
 #[test]
-fn claim_2_what_descends_from_both_is_no_conflict() {
+fn claim_2_a_descendant_of_both_versions_is_no_conflict() {
     let query = link("newer");
     let trace = run(query);
-    let news = comparisons(query).into_iter().filter(|(_, mine, theirs, found)| {
+    let newer = comparisons(query).into_iter().filter(|(_, mine, theirs, found)| {
         (mine.as_str(), theirs.as_str(), *found) == ("[2, 0, 0]", "[2, 1, 0]", After)
     });
-    let nodes: Vec<_> = news.map(|(who, ..)| who).collect();
+    let nodes: Vec<_> = newer.map(|(who, ..)| who).collect();
     assert_eq!(nodes, [A, C], "Warehouse A takes it over, and Warehouse C");
     assert_eq!(metric(&trace, "conflicts"), Some(3.0), "the two versions are in conflict still");
     assert_eq!(badges(&trace), ["[2, 1, 0]", "[2, 1, 0]", "[2, 1, 1]"]);
     assert_no_violations(&trace);
     // A write that has read both versions replaces both, and no warehouse detects a new conflict.
-    let last = bookings("").pop().expect("a write");
+    let last = stored_writes("").pop().expect("a write");
     assert_eq!((last.dot, last.gone), (dot("C.1"), vec![dot("A.2"), dot("B.1")]));
     let trace = run("");
     let at = *events(&trace, "records").last().expect("a write");
@@ -61,13 +64,13 @@ fn claim_2_what_descends_from_both_is_no_conflict() {
 #[test]
 fn claim_3_merging_keeps_every_movement() {
     let trace = run(link("merge"));
-    let met = events(&trace, "finds-concurrent")[0];
-    assert_eq!(stocks(&trace, met)[1], "90");
+    let conflict_at = events(&trace, "finds-concurrent")[0];
+    assert_eq!(stocks(&trace, conflict_at)[1], "90");
     assert_eq!(shown(&trace), ["65"; 3]);
     assert_eq!(badges(&trace), ["[2, 1, 1]"; 3]);
     assert_eq!(promised(&trace, STOCK), Ok(()));
     for property in [KEEPS, COUNTED, STOCK] {
-        holds(&trace, property);
+        assert_holds(&trace, property);
     }
     for seed in 0..50 {
         assert_eq!(shown(&run(&format!("seed={seed}"))), ["65"; 3], "seed {seed}");
@@ -82,39 +85,43 @@ fn claim_3_a_person_merges_or_counts() {
     assert_eq!(shown(&trace), ["90"; 3]);
     assert_eq!(badges(&trace), ["[2, 1, 1]"; 3], "it dominates both");
     let query = link("count-shelves");
-    let count = bookings(query).into_iter().find(|it| matches!(it.what, What::Counted(_)));
+    let count =
+        stored_writes(query).into_iter().find(|it| matches!(it.what, WriteKind::Counted(_)));
     let count = count.expect("a count");
-    assert_eq!((count.what, count.dot), (What::Counted(-2), dot("B.2")));
+    assert_eq!((count.what, count.dot), (WriteKind::Counted(-2), dot("B.2")));
     let trace = run(query);
     assert_eq!(shown(&trace), ["98"; 3], "88 counted, 10 came in");
-    holds(&trace, KEEPS);
+    assert_holds(&trace, KEEPS);
 }
 
 #[test]
 fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
     let both = Vector::new(3, VectorClock::from(&[2, 1][..]));
-    for (id, how) in [("priority", Resolves::ByPriority), ("highest", Resolves::TakesHighest)] {
+    for (id, how) in [("priority", Resolution::ByPriority), ("highest", Resolution::TakesHighest)] {
         let trace = run(link(id));
-        let met = events(&trace, "finds-concurrent")[0];
-        assert_eq!(stocks(&trace, met)[1], "130", "{id}");
+        let conflict_at = events(&trace, "finds-concurrent")[0];
+        assert_eq!(stocks(&trace, conflict_at)[1], "130", "{id}");
         assert_eq!(shown(&trace), ["105"; 3], "{id}");
         assert_eq!(metric(&trace, "stock_off"), Some(40.0), "{id}: B's shipment is missing");
-        let shows = Shows::One(130);
-        assert_eq!(breaks(&trace, COUNTED), broken::counted(B, &shows, &due(90)));
+        let shows = ShownStock::One(130);
+        assert_eq!(
+            assert_violated(&trace, COUNTED),
+            broken::counted(B, &shows, &expected_stock(90))
+        );
         assert!(promised(&trace, COUNTED).is_err());
-        let says = story::stock(B, &[130, 60], how, &shows, 100, &both);
-        assert_eq!(narration(&trace, "stock"), says);
+        let expected_text = story::stock(B, &[130, 60], how, &shows, 100, &both);
+        assert_eq!(narration(&trace, "stock"), expected_text);
         let card = &trace.stage().cards(trace.last())[2];
         assert_eq!(card.line, "105, without B.1", "{id}");
         let lost = card.rows.iter().find(|row| row.name == card::UNCOUNTED);
         assert_eq!(lost.expect("a row").value, "B.1 −40");
-        holds(&trace, CONVERGED);
+        assert_holds(&trace, CONVERGED);
         assert_no_violations(&trace);
     }
     let trace = run(link("keep-one"));
     assert_eq!(shown(&trace), ["60"; 3]);
-    assert!(matches!(standing(&trace, STOCK), Standing::Unjudged(_)), "given up by a person");
-    holds(&trace, KEEPS);
+    assert!(matches!(standing(&trace, STOCK), PropertyStatus::Unjudged(_)), "given up by a person");
+    assert_holds(&trace, KEEPS);
 }
 
 #[test]
@@ -130,14 +137,14 @@ fn claim_5_last_writer_wins_loses_the_newer_write_of_a_true_clock() {
     });
     let Some((time, Some(Tag::Time(written)))) = later else { panic!("{later:?}") };
     assert!(time > Time(18_000) && written > LocalTime(3_600_000_000), "{written}");
-    let last = bookings(query).pop().expect("a write");
+    let last = stored_writes(query).pop().expect("a write");
     assert_eq!((last.dot, last.tag), (dot("C.1"), None), "it is no sooner stored than gone");
     assert_eq!(shown(&trace), ["60"; 3]);
     assert_eq!(metric(&trace, "writes_lost"), Some(3.0), "A.1, A.2 and C.1");
-    breaks(&trace, KEEPS);
-    holds(&trace, CONVERGED);
+    assert_violated(&trace, KEEPS);
+    assert_holds(&trace, CONVERGED);
     let trace = run(link("clocks-right"));
-    assert_eq!(breaks(&trace, KEEPS), broken::keeps(B, dot("B.1")));
+    assert_eq!(assert_violated(&trace, KEEPS), broken::lost_update(B, dot("B.1")));
     assert_eq!(metric(&trace, "writes_lost"), Some(1.0));
     assert_eq!(shown(&trace), ["105"; 3]);
 }
@@ -150,7 +157,7 @@ fn claim_6_both_sides_of_a_split_go_on_and_reconcile() {
     assert_eq!(badges(&trace), ["1·1·1·1"; 4]);
     assert_eq!(shown(&trace), ["95"; 4]);
     assert!(metric(&trace, "conflicts") >= Some(1.0));
-    holds(&trace, STOCK);
+    assert_holds(&trace, STOCK);
     assert_no_violations(&trace);
 }
 
@@ -158,13 +165,13 @@ fn claim_6_both_sides_of_a_split_go_on_and_reconcile() {
 fn claim_7_two_clerks_with_one_context_through_one_warehouse() {
     let vector = run(link("clerks"));
     assert_eq!(versions(&vector, A, vector.last()), ["A.2"]);
-    assert_eq!(breaks(&vector, KEEPS), broken::keeps(A, dot("A.1")));
+    assert_eq!(assert_violated(&vector, KEEPS), broken::lost_update(A, dot("A.1")));
     assert_eq!(shown(&vector), ["60"; 2]);
     let dotted = run(link("clerks-dotted"));
     assert_eq!(versions(&dotted, A, dotted.last()), ["A.1", "A.2"], "exactly two");
     assert_eq!(shown(&dotted), ["80"; 2]);
-    holds(&dotted, KEEPS);
-    holds(&dotted, TRUE_CONFLICTS);
+    assert_holds(&dotted, KEEPS);
+    assert_holds(&dotted, TRUE_CONFLICTS);
     // With the same seed, both schemes have the same kinds of events at the same times and nodes.
     // The lost update therefore comes from the scheme, not from the timing.
     let times = |trace: &crate::run::Trace| -> Vec<_> {
@@ -185,7 +192,7 @@ fn claim_8_blind_writes_pile_up_and_a_contextual_one_collapses_them() {
     assert_eq!(versions(&trace, A, last - 1), ["A.1", "A.2", "A.3"]);
     assert_eq!(versions(&trace, A, trace.last()), ["A.4"]);
     assert_eq!(shown(&trace)[0], "85", "100 + 10 + 20 − 5 − 40");
-    holds(&trace, KEEPS);
+    assert_holds(&trace, KEEPS);
     let trace = run(link("no-context"));
     assert_eq!(versions(&trace, A, trace.last()), ["A.1", "A.2", "B.1", "C.1"]);
     assert_eq!(shown(&trace), ["65"; 3]);
@@ -193,7 +200,7 @@ fn claim_8_blind_writes_pile_up_and_a_contextual_one_collapses_them() {
     let trace = run("context=omit");
     assert_eq!(versions(&trace, A, trace.last()), ["A.2", "B.1", "C.1"]);
     assert!(promised(&trace, KEEPS).is_err());
-    breaks(&trace, KEEPS);
+    assert_violated(&trace, KEEPS);
 }
 
 #[test]
@@ -210,10 +217,10 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts()
     }
     let query = link("pruned");
     let trace = run(query);
-    assert!(comparisons(query).contains(&met(B, "[1, 1, 0]", "[0, 1, 1]", Concurrent)));
+    assert!(comparisons(query).contains(&comparison_row(B, "[1, 1, 0]", "[0, 1, 1]", Concurrent)));
     assert_eq!(
-        breaks(&trace, TRUE_CONFLICTS),
-        broken::true_conflicts(B, dot("B.1"), dot("C.1")),
+        assert_violated(&trace, TRUE_CONFLICTS),
+        broken::false_conflict(B, dot("B.1"), dot("C.1")),
         "the author of C.1 had read B.1"
     );
     assert!(promised(&trace, TRUE_CONFLICTS).is_err());
@@ -226,9 +233,9 @@ fn claim_9_vectors_grow_with_the_warehouses_and_pruning_causes_false_conflicts()
                 50ms.receive.B.10~60ms.sync.B~80ms.ship.C.30~100ms.heal~110ms.sync.C";
     for scheme in ["version-vector", "dotted"] {
         let whole = run(&format!("scheme={scheme}&{link}"));
-        holds(&whole, TRUE_CONFLICTS);
+        assert_holds(&whole, TRUE_CONFLICTS);
         assert_eq!(versions(&whole, A, whole.last()), ["C.1"]);
-        breaks(&run(&format!("scheme={scheme}&prune=2&{link}")), TRUE_CONFLICTS);
+        assert_violated(&run(&format!("scheme={scheme}&prune=2&{link}")), TRUE_CONFLICTS);
     }
 }
 
@@ -241,8 +248,11 @@ fn claim_9_pruning_costs_false_conflicts_and_their_bytes() {
             let query = format!("scheme={scheme}&warehouses=7&workload=busy&sync=400ms");
             mean(&format!("{query}&prune={prune}"), name, 2)
         };
-        let (few, all) = (of("3", "false_conflicts"), of("7", "false_conflicts"));
-        assert!(few > 1.0 && all == 0.0, "{few} false conflicts of 3 entries, {all} of 7");
+        let (rejection, all) = (of("3", "false_conflicts"), of("7", "false_conflicts"));
+        assert!(
+            rejection > 1.0 && all == 0.0,
+            "{rejection} false conflicts of 3 entries, {all} of 7"
+        );
         for name in ["vector_bytes", "sync_vector_bytes"] {
             let (short, whole) = (of("3", name), of("off", name));
             assert!(short > 1.1 * whole, "{scheme} {name}: {short} {whole}");
@@ -276,10 +286,12 @@ fn claim_11_no_vector_prevents_overselling() {
     assert_eq!(shown(&trace), ["−1"; 3]);
     assert!(promised(&trace, NOT_OVERSOLD).is_err());
     let at = events(&trace, "finds-concurrent")[0];
-    assert!(matches!(standing(&trace, NOT_OVERSOLD), Standing::Broken(found, _) if *found == at));
+    assert!(
+        matches!(standing(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _) if *found == at)
+    );
     let who = trace.record(at).node.expect("a warehouse finds it");
-    assert_eq!(narration(&trace, "oversold"), story::oversold(who, &Shows::One(-1), true));
-    holds(&trace, STOCK);
+    assert_eq!(narration(&trace, "oversold"), story::oversold(who, &ShownStock::One(-1), true));
+    assert_holds(&trace, STOCK);
     assert_no_violations(&trace);
     for scheme in ["dotted", "version-vector"] {
         let link = "opening=1&sync=200ms&skip=all&do=2ms.split.A.B,C~10ms.ship.A.1~14ms.ship.B.1~\
@@ -288,11 +300,11 @@ fn claim_11_no_vector_prevents_overselling() {
     }
     // A warehouse that knows that the stock is empty rejects the shipment.
     let query = "opening=1&skip=all&do=10ms.ship.A.1~20ms.sync.A~60ms.ship.B.1";
-    let few = |(.., note): &(_, _, Note)| *note == Note::TooFew { asked: 1, known: 0 };
-    assert!(notes::<VersionVectors>(query).iter().any(few));
+    let rejection = |(.., note): &(_, _, Note)| *note == Note::TooFew { asked: 1, known: 0 };
+    assert!(notes::<VersionVectors>(query).iter().any(rejection));
     let alone = run(query);
     assert_eq!(shown(&alone), ["0"; 3]);
-    assert!(matches!(standing(&alone, MET), Standing::Reached(_)));
+    assert!(matches!(standing(&alone, MET), PropertyStatus::Reached(_)));
 }
 
 /// A warehouse's card shows one pile of crates for the resolved stock, or one pile for each sibling

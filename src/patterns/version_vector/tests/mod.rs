@@ -3,22 +3,22 @@
 mod algorithm;
 mod captions;
 mod claims;
-mod counts;
+mod stock_counts;
 #[cfg(not(target_arch = "wasm32"))]
-mod data;
-mod deliveries;
+mod data_types;
+mod negative_stock;
 mod dvvset;
 mod oracle;
 mod published;
 mod story;
-mod wrong;
+mod broken_rules;
 
 use super::VersionVectors;
-use super::counts::Due;
-use super::message::{Booking, Comparison, Note};
+use super::message::{Comparison, Note, StoredWrite};
 use super::record::Tag;
+use super::stock_counts::ExpectedStock;
 use super::text::card::HAS_READ;
-use super::vectors::Occurred;
+use super::vectors::CausalOrder;
 use super::version::parse_dot;
 use crate::patterns::testing::{experiment, notes};
 use crate::run::Trace;
@@ -42,8 +42,8 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
 }
 
 /// Returns an `ExpectedStock` of `stock` items, for a run that has no physical stock count.
-fn due(stock: i64) -> Due {
-    Due { stock, count: None, missed: Vec::new() }
+fn expected_stock(stock: i64) -> ExpectedStock {
+    ExpectedStock { stock, count: None, missed: Vec::new() }
 }
 
 /// Parses a dot such as "A.2".
@@ -75,8 +75,8 @@ fn versions(trace: &Trace, who: NodeId, at: u32) -> Vec<String> {
 
 /// Returns the indexes of the events that have a note with the id `fact`, in order.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
-    let is_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
-    (0..=trace.last()).filter(is_it).collect()
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    (0..=trace.last()).filter(has_fact).collect()
 }
 
 /// Returns the narration of the story part with the given id.
@@ -87,7 +87,7 @@ fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
 }
 
 /// Returns the writes that were stored in the run.
-fn bookings(query: &str) -> Vec<Booking> {
+fn stored_writes(query: &str) -> Vec<StoredWrite> {
     let all = notes::<VersionVectors>(query).into_iter();
     let booked = all.filter_map(|(_, _, note)| match note {
         Note::Booked(booking) => Some(booking),
@@ -97,9 +97,9 @@ fn bookings(query: &str) -> Vec<Booking> {
 }
 
 /// A comparison of records: (receiver, local vector, received vector, result).
-type Met = (NodeId, String, String, Occurred);
+type ComparisonRow = (NodeId, String, String, CausalOrder);
 
-fn comparisons(query: &str) -> Vec<Met> {
+fn comparisons(query: &str) -> Vec<ComparisonRow> {
     let all = notes::<VersionVectors>(query).into_iter();
     let tag = |tag: Option<Tag>| tag.map_or(String::new(), |tag| tag.to_string());
     let compared = all.filter_map(|(_, who, note)| match note {
@@ -111,6 +111,6 @@ fn comparisons(query: &str) -> Vec<Met> {
     compared.collect()
 }
 
-fn met(who: NodeId, mine: &str, theirs: &str, found: Occurred) -> Met {
+fn comparison_row(who: NodeId, mine: &str, theirs: &str, found: CausalOrder) -> ComparisonRow {
     (who, mine.to_string(), theirs.to_string(), found)
 }

@@ -24,7 +24,7 @@ type Dots = BTreeSet<Dot>;
 #[derive(Default)]
 struct Oracle {
     pasts: BTreeMap<Dot, Dots>,
-    heard: BTreeMap<NodeId, Dots>,
+    seen: BTreeMap<NodeId, Dots>,
     /// The writes that each message's sender had seen, by message id.
     sent: BTreeMap<u32, Dots>,
     /// Each clerk's last read: the request id, the dots of the versions read, and whether the
@@ -50,7 +50,7 @@ impl Oracle {
 
     /// Records a write if this step increased the write count of warehouse `at`. `read` lists the
     /// versions that the writer had read.
-    fn wrote(&mut self, world: &World<VersionVectors>, at: NodeId, read: &[Dot]) {
+    fn record_write(&mut self, world: &World<VersionVectors>, at: NodeId, read: &[Dot]) {
         let counted = world.node(at).as_warehouse().expect("a warehouse").counted;
         if counted == self.before[&at].0 {
             return;
@@ -58,7 +58,7 @@ impl Oracle {
         let dot = Dot { who: at, count: counted };
         let mut past = self.union(read);
         past.insert(dot);
-        self.heard.entry(at).or_default().extend(past.iter().copied());
+        self.seen.entry(at).or_default().extend(past.iter().copied());
         assert!(self.pasts.insert(dot, past).is_none(), "a dot names one write");
     }
 
@@ -74,8 +74,8 @@ impl Oracle {
             Some(Event::Command { node, command }) => self.command(lesson, world, *node, command),
             Some(Event::Deliver { from, to, message }) => match message {
                 Message::Sync { .. } | Message::Back { .. } => {
-                    let news = self.sent[&step.flight.expect("a flight")].clone();
-                    self.heard.entry(*to).or_default().extend(news);
+                    let received = self.sent[&step.flight.expect("a flight")].clone();
+                    self.seen.entry(*to).or_default().extend(received);
                 }
                 Message::Stock { op, versions, value, .. } => {
                     let read = versions.iter().map(|version| version.dot).collect();
@@ -86,7 +86,7 @@ impl Oracle {
                 }
                 Message::Book { op, .. } => {
                     let read = self.writes[op].clone();
-                    self.wrote(world, *to, &read);
+                    self.record_write(world, *to, &read);
                     assert!(from.0 >= lesson.warehouses);
                 }
                 _ => {}
@@ -98,7 +98,7 @@ impl Oracle {
         }
         for id in &step.sent {
             let (from, message) = sent(*id);
-            self.sent.insert(*id, self.heard.get(&from).cloned().unwrap_or_default());
+            self.sent.insert(*id, self.seen.get(&from).cloned().unwrap_or_default());
             if let Message::Book { op, .. } = message {
                 let known = self.read.get(&from).filter(|(_, _, decided)| *decided);
                 let known = known.filter(|_| lesson.context == CausalContext::Keep);
@@ -121,11 +121,11 @@ impl Oracle {
                 let held = self.before[&node].1.clone();
                 let waits = lesson.resolve == Resolve::KeepSiblings && held.len() > 1;
                 let blind = lesson.context == CausalContext::Omit || waits;
-                self.wrote(world, node, if blind { &[] } else { &held });
+                self.record_write(world, node, if blind { &[] } else { &held });
             }
             Command::Pick(_) | Command::Merge | Command::Count(_) => {
                 let held = self.before[&node].1.clone();
-                self.wrote(world, node, &held);
+                self.record_write(world, node, &held);
             }
             Command::Forget => {
                 self.read.remove(&node);
@@ -136,10 +136,11 @@ impl Oracle {
 
     /// Returns the versions that `who` must hold: every write that it has seen, unless it has also
     /// seen a write that descends from that one.
-    fn must(&self, who: NodeId) -> Vec<Dot> {
-        let heard = self.heard.get(&who).cloned().unwrap_or_default();
-        let over = |old: &Dot| heard.iter().any(|new| new != old && self.pasts[new].contains(old));
-        heard.iter().filter(|dot| !over(dot)).copied().collect()
+    fn expected_versions(&self, who: NodeId) -> Vec<Dot> {
+        let seen = self.seen.get(&who).cloned().unwrap_or_default();
+        let is_superseded =
+            |old: &Dot| seen.iter().any(|new| new != old && self.pasts[new].contains(old));
+        seen.iter().filter(|dot| !is_superseded(dot)).copied().collect()
     }
 }
 
@@ -154,26 +155,26 @@ fn random_interventions(
     for _ in 0..6 + draw(18) {
         let at = NodeId(draw(u64::from(lesson.warehouses)) as u16);
         let clerk = NodeId(lesson.warehouses + draw(u64::from(lesson.clerks.max(1))) as u16);
-        let some = lesson.clerks > 0;
-        let pieces = 1 + draw(30) as i64;
+        let has_clerks = lesson.clerks > 0;
+        let items = 1 + draw(30) as i64;
         let act = match draw(16) {
-            0..3 => Intervention::Command(at, Command::Receive(pieces)),
-            3..5 => Intervention::Command(at, Command::Ship(pieces)),
+            0..3 => Intervention::Command(at, Command::Receive(items)),
+            3..5 => Intervention::Command(at, Command::Ship(items)),
             5 | 6 => Intervention::Command(at, Command::Sync),
             7 if draw(2) == 0 => Intervention::Command(at, Command::Merge),
-            7 => Intervention::Command(at, Command::Count(pieces + 50)),
+            7 => Intervention::Command(at, Command::Count(items + 50)),
             8 => {
                 let who = NodeId(draw(u64::from(lesson.warehouses)) as u16);
                 Intervention::Command(at, Command::Pick(Dot { who, count: 1 + draw(5) }))
             }
-            9 | 10 if some => Intervention::Command(clerk, Command::Look(at)),
-            11..14 if some => Intervention::Command(clerk, Command::Book(at, pieces - 10)),
-            14 if some => Intervention::Command(clerk, Command::Forget),
+            9 | 10 if has_clerks => Intervention::Command(clerk, Command::Look(at)),
+            11..14 if has_clerks => Intervention::Command(clerk, Command::Book(at, items - 10)),
+            14 if has_clerks => Intervention::Command(clerk, Command::Forget),
             15 => {
-                let apart = |a: &NodeId, b: &NodeId| (a.0 <= at.0) != (b.0 <= at.0);
+                let is_separated = |a: &NodeId, b: &NodeId| (a.0 <= at.0) != (b.0 <= at.0);
                 let ids: Vec<NodeId> = lesson.ids().collect();
                 let pairs = ids.iter().flat_map(|a| ids.iter().map(move |b| (*a, *b)));
-                Intervention::Fault(Fault::Cut(pairs.filter(|(a, b)| apart(a, b)).collect()))
+                Intervention::Fault(Fault::Cut(pairs.filter(|(a, b)| is_separated(a, b)).collect()))
             }
             _ => match draw(4) {
                 0 => Intervention::Fault(Fault::Crash(at)),
@@ -199,7 +200,7 @@ struct Tally {
     extra: u64,
 }
 
-fn play(query: &str, number: u64, tally: &mut Tally) {
+fn run_against_oracle(query: &str, number: u64, tally: &mut Tally) {
     let mut rng = Random::stream(0x0dac, Tag::Test, [number, 0, 0]);
     let mut draw = |sides: u64| below(&mut rng, sides);
     let warehouses = 2 + draw(4);
@@ -232,11 +233,11 @@ fn play(query: &str, number: u64, tally: &mut Tally) {
         });
         for id in lesson.ids() {
             let Node::Warehouse(it) = world.node(id) else { panic!("a warehouse") };
-            let (held, must) = (it.record.dots(), oracle.must(id));
+            let (held, expected) = (it.record.dots(), oracle.expected_versions(id));
             tally.compared += 1;
-            tally.conflicts += u64::from(must.len() > 1);
-            tally.missing += must.iter().filter(|dot| !held.contains(dot)).count() as u64;
-            tally.extra += held.iter().filter(|dot| !must.contains(dot)).count() as u64;
+            tally.conflicts += u64::from(expected.len() > 1);
+            tally.missing += expected.iter().filter(|dot| !held.contains(dot)).count() as u64;
+            tally.extra += held.iter().filter(|dot| !expected.contains(dot)).count() as u64;
             if lesson.resolve == Resolve::MergeMovements && query == "scheme=dotted" {
                 assert_movements_in_past(&oracle, it.record.versions());
             }
@@ -262,7 +263,7 @@ fn assert_movements_in_past(
 
 fn tally(query: &str, runs: u64) -> Tally {
     let mut tally = Tally::default();
-    (0..runs).for_each(|number| play(query, number, &mut tally));
+    (0..runs).for_each(|number| run_against_oracle(query, number, &mut tally));
     tally
 }
 

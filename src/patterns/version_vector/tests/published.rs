@@ -2,10 +2,10 @@
 //! databases Voldemort and Riak, and from examples in two papers. The engine replays the papers'
 //! examples.
 
-use super::{A, C, bookings, dot, events, link, run, versions};
+use super::{A, C, dot, events, link, run, stored_writes, versions};
 use crate::patterns::testing::{assert_no_violations, badges};
 use crate::patterns::version_vector::vectors::{
-    Occurred, Pruning, counted, newest, occurred, prune,
+    CausalOrder, Pruning, causal_order, from_increments, newest, prune,
 };
 use crate::run::Trace;
 use crate::sim::{LocalTime, NodeId, SortedMap, Span, VectorClock};
@@ -14,7 +14,7 @@ use crate::sim::{LocalTime, NodeId, SortedMap, Span, VectorClock};
 /// incremented it, so `[1, 1, 2]` is `{1: 2, 2: 1}`.
 #[test]
 fn vectors_compare_as_voldemort_says() {
-    use Occurred::{After, Before, Concurrent, Same};
+    use CausalOrder::{After, Before, Concurrent, Same};
     for (one, other, expected) in [
         (&[][..], &[][..], Same),
         (&[1, 1, 2], &[1, 1, 2], Same),
@@ -27,14 +27,14 @@ fn vectors_compare_as_voldemort_says() {
         (&[1, 2, 3, 3], &[1, 1, 2, 3], Concurrent),
         (&[1, 2, 2, 3], &[1, 2, 3], After),
     ] {
-        let (a, b) = (counted(one.iter().copied()), counted(other.iter().copied()));
-        assert_eq!(occurred::<u16>(&a, &b), expected, "{one:?} {other:?}");
+        let (a, b) = (from_increments(one.iter().copied()), from_increments(other.iter().copied()));
+        assert_eq!(causal_order::<u16>(&a, &b), expected, "{one:?} {other:?}");
         let back = match expected {
             Before => After,
             After => Before,
             same => same,
         };
-        assert_eq!(occurred(&b, &a), back, "{other:?} {one:?}");
+        assert_eq!(causal_order(&b, &a), back, "{other:?} {one:?}");
     }
 }
 
@@ -49,7 +49,7 @@ fn vectors_merge_as_voldemort_says() {
         (&[1, 1, 1, 2, 3, 5], &[1, 2, 2, 4], &[1, 1, 1, 2, 2, 3, 4, 5]),
         (&[2, 3, 5], &[1, 2, 2, 4, 7], &[1, 2, 2, 3, 4, 5, 7]),
     ] {
-        let of = |all: &[u16]| counted(all.iter().copied());
+        let of = |all: &[u16]| from_increments(all.iter().copied());
         for (mut merged, other) in [(of(one), of(other)), (of(other), of(one))] {
             merged.merge(&other);
             assert_eq!(merged, of(both), "{one:?} {other:?}");
@@ -72,8 +72,8 @@ fn newest_keeps_the_versions_from_which_no_other_descends() {
         (&[&[1][..], &[2], &[1, 1], &[2, 2]], &[&[1, 1][..], &[2, 2]]),
     ] {
         let all: Vec<(VectorClock<u16>, &[u16])> =
-            all.iter().map(|one| (counted(one.iter().copied()), *one)).collect();
-        let stay = newest(&all, |one| &one.0, occurred);
+            all.iter().map(|one| (from_increments(one.iter().copied()), *one)).collect();
+        let stay = newest(&all, |one| &one.0, causal_order);
         assert_eq!(stay.into_iter().map(|one| one.1).collect::<Vec<_>>(), expected);
     }
 }
@@ -130,7 +130,7 @@ fn vectors_are_pruned_as_riak_says() {
         let now = LocalTime(1 << 40);
         let at = |age: &u64| LocalTime(now.0.saturating_sub_unsigned(*age));
         let ages: SortedMap<u16, LocalTime> = (1..).zip(ages.iter().map(at)).collect();
-        let mut vector = counted(ages.keys().copied());
+        let mut vector = from_increments(ages.keys().copied());
         let gone = prune(&mut vector, (&ages, now), rule, |_| false);
         let stay: Vec<u16> = vector.entries().map(|(who, _)| who).collect();
         assert_eq!((stay.as_slice(), gone.len()), (left, ages.len() - left.len()), "{name}");
@@ -143,7 +143,7 @@ fn pruning_keeps_the_most_recently_updated_entries() {
         .map(|(who, at)| (who, LocalTime(at)))
         .into_iter()
         .collect();
-    let whole = counted([1, 2, 2, 3, 4]);
+    let whole = from_increments([1, 2, 2, 3, 4]);
     for (most, keep, gone) in [
         (4, None, &[][..]),
         (3, None, &[2]),
@@ -155,13 +155,13 @@ fn pruning_keeps_the_most_recently_updated_entries() {
         let mut vector = whole.clone();
         // `now` is earlier than two of the entries' timestamps, which must not affect the result.
         let now = LocalTime(15);
-        let went = prune(&mut vector, (&ages, now), Pruning::to(most), |who| Some(who) == keep);
-        assert_eq!(went, gone, "{most} {keep:?}");
-        assert!(whole.covers(&vector) && went.iter().all(|who| vector.get(*who) == 0));
-        assert_eq!(vector.len(), 4 - went.len());
+        let removed = prune(&mut vector, (&ages, now), Pruning::to(most), |who| Some(who) == keep);
+        assert_eq!(removed, gone, "{most} {keep:?}");
+        assert!(whole.covers(&vector) && removed.iter().all(|who| vector.get(*who) == 0));
+        assert_eq!(vector.len(), 4 - removed.len());
     }
     // Node 9 is missing from `ages`, so its entry counts as the oldest and is pruned first.
-    let mut vector = counted([1, 9]);
+    let mut vector = from_increments([1, 9]);
     assert_eq!(prune(&mut vector, (&ages, LocalTime(40)), Pruning::to(1), |_| false), [9]);
 }
 
@@ -178,7 +178,7 @@ fn reproduces_the_figure_in_the_dynamo_paper() {
     let query = link("dynamo");
     let trace = run(query);
     let (d3, d4, d5) = ("[2, 1, 0]", "[2, 0, 1]", "[3, 1, 1]");
-    let last = bookings(query).pop().expect("a write");
+    let last = stored_writes(query).pop().expect("a write");
     assert_eq!((last.dot, last.gone), (dot("A.3"), vec![dot("B.1"), dot("C.1")]));
     assert_eq!(last.tag.expect("it stays").to_string(), d5);
     let written = *events(&trace, "records").last().expect("a write");
@@ -193,12 +193,12 @@ fn reproduces_the_figure_in_the_dynamo_paper() {
 fn reproduces_the_figure_in_parker_1983() {
     let query = link("parker");
     let trace = run(query);
-    let met = events(&trace, "finds-concurrent")[0];
-    assert_eq!(vectors(&trace, C, met), ["[3, 0, 0, 0]", "[2, 0, 1, 0]"]);
-    let [_, _, at_c, _] = bookings(query).try_into().expect("four writes");
+    let conflict_at = events(&trace, "finds-concurrent")[0];
+    assert_eq!(vectors(&trace, C, conflict_at), ["[3, 0, 0, 0]", "[2, 0, 1, 0]"]);
+    let [_, _, at_c, _] = stored_writes(query).try_into().expect("four writes");
     assert_eq!((at_c.dot, at_c.gone), (dot("C.1"), vec![dot("A.2")]));
     assert_eq!(at_c.tag.expect("it stays").to_string(), "[2, 0, 1, 0]");
     let written = events(&trace, "records")[2];
-    assert!(written < met, "B and C had met without a conflict");
+    assert!(written < conflict_at, "B and C had met without a conflict");
     assert_no_violations(&trace);
 }

@@ -11,7 +11,7 @@ use crate::patterns::testing::{
 };
 use crate::patterns::version_vector::VersionVectors;
 use crate::patterns::version_vector::guarantees::LAWS;
-use crate::patterns::version_vector::message::{Note, Shows};
+use crate::patterns::version_vector::message::{Note, ShownStock};
 use crate::patterns::version_vector::text::{self, card};
 use crate::run::Trace;
 use crate::run::trace::Message;
@@ -22,8 +22,8 @@ fn the_default_story_is_the_scenario() {
     let trace = run("seed=1");
     assert!(trace.records.len() <= 30, "{} events", trace.records.len());
     assert!(trace.record(trace.last()).time.0 < 250_000, "nothing is left for a later round");
-    let came = trace.beats.iter().filter(|part| part.at.is_some());
-    let ids: Vec<&str> = came.map(|part| part.name).collect();
+    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
         [
@@ -83,7 +83,7 @@ fn a_message_names_the_stocks_of_all_its_versions_first() {
 
 /// Returns the questions asked in a run, each as the id of its story part and the index of the
 /// correct option.
-fn asked(trace: &Trace) -> Vec<(&'static str, Option<usize>)> {
+fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<usize>)> {
     let parts = trace.beats.iter().filter(|part| part.at.is_some());
     let questions = parts.filter_map(|part| Some((part.name, part.predict.as_ref()?)));
     questions.map(|(part, it)| (part, it.answer.map(|(option, _)| option))).collect()
@@ -101,7 +101,7 @@ fn predictions_are_settled_by_the_run() {
         ("mistake=compare-by-sum", &[0, 1]),
     ] {
         let answers: Vec<usize> =
-            asked(&run(query)).into_iter().filter_map(|(_, option)| option).collect();
+            questions_asked(&run(query)).into_iter().filter_map(|(_, option)| option).collect();
         assert_eq!(answers, expected, "{query}");
     }
     let two = |scheme: &str| {
@@ -109,7 +109,7 @@ fn predictions_are_settled_by_the_run() {
             "scheme={scheme}&warehouses=2&clerks=2&sync=off&skip=all&do=10ms.look.K1.A~\
              12ms.look.K2.A~30ms.in.K1.A.20~44ms.out.K2.A.40"
         ));
-        asked(&trace)
+        questions_asked(&trace)
     };
     assert_eq!(two("dotted"), [("two-clerks", Some(0))]);
     assert_eq!(two("version-vector"), [("two-clerks", Some(1))]);
@@ -121,7 +121,8 @@ fn predictions_are_settled_by_the_run() {
 fn experiments_settle_every_question_they_ask() {
     let mut open = Vec::new();
     for preset in VersionVectors::presets() {
-        let unanswered = asked(&run(preset.link)).into_iter().filter(|one| one.1.is_none());
+        let unanswered =
+            questions_asked(&run(preset.link)).into_iter().filter(|one| one.1.is_none());
         open.extend(unanswered.map(|(question, _)| (preset.title, question)));
     }
     assert!(open.is_empty(), "{open:?}");
@@ -159,7 +160,7 @@ fn a_card_shows_versions_as_tables() {
     let trace = run("skip=6~7~8");
     let card = &trace.stage().cards(trace.last())[1];
     let row = |name: &str| card.rows.iter().find(|row| row.name == name).expect("a row");
-    assert_eq!(row(card::STOCK).value, card::stock(&Shows::One(90), 2));
+    assert_eq!(row(card::STOCK).value, card::stock(&ShownStock::One(90), 2));
     assert!(row("version A.2").value.ends_with("at [2, 0, 0]"), "{}", row("version A.2").value);
     let cells = |name: &str| -> Vec<(String, String)> {
         row(name).cells.iter().map(|cell| (cell.label.clone(), cell.value.clone())).collect()
@@ -270,8 +271,9 @@ fn a_rejected_command_is_not_reported_as_done() {
     let query = "opening=10&warehouses=2&skip=all&do=10ms.ship.A.10~10ms.ship.B.10~20ms.sync.A~\
                  50ms.ship.B.2";
     let all = notes::<VersionVectors>(query);
-    let few = all.iter().find(|(.., note)| matches!(note, Note::TooFew { .. })).expect("rejected");
-    assert_eq!(few.2, Note::TooFew { asked: 2, known: -10 });
+    let rejection =
+        all.iter().find(|(.., note)| matches!(note, Note::TooFew { .. })).expect("rejected");
+    assert_eq!(rejection.2, Note::TooFew { asked: 2, known: -10 });
 }
 
 /// With `number-once` off, a warehouse resets its write counter in a crash. Its next write then
@@ -290,14 +292,14 @@ fn a_reused_write_number_hides_a_write() {
 #[test]
 fn no_text_is_too_long() {
     let mut wrong = Vec::new();
-    let mut check = |what: &str, text: &str, most: usize| {
+    let mut check = |kind: &str, text: &str, max_len: usize| {
         let length = text.chars().count();
-        if length > most {
-            wrong.push(format!("{what} has {length} of {most}: {text}"));
+        if length > max_len {
+            wrong.push(format!("{kind} has {length} of {max_len}: {text}"));
         }
     };
     let phrases = VersionVectors::phrases();
-    for (all, what, title, text) in [
+    for (all, kind, title, text) in [
         (phrases.guarantees, "guarantee", 75, 320),
         (phrases.parts, "part", 45, 110),
         (phrases.experiments, "experiment", 60, 240),
@@ -305,8 +307,8 @@ fn no_text_is_too_long() {
         (text::SETTINGS, "setting", 22, 95),
     ] {
         for phrase in all {
-            check(what, phrase.title, title);
-            check(what, phrase.text, text);
+            check(kind, phrase.title, title);
+            check(kind, phrase.text, text);
         }
     }
     let entry = Entry::<VersionVectors>::new();

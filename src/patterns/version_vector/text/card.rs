@@ -1,8 +1,8 @@
 //! Labels and values for the cards that show the state of a warehouse or a clerk.
 
 use super::VERSION;
-use crate::patterns::kit::words::many;
-use crate::patterns::version_vector::message::Shows;
+use crate::patterns::kit::words::pluralize;
+use crate::patterns::version_vector::message::ShownStock;
 use crate::patterns::version_vector::record::Tag;
 use crate::patterns::version_vector::version::{
     Value, Version, dotted, number, signed, versions, warehouse,
@@ -28,30 +28,30 @@ pub const OPENING: &str = "opening";
 
 /// Describes one entry of a vector: the vector includes `count` writes made at warehouse `who`.
 pub fn entry(who: NodeId, count: u64) -> String {
-    format!("{} made at {} counted here", many(count, "write"), warehouse(who))
+    format!("{} made at {} counted here", pluralize(count, "write"), warehouse(who))
 }
 
-pub fn stock(shows: &Shows, among: usize) -> String {
-    match (among, shows) {
+pub fn stock(shows: &ShownStock, version_count: usize) -> String {
+    match (version_count, shows) {
         (0, _) => format!("{shows}, as at the start"),
         (1, _) => shows.to_string(),
-        (_, Shows::One(_)) => format!("{shows}, from {}", versions(among)),
-        (_, Shows::Open(_)) if shows.agreed().is_some() => {
-            format!("{shows} in each of {}", versions(among))
+        (_, ShownStock::One(_)) => format!("{shows}, from {}", versions(version_count)),
+        (_, ShownStock::Open(_)) if shows.agreed().is_some() => {
+            format!("{shows} in each of {}", versions(version_count))
         }
-        (_, Shows::Open(_)) => format!("{shows}, until a person decides"),
+        (_, ShownStock::Open(_)) => format!("{shows}, until a person decides"),
     }
 }
 
 /// Returns the summary line that a card shows in the main view, which has room for about 18
 /// characters. `missing` lists the known movements that the stock leaves out, and `version_count`
 /// is the number of versions in the record.
-pub fn line(shows: &Shows, missing: &[Dot], among: usize) -> String {
+pub fn line(shows: &ShownStock, missing: &[Dot], version_count: usize) -> String {
     match (missing, shows) {
         ([only], _) => format!("{shows}, without {}", dotted(*only)),
         ([_, ..], _) => format!("{shows}, {} missing", missing.len()),
         ([], _) if shows.agreed().is_none() => shows.to_string(),
-        ([], _) if among > 1 => format!("{shows}, {}", versions(among)),
+        ([], _) if version_count > 1 => format!("{shows}, {}", versions(version_count)),
         ([], _) => format!("stock {shows}"),
     }
 }

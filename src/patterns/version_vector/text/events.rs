@@ -3,23 +3,25 @@
 //! diagram.
 
 use super::card::stocks;
-use super::{at, few, items, letters, moved, shipment, tagged, warehouses};
+use super::{
+    describe_movement, items, letters, shipment, short_list, tag_label, vector_suffix, warehouses,
+};
 use crate::lesson::Symbol;
 use crate::patterns::version_vector::message::{
-    Booking, By, Command, Comparison, Message, Note, Read, Timer, What,
+    Command, CompareBy, Comparison, Message, Note, Read, StoredWrite, Timer, WriteKind,
 };
 use crate::patterns::version_vector::record::{Kind, Record, Tag};
-use crate::patterns::version_vector::vectors::Occurred;
+use crate::patterns::version_vector::vectors::CausalOrder;
 use crate::patterns::version_vector::version::{
     Version, Writer, dots, dotted, number, signed, versions, warehouse,
 };
 use std::fmt;
 
 /// Describes `who` carrying out `command`.
-pub fn asked(who: Writer, command: &Command) -> String {
+pub fn command_caption(who: Writer, command: &Command) -> String {
     match command {
-        Command::Receive(items) => format!("{who} {}.", moved(*items)),
-        Command::Ship(items) => format!("{who} {}.", moved(-items)),
+        Command::Receive(items) => format!("{who} {}.", describe_movement(*items)),
+        Command::Ship(items) => format!("{who} {}.", describe_movement(-items)),
         Command::Read => format!("A person reads the record at {who}."),
         Command::Sync => format!("{who} syncs with the other warehouses."),
         Command::Pick(version) => format!("A person at {who} keeps {}.", dotted(*version)),
@@ -28,7 +30,9 @@ pub fn asked(who: Writer, command: &Command) -> String {
             format!("A person at {who} counts {} on the shelves.", items(*stock))
         }
         Command::Look(at) => format!("{who} reads the record of {}.", warehouse(*at)),
-        Command::Book(at, delta) => format!("{who} {} through {}.", moved(*delta), warehouse(*at)),
+        Command::Book(at, delta) => {
+            format!("{who} {} through {}.", describe_movement(*delta), warehouse(*at))
+        }
         Command::Forget => format!("{who} forgets what it has read."),
     }
 }
@@ -40,12 +44,12 @@ pub fn asked(who: Writer, command: &Command) -> String {
 /// new gets no flag.
 pub fn flag(note: &Note) -> Option<String> {
     match note {
-        Note::Compared(comparison) => compared(comparison),
+        Note::Compared(comparison) => comparison_flag(comparison),
         Note::Booked(booking) => Some(match booking.what {
-            What::Movement(delta) => signed(delta),
-            What::Counted(_) => "counted".to_string(),
-            What::Merged => "merged".to_string(),
-            What::Picked(_) => "picked".to_string(),
+            WriteKind::Movement(delta) => signed(delta),
+            WriteKind::Counted(_) => "counted".to_string(),
+            WriteKind::Merged => "merged".to_string(),
+            WriteKind::Picked(_) => "picked".to_string(),
         }),
         Note::TooFew { .. } => Some("rejected".to_string()),
         Note::Pruned { .. } => Some("pruned".to_string()),
@@ -55,7 +59,7 @@ pub fn flag(note: &Note) -> Option<String> {
 
 /// Returns whether the received record's tag (its vector or timestamp) is short enough for a flag.
 fn fits_flag(comparison: &Comparison) -> bool {
-    tagged(comparison.theirs.as_ref()).chars().count() <= 10
+    tag_label(comparison.theirs.as_ref()).chars().count() <= 10
 }
 
 /// Returns the symbols that the legend must explain for `note`. They always include the vector
@@ -63,24 +67,24 @@ fn fits_flag(comparison: &Comparison) -> bool {
 pub fn symbols(note: &Note) -> &'static [Symbol] {
     match note {
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
-            Occurred::After => &[Symbol::Vector, Symbol::Older],
-            Occurred::Concurrent => &[Symbol::Vector, Symbol::Concurrent],
+            CausalOrder::After => &[Symbol::Vector, Symbol::Older],
+            CausalOrder::Concurrent => &[Symbol::Vector, Symbol::Concurrent],
             _ => &[Symbol::Vector],
         },
         _ => &[Symbol::Vector],
     }
 }
 
-fn compared(comparison: &Comparison) -> Option<String> {
+fn comparison_flag(comparison: &Comparison) -> Option<String> {
     let Comparison { found, by, theirs, .. } = comparison;
-    let theirs = tagged(theirs.as_ref());
+    let theirs = tag_label(theirs.as_ref());
     let is_short = fits_flag(comparison);
     match (found, by) {
-        (Occurred::Concurrent, _) if is_short => Some(format!("own ∥ {theirs}")),
-        (Occurred::Concurrent, _) => Some("conflict".to_string()),
-        (Occurred::After, By::Time) => Some("later".to_string()),
-        (Occurred::After, _) if is_short => Some(format!("own < {theirs}")),
-        (Occurred::After, _) => Some("newer".to_string()),
+        (CausalOrder::Concurrent, _) if is_short => Some(format!("own ∥ {theirs}")),
+        (CausalOrder::Concurrent, _) => Some("conflict".to_string()),
+        (CausalOrder::After, CompareBy::Time) => Some("later".to_string()),
+        (CausalOrder::After, _) if is_short => Some(format!("own < {theirs}")),
+        (CausalOrder::After, _) => Some("newer".to_string()),
         _ if comparison.is_conflict() => Some("conflict".to_string()),
         _ => None,
     }
@@ -97,13 +101,13 @@ fn describe_record(record: &Record) -> String {
             // Under last-writer-wins, show the dot. The timestamp would differ between runs.
             let tag = match record.kind {
                 Kind::Newest(_) => dotted(version.dot),
-                Kind::Vectors(_) | Kind::Dotted(_) => tagged(record.tag(version.dot).as_ref()),
+                Kind::Vectors(_) | Kind::Dotted(_) => tag_label(record.tag(version.dot).as_ref()),
             };
             format!("{} at {tag}", number(version.value.stock))
         }
         several => {
             let all: Vec<i64> = several.iter().map(|version| version.value.stock).collect();
-            format!("{}{}", stocks(&all), at(&record.context()))
+            format!("{}{}", stocks(&all), vector_suffix(&record.context()))
         }
     }
 }
@@ -121,7 +125,7 @@ impl fmt::Display for Message {
             Message::Stock { versions, context, .. } => {
                 let stocks: Vec<String> =
                     versions.iter().map(|version| number(version.value.stock)).collect();
-                write!(f, "STOCK {}{}", stocks.join(" | "), at(context))
+                write!(f, "STOCK {}{}", stocks.join(" | "), vector_suffix(context))
             }
             Message::Book { delta, context, .. } => match context {
                 Some(context) if context.warehouses == 0 => write!(f, "BOOK {}", signed(*delta)),
@@ -162,10 +166,10 @@ pub fn message_title(message: &Message) -> String {
             format!("{}{tag}", siblings(&record.versions()))
         }
         Message::Stock { versions, context, .. } => {
-            format!("{}{}", siblings(&versions.iter().collect::<Vec<_>>()), at(context))
+            format!("{}{}", siblings(&versions.iter().collect::<Vec<_>>()), vector_suffix(context))
         }
         Message::Book { delta, context: Some(context), .. } => {
-            format!(" {}{}", signed(*delta), at(context))
+            format!(" {}{}", signed(*delta), vector_suffix(context))
         }
         Message::Book { delta, .. } => format!(" {} without a vector", signed(*delta)),
         Message::Have { .. } | Message::Look { .. } | Message::Booked { .. } => String::new(),
@@ -201,35 +205,37 @@ impl fmt::Display for Command {
 }
 
 /// Describes the result of a comparison, without a final period.
-fn found(comparison: &Comparison) -> String {
+fn describe_comparison(comparison: &Comparison) -> String {
     let Comparison { found, by, mine, theirs, came, had, .. } = comparison;
-    let (mine, theirs) = (tagged(mine.as_ref()), tagged(theirs.as_ref()));
+    let (mine, theirs) = (tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
     match (by, found) {
-        (By::Time, Occurred::Same) => "Both records are the same".to_string(),
-        (By::Time, Occurred::After) => match had.is_empty() {
+        (CompareBy::Time, CausalOrder::Same) => "Both records are the same".to_string(),
+        (CompareBy::Time, CausalOrder::After) => match had.is_empty() {
             true => format!("{} replaces the opening stock", dots(came)),
             false => {
                 format!("{} counts as later, at {theirs}, and replaces {}", dots(came), dots(had))
             }
         },
-        (By::Time, _) => match came.is_empty() {
+        (CompareBy::Time, _) => match came.is_empty() {
             true => "The sender has no writes".to_string(),
             false => format!("{} counts as earlier, at {theirs}", dots(came)),
         },
-        (_, Occurred::Same) if mine == theirs => format!("Both records are at {mine}"),
-        (_, Occurred::Same) => format!("{theirs} and its own {mine} have the same sum"),
-        (By::Sum, Occurred::After) => format!("{theirs} has a larger sum than its own {mine}"),
-        (By::Sum, _) => format!("{theirs} has a smaller sum than its own {mine}"),
-        (_, Occurred::Before) => format!("{theirs} is older than its own {mine}"),
-        (_, Occurred::After) => format!("{theirs} is newer than its own {mine}"),
-        (_, Occurred::Concurrent) => format!("{theirs} and its own {mine} are in conflict"),
+        (_, CausalOrder::Same) if mine == theirs => format!("Both records are at {mine}"),
+        (_, CausalOrder::Same) => format!("{theirs} and its own {mine} have the same sum"),
+        (CompareBy::Sum, CausalOrder::After) => {
+            format!("{theirs} has a larger sum than its own {mine}")
+        }
+        (CompareBy::Sum, _) => format!("{theirs} has a smaller sum than its own {mine}"),
+        (_, CausalOrder::Before) => format!("{theirs} is older than its own {mine}"),
+        (_, CausalOrder::After) => format!("{theirs} is newer than its own {mine}"),
+        (_, CausalOrder::Concurrent) => format!("{theirs} and its own {mine} are in conflict"),
     }
 }
 
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Comparison { had, held, .. } = self;
-        f.write_str(&found(self))?;
+        f.write_str(&describe_comparison(self))?;
         match (held.dots != *had, held.dots.len()) {
             (false, _) => f.write_str(", so nothing changes."),
             (true, 1) => write!(f, ". The stock is now {}.", held.shows),
@@ -240,17 +246,19 @@ impl fmt::Display for Comparison {
     }
 }
 
-impl fmt::Display for Booking {
+impl fmt::Display for StoredWrite {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Booking { what, dot, tag, read, gone, held, .. } = self;
+        let StoredWrite { what, dot, tag, read, gone, held, .. } = self;
         let name = dotted(*dot);
         match what {
-            What::Movement(delta) => write!(f, "It records {} as write {name}", signed(*delta))?,
-            What::Counted(delta) => {
+            WriteKind::Movement(delta) => {
+                write!(f, "It records {} as write {name}", signed(*delta))?
+            }
+            WriteKind::Counted(delta) => {
                 write!(f, "It records the difference, {}, as write {name}", signed(*delta))?;
             }
-            What::Merged => write!(f, "It records the result as write {name}")?,
-            What::Picked(_) => write!(f, "It records the choice as write {name}")?,
+            WriteKind::Merged => write!(f, "It records the result as write {name}")?,
+            WriteKind::Picked(_) => write!(f, "It records the choice as write {name}")?,
         }
         match tag {
             None => f.write_str(", which is dropped at once: the record has a later time")?,
@@ -260,9 +268,13 @@ impl fmt::Display for Booking {
         match (read, gone.as_slice()) {
             (_, []) => {}
             (Read::Nothing, gone) => {
-                write!(f, " and replaces {}, although it was sent without a context", few(gone))?;
+                write!(
+                    f,
+                    " and replaces {}, although it was sent without a context",
+                    short_list(gone)
+                )?;
             }
-            (_, gone) => write!(f, " and replaces {}", few(gone))?,
+            (_, gone) => write!(f, " and replaces {}", short_list(gone))?,
         }
         match held.dots.len() {
             0 | 1 => write!(f, ". The stock is now {}.", held.shows),
@@ -294,11 +306,16 @@ impl fmt::Display for Note {
                 write!(f, "There is nothing to decide, because the record has {}.", versions(*has))
             }
             Note::NoSuch { wanted, has } => {
-                write!(f, "The record has no version {}, only {}.", dotted(*wanted), few(has))
+                write!(
+                    f,
+                    "The record has no version {}, only {}.",
+                    dotted(*wanted),
+                    short_list(has)
+                )
             }
             Note::Said { held } => match held.dots.len() {
                 0 => write!(f, "The stock is still {}.", held.shows),
-                _ => write!(f, "The stock is {}, by {}.", held.shows, few(&held.dots)),
+                _ => write!(f, "The stock is {}, by {}.", held.shows, short_list(&held.dots)),
             },
             Note::Pushed { to, held } => match held.dots.len() {
                 0 => write!(f, "It sends the opening stock to {}.", warehouses(to)),
@@ -316,7 +333,7 @@ impl fmt::Display for Note {
             }
             Note::Booted { held } => match held.dots.len() {
                 0 => f.write_str("Its disk has the opening stock."),
-                _ => write!(f, "Its disk still has {}.", few(&held.dots)),
+                _ => write!(f, "Its disk still has {}.", short_list(&held.dots)),
             },
             Note::HasRead { at, held } => {
                 write!(f, "It has read a stock of {} at {}.", held.shows, warehouse(*at))

@@ -1,7 +1,7 @@
 //! Wording for the experiments, model checks, metrics and sweeps (many runs over the values of one
 //! setting).
 
-use crate::lesson::phrase::said_of;
+use crate::lesson::phrase::phrase_by_id;
 use crate::lesson::{Phrase, phrase};
 
 // Experiments: titles and what to watch for.
@@ -213,13 +213,13 @@ pub const CHECKS: &[Phrase] = &[
 
 /// Returns the title of the check with the given id.
 pub const fn check(id: &str) -> &'static str {
-    said_of(id, CHECKS).title
+    phrase_by_id(id, CHECKS).title
 }
 
 // Metrics.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
-pub const FIGURES: &[(&str, &str)] = &[
+pub const METRICS: &[(&str, &str)] = &[
     ("converge_ms", "From the last write to equal records, ms"),
     ("movements", "Movements confirmed"),
     ("stock_due", "Right stock, by movements and counts"),
@@ -236,8 +236,8 @@ pub const FIGURES: &[(&str, &str)] = &[
     ("sync_bytes", "Bytes of syncs"),
 ];
 
-pub const ONE_TIME: &str = "one time and one writer";
-pub const ONE_ENTRY_EACH: &str = "an entry of 12 bytes for each warehouse";
+pub const TIMESTAMP_SIZE_SOURCE: &str = "one time and one writer";
+pub const VECTOR_SIZE_SOURCE: &str = "an entry of 12 bytes for each warehouse";
 
 /// The sweeps: titles and what to watch for.
 pub const SWEEPS: &[Phrase] = &[

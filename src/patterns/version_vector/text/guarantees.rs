@@ -94,9 +94,10 @@ two clerks may write at one warehouse, and the later vector includes the earlier
     pub const ONE_VERSION: &str =
         "the rule shows one version, and movements that are only in others do not count";
     pub const UNDECIDED: &str = "versions in conflict wait for a person";
-    pub const LAST_PIECE: &str = "two warehouses may ship the same last item before they sync";
+    pub const LAST_ITEM: &str = "two warehouses may ship the same last item before they sync";
     pub const NOT_SENT_AGAIN: &str = "without periodic syncs, nothing that was lost is sent again";
-    pub const GIVEN_UP: &str = "a person kept one version and gave up the movements of others";
+    pub const SIBLINGS_DISCARDED: &str =
+        "a person kept one version and gave up the movements of others";
     pub const CONCURRENT_COUNT: &str = "\
 a count is stored as a difference, and its warehouse had not heard of an earlier count or movement";
     pub const CUT_OFF: &str = "a warehouse is down or cut off, and its movements with it";
@@ -104,19 +105,19 @@ a count is stored as a difference, and its warehouse had not heard of an earlier
 
 /// Descriptions of guarantee violations.
 pub mod broken {
-    use crate::patterns::version_vector::counts::Due;
-    use crate::patterns::version_vector::message::Shows;
+    use crate::patterns::version_vector::message::ShownStock;
     use crate::patterns::version_vector::record::Record;
-    use crate::patterns::version_vector::text::{at, counted_twice, right_stock};
+    use crate::patterns::version_vector::stock_counts::ExpectedStock;
+    use crate::patterns::version_vector::text::{counted_twice, right_stock, vector_suffix};
     use crate::patterns::version_vector::version::{Vector, dots, dotted, number, warehouse};
     use crate::sim::{Dot, NodeId};
 
     /// Formats a record's dots and vector, such as "A.2 and B.1 at [2, 1, 0]".
     fn describe_record(record: &Record) -> String {
-        format!("{}{}", dots(&record.dots()), at(&record.context()))
+        format!("{}{}", dots(&record.dots()), vector_suffix(&record.context()))
     }
 
-    pub fn keeps(who: NodeId, lost: Dot) -> String {
+    pub fn lost_update(who: NodeId, lost: Dot) -> String {
         let lost = dotted(lost);
         format!(
             "{} had {lost} and dropped it, but no author of what is left had read {lost}",
@@ -124,7 +125,7 @@ pub mod broken {
         )
     }
 
-    pub fn true_conflicts(who: NodeId, old: Dot, new: Dot) -> String {
+    pub fn false_conflict(who: NodeId, old: Dot, new: Dot) -> String {
         let (old, new) = (dotted(old), dotted(new));
         format!(
             "{} holds {old} beside {new}, although the author of {new} had read {old}",
@@ -137,9 +138,13 @@ pub mod broken {
     }
 
     /// A warehouse and the stock that it shows.
-    pub type Says<'s> = (NodeId, &'s Shows);
+    pub type WarehouseStock<'s> = (NodeId, &'s ShownStock);
 
-    pub fn same(held: &[Dot], (a, mine): Says<'_>, (b, theirs): Says<'_>) -> String {
+    pub fn same(
+        held: &[Dot],
+        (a, mine): WarehouseStock<'_>,
+        (b, theirs): WarehouseStock<'_>,
+    ) -> String {
         format!(
             "{} and {} both hold {}, but show {mine} and {theirs}",
             warehouse(a),
@@ -148,20 +153,20 @@ pub mod broken {
         )
     }
 
-    pub fn counted(who: NodeId, shows: &Shows, due: &Due) -> String {
+    pub fn counted(who: NodeId, shows: &ShownStock, expected: &ExpectedStock) -> String {
         format!(
             "the record of {} includes every movement, but it shows {shows} instead of {}{}",
             warehouse(who),
-            number(due.stock),
-            counted_twice(due, shows)
+            number(expected.stock),
+            counted_twice(expected, shows)
         )
     }
 
-    pub fn not_oversold(who: NodeId, stock: i64, due: &Due) -> String {
+    pub fn not_oversold(who: NodeId, stock: i64, expected: &ExpectedStock) -> String {
         let shows = format!("{} shows {}", warehouse(who), number(stock));
-        match due.stock {
+        match expected.stock {
             ..0 => format!("{shows}: more was shipped than there was"),
-            _ => format!("{shows}, although {}", right_stock(due)),
+            _ => format!("{shows}, although {}", right_stock(expected)),
         }
     }
 
@@ -177,14 +182,14 @@ pub mod broken {
         }
     }
 
-    pub fn stock(who: NodeId, shows: &Shows, due: &Due) -> String {
-        let (right, why) = (right_stock(due), counted_twice(due, shows));
+    pub fn stock(who: NodeId, shows: &ShownStock, expected: &ExpectedStock) -> String {
+        let (right, why) = (right_stock(expected), counted_twice(expected, shows));
         format!("{} shows {shows}, but {right}{why}", warehouse(who))
     }
 
     /// Describes a violation of commutativity: syncing `a` with `b` gives `ab`, but syncing `b`
     /// with `a` gives `ba`.
-    pub fn order([a, b]: [&Record; 2], ab: &Record, ba: &Record) -> String {
+    pub fn not_commutative([a, b]: [&Record; 2], ab: &Record, ba: &Record) -> String {
         format!(
             "{} synced with {} gives {}, but the other way round it gives {}",
             describe_record(a),
@@ -194,7 +199,7 @@ pub mod broken {
         )
     }
 
-    pub fn repeated([a, b]: [&Record; 2]) -> String {
+    pub fn not_idempotent([a, b]: [&Record; 2]) -> String {
         format!(
             "{} and {} give something else when they are synced once more",
             describe_record(a),
@@ -202,7 +207,7 @@ pub mod broken {
         )
     }
 
-    pub fn grouped([a, b, c]: [&Record; 3]) -> String {
+    pub fn not_associative([a, b, c]: [&Record; 3]) -> String {
         format!(
             "it matters which of {}; {}; {} are synced first",
             describe_record(a),

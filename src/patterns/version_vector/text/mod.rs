@@ -13,19 +13,19 @@ mod experiments;
 mod guarantees;
 pub mod story;
 
-use super::counts::Due;
-use super::message::Shows;
+use super::message::ShownStock;
 use super::record::Tag;
+use super::stock_counts::ExpectedStock;
 use super::version::{Vector, dots, dotted, letter, number, signed, versions, warehouse};
 use crate::lesson::{Phrase, Phrases, TradeOff, phrase};
 use crate::patterns::kit::tables::{bad, good};
-use crate::patterns::kit::words::{listed, many};
+use crate::patterns::kit::words::{listed, pluralize};
 use crate::sim::{Dot, NodeId};
 use std::fmt;
 
-pub use events::{asked, flag, message_name, message_title, symbols};
+pub use events::{command_caption, flag, message_name, message_title, symbols};
 pub use experiments::{
-    CHECKS, EXPERIMENTS, FIGURES, ONE_ENTRY_EACH, ONE_TIME, SWEEPS, TOPICS, check,
+    CHECKS, EXPERIMENTS, METRICS, SWEEPS, TIMESTAMP_SIZE_SOURCE, TOPICS, VECTOR_SIZE_SOURCE, check,
 };
 pub use guarantees::{EXPORTED, GUARANTEES, RULES, broken, unless};
 
@@ -130,13 +130,13 @@ pub fn no_command(verb: &str) -> String {
 /// Formats an item count, such as "1 item" or "−2 items".
 fn items(count: i64) -> String {
     let sign = if count < 0 { "−" } else { "" };
-    format!("{sign}{}", many(count.unsigned_abs(), "item"))
+    format!("{sign}{}", pluralize(count.unsigned_abs(), "item"))
 }
 
 /// Describes a movement, such as "receives 20 items" or "ships 40 items".
-fn moved(delta: i64) -> String {
-    let what = if delta < 0 { "ships" } else { "receives" };
-    format!("{what} {}", many(delta.unsigned_abs(), "item"))
+fn describe_movement(delta: i64) -> String {
+    let verb = if delta < 0 { "ships" } else { "receives" };
+    format!("{verb} {}", pluralize(delta.unsigned_abs(), "item"))
 }
 
 /// Describes a shipment, such as "a shipment of 40 items".
@@ -145,11 +145,11 @@ fn shipment(asked: i64) -> String {
 }
 
 /// States the correct stock, such as "the movements make 90" or "the latest count found 77".
-fn right_stock(due: &Due) -> String {
-    let stock = number(due.stock);
-    match due.count {
+fn right_stock(expected: &ExpectedStock) -> String {
+    let stock = number(expected.stock);
+    match expected.count {
         None => format!("the movements make {stock}"),
-        Some((_, found)) if found == due.stock => format!("the latest count found {stock}"),
+        Some((_, found)) if found == expected.stock => format!("the latest count found {stock}"),
         Some((_, found)) => {
             format!("the latest count, {}, and the movements since make {stock}", number(found))
         }
@@ -159,11 +159,11 @@ fn right_stock(due: &Due) -> String {
 /// Returns an extra sentence if the shown stock is wrong because the latest stock count missed
 /// earlier movements, which are then applied twice. Otherwise returns an empty string. The sentence
 /// starts with ". ", so that it can be appended to an unfinished one.
-fn counted_twice(due: &Due, shows: &Shows) -> String {
-    let Some((count, _)) = due.count.filter(|_| due.is_explained(shows)) else {
+fn counted_twice(expected: &ExpectedStock, shows: &ShownStock) -> String {
+    let Some((count, _)) = expected.count.filter(|_| expected.is_explained(shows)) else {
         return String::new();
     };
-    let missed = match due.missed.as_slice() {
+    let missed = match expected.missed.as_slice() {
         [(dot, delta)] => format!("the {} of {}", signed(*delta), dotted(*dot)),
         all => format!("{} earlier writes", all.len()),
     };
@@ -175,17 +175,17 @@ fn counted_twice(due: &Due, shows: &Shows) -> String {
 }
 
 /// Lists up to three versions, such as "A.2 and B.1". For more, returns only their number.
-fn few(all: &[Dot]) -> String {
+fn short_list(all: &[Dot]) -> String {
     if all.len() > 3 { versions(all.len()) } else { dots(all) }
 }
 
 /// Returns a suffix such as " at [2, 1, 0]". Under last-writer-wins the vector has no entries, and
 /// the suffix is empty.
-fn at(vector: &Vector) -> String {
+fn vector_suffix(vector: &Vector) -> String {
     if vector.warehouses == 0 { String::new() } else { format!(" at {vector}") }
 }
 
-fn tagged(tag: Option<&Tag>) -> String {
+fn tag_label(tag: Option<&Tag>) -> String {
     tag.map_or_else(|| "the opening stock".to_string(), Tag::to_string)
 }
 
@@ -202,12 +202,12 @@ fn letters(ids: &[NodeId]) -> String {
     listed(&ids.iter().map(|id| letter(*id).to_string()).collect::<Vec<String>>())
 }
 
-impl fmt::Display for Shows {
+impl fmt::Display for ShownStock {
     /// Formats as "90" or "60 or 130". A stock that several versions share is listed once.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Shows::One(stock) => f.write_str(&number(*stock)),
-            Shows::Open(stocks) => {
+            ShownStock::One(stock) => f.write_str(&number(*stock)),
+            ShownStock::Open(stocks) => {
                 let first =
                     stocks.iter().enumerate().filter(|(at, it)| !stocks[..*at].contains(it));
                 let all: Vec<String> = first.map(|(_, stock)| number(*stock)).collect();

@@ -1,14 +1,17 @@
 //! Wording for the story's parts and questions.
 
 use super::{
-    at, counted_twice, few, items, letters, moved, right_stock, shipment, tagged, warehouses,
+    counted_twice, describe_movement, items, letters, right_stock, shipment, short_list, tag_label,
+    vector_suffix, warehouses,
 };
 use crate::lesson::{Phrase, phrase};
-use crate::patterns::kit::story::Asked;
+use crate::patterns::kit::story::Question;
 use crate::patterns::kit::words::listed;
-use crate::patterns::version_vector::counts::Due;
-use crate::patterns::version_vector::message::{Booking, By, Comparison, Held, Read, Shows, What};
+use crate::patterns::version_vector::message::{
+    CompareBy, Comparison, Read, RecordSummary, ShownStock, StoredWrite, WriteKind,
+};
 use crate::patterns::version_vector::record::{Record, Tag};
+use crate::patterns::version_vector::stock_counts::ExpectedStock;
 use crate::patterns::version_vector::version::{
     Vector, Version, Writer, dots, dotted, number, signed, versions, warehouse,
 };
@@ -95,12 +98,12 @@ fn list_versions(record: &Record) -> String {
     let all = record.versions();
     let one = |version: &&Version| {
         let stock = number(version.value.stock);
-        format!("{stock} at {}", tagged(record.tag(version.dot).as_ref()))
+        format!("{stock} at {}", tag_label(record.tag(version.dot).as_ref()))
     };
     match all.len() {
         0 => "the opening stock".to_string(),
         1..=3 => listed(&all.iter().map(one).collect::<Vec<String>>()),
-        many => format!("{}{}", versions(many), at(&record.context())),
+        many => format!("{}{}", versions(many), vector_suffix(&record.context())),
     }
 }
 
@@ -127,17 +130,17 @@ pub fn record(lesson: &VersionVectors, vector: &Vector) -> String {
     )
 }
 
-pub fn write(at: NodeId, booking: &Booking, delta: i64) -> String {
-    let Booking { by, dot, tag, held, .. } = booking;
-    let (place, moved) = (warehouse(at), moved(delta));
+pub fn write(at: NodeId, booking: &StoredWrite, delta: i64) -> String {
+    let StoredWrite { by, dot, tag, held, .. } = booking;
+    let (location, moved) = (warehouse(at), describe_movement(delta));
     let through = match by {
         Writer::Warehouse(_) => String::new(),
-        Writer::Clerk(_) => format!(" through {place}"),
+        Writer::Clerk(_) => format!(" through {location}"),
     };
     let how = match tag {
         Some(Tag::Time(time)) => format!("It carries the time on the clock there, {time}"),
         Some(_) => {
-            format!("{place} counts it in its own entry of the vector, now {}", held.vector)
+            format!("{location} counts it in its own entry of the vector, now {}", held.vector)
         }
         None => "The record already has a later time, so the write is dropped at once".to_string(),
     };
@@ -151,11 +154,11 @@ pub fn write(at: NodeId, booking: &Booking, delta: i64) -> String {
 
 /// The reason why a write replaces the version that its author had read.
 #[derive(Copy, Clone, Debug)]
-pub enum Builds<'v> {
+pub enum ReplaceReason<'v> {
     /// The write has this vector, which covers the older version's vector.
     Vector(&'v Vector),
     /// The write's causal context covers the older version.
-    ItsWord,
+    Context,
     /// The write has a later timestamp.
     Time,
 }
@@ -165,38 +168,41 @@ pub enum Builds<'v> {
 pub fn builds_on(
     by: Writer,
     (old, new): (Dot, Dot),
-    how: Builds<'_>,
-    still: Option<i64>,
+    how: ReplaceReason<'_>,
+    kept_delta: Option<i64>,
 ) -> String {
     let (old, new) = (dotted(old), dotted(new));
     let how = match how {
-        Builds::Vector(vector) => format!(
+        ReplaceReason::Vector(vector) => format!(
             "The new vector, {vector}, includes that of {old}, so the new version replaces the old \
              one without a conflict."
         ),
-        Builds::ItsWord => {
+        ReplaceReason::Context => {
             "The write says so, and the new version replaces the old one without a conflict."
                 .to_string()
         }
-        Builds::Time => {
+        ReplaceReason::Time => {
             "The new version has the later time, so it replaces the old one.".to_string()
         }
     };
-    let still = still.map_or(String::new(), |delta| {
+    let kept_delta = kept_delta.map_or(String::new(), |delta| {
         format!(" Its stock still includes the {} of {old}.", signed(delta))
     });
-    format!("{by} had read {old} before it made its new write, {new}. {how}{still}")
+    format!("{by} had read {old} before it made its new write, {new}. {how}{kept_delta}")
 }
 
-pub fn apart((a, mine): (NodeId, &Held), (b, theirs): (NodeId, &Held)) -> String {
+pub fn diverged(
+    (a, mine): (NodeId, &RecordSummary),
+    (b, theirs): (NodeId, &RecordSummary),
+) -> String {
     format!(
         "{} shows {}{}, and {} shows {}{}. Each knows of a write that the other has not heard of.",
         warehouse(a),
         mine.shows,
-        at(&mine.vector),
+        vector_suffix(&mine.vector),
         warehouse(b),
         theirs.shows,
-        at(&theirs.vector)
+        vector_suffix(&theirs.vector)
     )
 }
 
@@ -207,7 +213,8 @@ pub fn sends(who: NodeId, to: &[NodeId], record: &Record) -> String {
 /// Describes a detected conflict. `record` is the record of `who` after the merge.
 pub fn conflict(who: NodeId, comparison: &Comparison, record: &Record) -> String {
     let Comparison { mine, theirs, held, .. } = comparison;
-    let (who, mine, theirs) = (warehouse(who), tagged(mine.as_ref()), tagged(theirs.as_ref()));
+    let (who, mine, theirs) =
+        (warehouse(who), tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
     let stays = match held.dots.len() {
         1 => "is left with one version",
         2 => "keeps both as siblings",
@@ -222,7 +229,7 @@ pub fn conflict(who: NodeId, comparison: &Comparison, record: &Record) -> String
 
 /// The way in which conflicting versions are resolved into a stock.
 #[derive(Clone, Debug)]
-pub enum Resolves {
+pub enum Resolution {
     /// Apply each of these movements once.
     Merges(Vec<i64>),
     /// Take the version of the highest-priority warehouse.
@@ -240,8 +247,8 @@ pub enum Resolves {
 pub fn stock(
     who: NodeId,
     stocks: &[i64],
-    how: Resolves,
-    shows: &Shows,
+    how: Resolution,
+    shows: &ShownStock,
     opening: i64,
     vector: &Vector,
 ) -> String {
@@ -254,28 +261,28 @@ pub fn stock(
         many => format!("the stocks of {}", versions(many)),
     };
     match how {
-        Resolves::Merges(movements) => format!(
+        Resolution::Merges(movements) => format!(
             "Adding {all} would count the opening stock more than once. Instead {who} starts from \
              {opening} and applies every movement once: {}. That makes {shows}, at {vector}.",
             list_movements(&movements)
         ),
-        Resolves::ByPriority => format!(
+        Resolution::ByPriority => format!(
             "{who} has {all} to choose from. It shows {shows}, because the version of the first \
              warehouse has priority. Movements that are only in the others do not count."
         ),
-        Resolves::TakesHighest => format!(
+        Resolution::TakesHighest => format!(
             "{who} has {all} to choose from. It shows {shows}, because the highest stock wins. \
              Movements that are only in the others do not count."
         ),
-        Resolves::Waits => format!(
+        Resolution::Waits => format!(
             "No rule chooses between {all}. {who} keeps every version until a person picks one, \
              merges them, or counts the shelves."
         ),
-        Resolves::AddsStocks => format!(
+        Resolution::AddsStocks => format!(
             "{who} adds {all} and shows {shows}. But each of them includes the opening stock of \
              {opening}."
         ),
-        Resolves::PrefersItsOwn => format!(
+        Resolution::PrefersItsOwn => format!(
             "{who} has {all} to choose from and prefers a version of its own. It shows {shows}, \
              but another warehouse with the same versions may show something else."
         ),
@@ -285,7 +292,7 @@ pub fn stock(
 /// The cause of a lost update. A write is lost if it disappears from the record without having been
 /// read by the author of any surviving version.
 #[derive(Copy, Clone, Debug)]
-pub enum Loses {
+pub enum LossCause {
     /// The surviving version has a later timestamp.
     LaterTime,
     /// A write replaced all versions. This happens only if the rule `replace-what-was-read` is off.
@@ -300,16 +307,16 @@ pub enum Loses {
     SeemsIncluded,
 }
 
-pub fn lost(who: NodeId, dot: Dot, left: &[Dot], why: Loses) -> String {
+pub fn write_lost(who: NodeId, dot: Dot, left: &[Dot], why: LossCause) -> String {
     let (lost, left_over) = (dotted(dot), dots(left));
     let why = match why {
-        Loses::LaterTime => format!("{left_over} counts as written later"),
-        Loses::ReplacedAll => "a write replaced everything that was there".to_string(),
-        Loses::SmallerSum => {
+        LossCause::LaterTime => format!("{left_over} counts as written later"),
+        LossCause::ReplacedAll => "a write replaced everything that was there".to_string(),
+        LossCause::SmallerSum => {
             "the sum of its vector is not larger than that of the other".to_string()
         }
-        Loses::SeemsIncluded => "another version seemed to include it".to_string(),
-        Loses::SameEntry => {
+        LossCause::SeemsIncluded => "another version seemed to include it".to_string(),
+        LossCause::SameEntry => {
             format!(
                 "the vector of {left_over} counts higher in the same entry and seems to include it"
             )
@@ -326,11 +333,11 @@ pub fn wrong_stock(
     who: NodeId,
     movements: &[i64],
     opening: i64,
-    due: &Due,
-    shows: &Shows,
+    expected: &ExpectedStock,
+    shows: &ShownStock,
 ) -> String {
-    if due.count.is_some() {
-        let (right, why) = (right_stock(due), counted_twice(due, shows));
+    if expected.count.is_some() {
+        let (right, why) = (right_stock(expected), counted_twice(expected, shows));
         return format!(
             "{} has heard of every write and shows {shows}, but {right}{why}.",
             warehouse(who)
@@ -342,24 +349,24 @@ pub fn wrong_stock(
         warehouse(who),
         list_movements(movements),
         number(opening),
-        number(due.stock)
+        number(expected.stock)
     )
 }
 
 /// Describes a manual resolution or a stock count. Returns `None` for a movement.
-pub fn by_hand(who: NodeId, booking: &Booking) -> Option<String> {
-    let Booking { what, dot, gone, held, tag, .. } = booking;
+pub fn manual_resolution(who: NodeId, booking: &StoredWrite) -> Option<String> {
+    let StoredWrite { what, dot, gone, held, tag, .. } = booking;
     let how = match what {
-        What::Movement(_) => return None,
-        What::Picked(kept) => format!(
+        WriteKind::Movement(_) => return None,
+        WriteKind::Picked(kept) => format!(
             "keeps {} and gives up the movements that are only in other versions",
             dotted(*kept)
         ),
-        What::Merged => "merges the movements of all versions".to_string(),
-        What::Counted(_) if tag.is_none() => {
+        WriteKind::Merged => "merges the movements of all versions".to_string(),
+        WriteKind::Counted(_) if tag.is_none() => {
             "has counted the shelves, but the count is dropped at once".to_string()
         }
-        What::Counted(delta) => format!(
+        WriteKind::Counted(delta) => format!(
             "has counted the shelves, and the difference of {} is recorded as one more movement",
             signed(*delta)
         ),
@@ -375,28 +382,29 @@ pub fn by_hand(who: NodeId, booking: &Booking) -> Option<String> {
 
 pub fn newer(who: NodeId, comparison: &Comparison) -> String {
     let Comparison { by, mine, theirs, .. } = comparison;
-    let (who, mine, theirs) = (warehouse(who), tagged(mine.as_ref()), tagged(theirs.as_ref()));
+    let (who, mine, theirs) =
+        (warehouse(who), tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
     match by {
-        By::Vector => format!(
+        CompareBy::Vector => format!(
             "{theirs} includes everything that {who} had at {mine}, and more. {who} takes the new \
              record, and there is no conflict between the two."
         ),
-        By::Time if theirs == mine => format!(
+        CompareBy::Time if theirs == mine => format!(
             "Both records were written at {mine}, so the later letter in the alphabet wins. {who} \
              takes the new record."
         ),
-        By::Time => format!(
+        CompareBy::Time => format!(
             "The record that arrives was written at {theirs}, and that of {who} at {mine}. The \
              later time wins, so {who} takes the new record."
         ),
-        By::Sum => format!(
+        CompareBy::Sum => format!(
             "{theirs} has a larger sum than {mine} of {who}, so it counts as newer. {who} takes \
              the new record."
         ),
     }
 }
 
-pub fn known(who: NodeId, comparison: &Comparison) -> String {
+pub fn nothing_new(who: NodeId, comparison: &Comparison) -> String {
     let Comparison { had, held, .. } = comparison;
     let then = match held.dots == *had {
         true => "so nothing changes".to_string(),
@@ -407,32 +415,40 @@ pub fn known(who: NodeId, comparison: &Comparison) -> String {
 
 /// Describes converged records. `is_same_stock` says whether all warehouses show the same stock.
 /// `expected` is the correct stock, or `None` if a user has discarded siblings.
-pub fn agree(warehouses: u16, held: &Held, is_one: bool, due: Option<&Due>) -> String {
+pub fn converged(
+    warehouses: u16,
+    held: &RecordSummary,
+    is_same_stock: bool,
+    expected: Option<&ExpectedStock>,
+) -> String {
     let all = match warehouses {
         2 => "Both warehouses".to_string(),
         many => format!("All {many} warehouses"),
     };
     let shows = &held.shows;
-    let stock = match (is_one, shows.agreed(), due) {
+    let stock = match (is_same_stock, shows.agreed(), expected) {
         (false, ..) => ", but they do not show the same stock".to_string(),
         (true, None, _) => format!(". The stock is {shows} until a person decides"),
-        (true, Some(stock), Some(due)) if stock != due.stock => match due.count {
+        (true, Some(stock), Some(expected)) if stock != expected.stock => match expected.count {
             None => {
-                format!(" and show {shows}. But all movements together make {}", number(due.stock))
+                format!(
+                    " and show {shows}. But all movements together make {}",
+                    number(expected.stock)
+                )
             }
-            Some(_) => format!(" and show {shows}. But {}", right_stock(due)),
+            Some(_) => format!(" and show {shows}. But {}", right_stock(expected)),
         },
         (true, Some(_), _) => format!(" and show {shows}"),
     };
-    format!("{all} now hold {}{}{stock}.", few(&held.dots), at(&held.vector))
+    format!("{all} now hold {}{}{stock}.", short_list(&held.dots), vector_suffix(&held.vector))
 }
 
 /// Describes a write that replaces several siblings. `has_read` says whether its author had read
 /// all of them.
-pub fn replaces_all(booking: &Booking, has_read: bool) -> String {
-    let Booking { by, gone, dot, held, read, .. } = booking;
+pub fn replaces_all(booking: &StoredWrite, has_read: bool) -> String {
+    let StoredWrite { by, gone, dot, held, read, .. } = booking;
     let all = if gone.len() == 2 { "both" } else { "them all" };
-    let (dot, gone) = (dotted(*dot), few(gone));
+    let (dot, gone) = (dotted(*dot), short_list(gone));
     let why = match (read, has_read) {
         (Read::Nothing, _) => {
             format!("The write {dot} does not say what {by} had read, but it replaces {gone}")
@@ -448,11 +464,11 @@ pub fn replaces_all(booking: &Booking, has_read: bool) -> String {
         1 => "one version is left".to_string(),
         many => format!("{} are left", versions(many)),
     };
-    format!("{why}, and {left}: a stock of {}{}.", held.shows, at(&held.vector))
+    format!("{why}, and {left}: a stock of {}{}.", held.shows, vector_suffix(&held.vector))
 }
 
-pub fn beside(dot: Dot, others: &[Dot]) -> String {
-    let (dot, other) = (dotted(dot), few(others));
+pub fn adds_sibling(dot: Dot, others: &[Dot]) -> String {
+    let (dot, other) = (dotted(dot), short_list(others));
     let (is, them) = if others.len() == 1 { ("is", "it") } else { ("are", "them") };
     format!(
         "{dot} says what its author had read, and {other} {is} not part of that. So {dot} does not \
@@ -463,39 +479,41 @@ pub fn beside(dot: Dot, others: &[Dot]) -> String {
 
 /// The outcome of a blind write, which does not say what its author had read.
 #[derive(Copy, Clone, Debug)]
-pub enum Became<'d> {
+pub enum BlindWriteOutcome<'d> {
     /// It became a sibling of these versions, which is correct.
-    OneMore(&'d [Dot]),
+    Sibling(&'d [Dot]),
     /// It was discarded immediately.
     Dropped,
     /// It replaced these versions.
-    Replacing(&'d [Dot]),
+    Replaced(&'d [Dot]),
 }
 
-pub fn blind(who: NodeId, dot: Dot, became: Became<'_>) -> String {
+pub fn blind(who: NodeId, dot: Dot, outcome: BlindWriteOutcome<'_>) -> String {
     let dot = dotted(dot);
-    let became = match became {
-        Became::OneMore(others) => {
-            format!("So {dot} becomes one more version, beside {}", few(others))
+    let outcome = match outcome {
+        BlindWriteOutcome::Sibling(others) => {
+            format!("So {dot} becomes one more version, beside {}", short_list(others))
         }
-        Became::Dropped => format!("But the record has a later time, so {dot} is dropped"),
-        Became::Replacing(gone) => {
-            format!("But {dot} replaces {}, which its author may not have read", few(gone))
+        BlindWriteOutcome::Dropped => {
+            format!("But the record has a later time, so {dot} is dropped")
+        }
+        BlindWriteOutcome::Replaced(gone) => {
+            format!("But {dot} replaces {}, which its author may not have read", short_list(gone))
         }
     };
     format!(
         "{} records {dot}, which does not say what its author had read. Such a write should \
-         replace nothing. {became}.",
+         replace nothing. {outcome}.",
         warehouse(who)
     )
 }
 
 /// Describes a clerk's read. `sends_context` is whether the clerk's writes will carry the causal
 /// context.
-pub fn clerk_reads(who: Writer, from: NodeId, held: &Held, says: bool) -> String {
-    let (shows, vector) = (&held.shows, at(&held.vector));
-    let then = match (says, shows) {
-        (true, Shows::One(_)) if !vector.is_empty() => {
+pub fn clerk_reads(who: Writer, from: NodeId, held: &RecordSummary, sends_context: bool) -> String {
+    let (shows, vector) = (&held.shows, vector_suffix(&held.vector));
+    let then = match (sends_context, shows) {
+        (true, ShownStock::One(_)) if !vector.is_empty() => {
             " Its next write should replace what this vector includes, and nothing else."
         }
         _ => "",
@@ -504,7 +522,7 @@ pub fn clerk_reads(who: Writer, from: NodeId, held: &Held, says: bool) -> String
 }
 
 pub fn two_clerks(read: &[Dot]) -> String {
-    let what = if read.is_empty() { "the opening stock".to_string() } else { few(read) };
+    let what = if read.is_empty() { "the opening stock".to_string() } else { short_list(read) };
     format!("Two clerks have read {what}. Neither knows what the other will write.")
 }
 
@@ -513,7 +531,7 @@ Some nodes cannot reach each other. A running warehouse can still record movemen
 write needs no other warehouse.";
 
 /// Describes a restart. `period` is the interval between periodic syncs, if they are enabled.
-pub fn restart(who: NodeId, shows: &Shows, period: Option<Span>) -> String {
+pub fn restart(who: NodeId, shows: &ShownStock, period: Option<Span>) -> String {
     let forgotten = period.map_or("", |_| {
         " It has forgotten which warehouses have this record, so it has to send it to them again."
     });
@@ -534,8 +552,8 @@ pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
 
 /// Describes overselling. `was_checked` says whether every warehouse checked each shipment against
 /// its own record.
-pub fn oversold(who: NodeId, shows: &Shows, has_looked: bool) -> String {
-    let looked = match has_looked {
+pub fn oversold(who: NodeId, shows: &ShownStock, was_checked: bool) -> String {
+    let looked = match was_checked {
         true => {
             " Each warehouse shipped only items that it saw in its own record. A version vector \
              makes this visible afterwards, but it cannot prevent it."
@@ -569,7 +587,7 @@ pub fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> Strin
 // Prediction questions. The order of the options matters, because the pattern's story logic
 // (`../story.rs`) identifies the correct answer by its index.
 
-pub const WHAT_WILL_IT_FIND: Asked = (
+pub const COMPARISON_QUESTION: Question = (
     "What will a warehouse find when two such records meet?",
     &[
         "One is newer and replaces the other",
@@ -578,7 +596,7 @@ pub const WHAT_WILL_IT_FIND: Asked = (
     ],
 );
 
-pub const WHICH_MOVEMENTS: Asked = (
+pub const WHICH_MOVEMENTS: Question = (
     "When two different records meet, will the stock count the movements of both?",
     &[
         "Yes, each of them once",
@@ -587,12 +605,12 @@ pub const WHICH_MOVEMENTS: Asked = (
     ],
 );
 
-pub const WHAT_WILL_A_WRITE_DO: Asked = (
+pub const WHAT_WILL_A_WRITE_DO: Question = (
     "The record holds several versions. What will the next write do to them?",
     &["Replace them all", "Become one more version", "Replace some of them"],
 );
 
-pub const WHICH_WRITE: Asked = (
+pub const WHICH_WRITE: Question = (
     "If both clerks write through the same warehouse, which write will it keep?",
     &["Both", "Only the later one", "Only the earlier one"],
 );

@@ -5,8 +5,8 @@ use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::patterns::quorum::{self, Quorum};
 use crate::patterns::two_phase_commit::{self, TwoPhaseCommit};
-use crate::sim::search::{Following, Search, Space};
-use crate::sim::{Checker, Mail, NodeId};
+use crate::sim::search::{Search, Space, Successors};
+use crate::sim::{Checker, DeliveryMode, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn checker<L: Lesson>(query: &str, commands: Vec<(NodeId, L::Command)>) -> Checker<L> {
@@ -25,7 +25,7 @@ fn assert_symmetric<L: Lesson>(checker: Checker<L>) {
     search.go(u32::MAX);
     let (width, mut classes) = (search.parts.width(), BTreeMap::new());
     for key in search.keys.chunks(width) {
-        let (parts, mut next) = (&mut search.parts, Following::default());
+        let (parts, mut next) = (&mut search.parts, Successors::default());
         let is_quiescent = search.space.follow(parts, key, &mut next);
         let mut canonical = |key| reduction.canonical(parts, key).to_vec();
         let successors: BTreeSet<Vec<u32>> = next.keys.chunks(width).map(&mut canonical).collect();
@@ -65,6 +65,6 @@ fn participants_with_equal_shares_are_interchangeable() {
     ] {
         let query = format!("participants=3&{query}");
         let calm = checker::<TwoPhaseCommit>(&query, vec![(NodeId(0), command)]);
-        assert_symmetric(Checker { mail: Mail::Kept, crashes, restarts: crashes, ..calm });
+        assert_symmetric(Checker { mail: DeliveryMode::Kept, crashes, restarts: crashes, ..calm });
     }
 }

@@ -4,7 +4,7 @@
 use super::*;
 use crate::view::shapes::Shape;
 
-fn seen(mean: f64, margin: f64) -> Option<Summary> {
+fn measured(mean: f64, margin: f64) -> Option<Summary> {
     let band = (mean - margin, mean + margin);
     Some(Summary { count: 10, mean, band, tail: band.1 })
 }
@@ -18,14 +18,14 @@ fn example() -> Graph {
             GraphLine {
                 name: "dotted".to_string(),
                 dots: vec![
-                    (seen(24.0, 2.0), Some(24.0)),
-                    (seen(48.0, 2.0), Some(48.0)),
-                    (seen(96.0, 4.0), Some(96.0)),
+                    (measured(24.0, 2.0), Some(24.0)),
+                    (measured(48.0, 2.0), Some(48.0)),
+                    (measured(96.0, 4.0), Some(96.0)),
                 ],
             },
             GraphLine {
                 name: "one time".to_string(),
-                dots: vec![(seen(12.0, 0.0), None), (None, None), (seen(12.0, 0.0), None)],
+                dots: vec![(measured(12.0, 0.0), None), (None, None), (measured(12.0, 0.0), None)],
             },
         ],
         ..Graph::default()
@@ -98,17 +98,17 @@ fn a_line_has_a_band_theory_and_a_mark_for_each_mean() {
 #[test]
 fn a_logarithmic_y_axis_spans_whole_decades() {
     let mut log = Graph { upward: Spacing::Log, ..example() };
-    log.lines[1].dots[0] = (seen(0.02, 0.03), None);
-    log.lines[1].dots[2] = (seen(0.0, 0.0), None);
+    log.lines[1].dots[0] = (measured(0.02, 0.03), None);
+    log.lines[1].dots[2] = (measured(0.0, 0.0), None);
     let plotted = graph(&log, 300.0, 160.0);
     assert_eq!(texts(&plotted.scene, Anchor::End), ["0.01", "0.1", "1", "10", "100"]);
-    let floor = 160.0 - FOOT;
+    let floor = 160.0 - MARGIN_BOTTOM;
     let at = |line: usize, value: usize| {
         let found = plotted.marks.iter().find(|(l, v, _)| (*l, *v) == (line, value));
         found.expect("a mark").2.y
     };
     assert_eq!(at(1, 2), floor, "nothing is at the lower end");
-    assert!((at(1, 0) - (floor - (floor - ROOF) * 2.0_f64.log10() / 4.0)).abs() < 0.01);
+    assert!((at(1, 0) - (floor - (floor - MARGIN_TOP) * 2.0_f64.log10() / 4.0)).abs() < 0.01);
 }
 
 /// A narrow graph omits some value labels, so that none overlap.
@@ -118,7 +118,7 @@ fn value_labels_do_not_overlap() {
     let value = |at: u32| (format!("{at}.25s"), Some(f64::from(at)));
     many.values = (1..=12).map(value).collect();
     many.lines.truncate(1);
-    many.lines[0].dots = (1..=12).map(|at| (seen(f64::from(at), 0.5), None)).collect();
+    many.lines[0].dots = (1..=12).map(|at| (measured(f64::from(at), 0.5), None)).collect();
     let scene = graph(&many, 200.0, 160.0).scene;
     let spans: Vec<(f64, f64)> = scene
         .shapes

@@ -3,11 +3,11 @@
 
 use super::*;
 
-const PLAIN: Needs<'_> = Needs {
+const PLAIN: Requirements<'_> = Requirements {
     largest: Form::Card,
     loops: true,
     cells: None,
-    low: None,
+    compact_card: None,
     badges: &[],
     dials: &[],
     tag: Point::new(0.0, 0.0),
@@ -32,9 +32,9 @@ fn nodes_are_in_bounds_and_do_not_overlap() {
             for (width, height) in [(760.0, 380.0), (360.0, 320.0), (320.0, 560.0)] {
                 for loops in [false, true] {
                     let stage = Point::new(width, height);
-                    for cells in [None, Some(Point::new(150.0, CARD_HIGH + CELLS_HIGH))] {
+                    for cells in [None, Some(Point::new(150.0, CARD_HEIGHT + CELLS_HEIGHT))] {
                         for largest in [Form::Card, Form::Disc] {
-                            let needs = Needs { largest, loops, cells, ..PLAIN };
+                            let needs = Requirements { largest, loops, cells, ..PLAIN };
                             check(&Ring::new(&cast(&kinds), stage, needs), stage);
                         }
                     }
@@ -46,10 +46,10 @@ fn nodes_are_in_bounds_and_do_not_overlap() {
 
 fn check(ring: &Ring, stage: Point) {
     let (w, h) = (ring.width / 2.0, ring.height / 2.0);
-    for (at, a) in ring.places.iter().enumerate() {
+    for (at, a) in ring.centers.iter().enumerate() {
         assert!(a.x - w >= 0.0 && a.x + w <= stage.x, "{ring:?}");
         assert!(a.y - h >= 0.0 && a.y + h <= stage.y, "{ring:?}");
-        for b in &ring.places[at + 1..] {
+        for b in &ring.centers[at + 1..] {
             let apart = match ring.form {
                 Form::Disc => a.distance(*b) > ring.width,
                 _ => (a.x - b.x).abs() > 2.0 * w || (a.y - b.y).abs() > 2.0 * h,
@@ -70,7 +70,7 @@ fn the_form_depends_on_the_available_space() {
         assert_eq!(form(count, 760.0, 380.0), Form::Card, "{count}");
     }
     let stage = Point::new(840.0, 328.0);
-    let ring = Ring::new(&cast(&[("clinic", 10)]), stage, Needs { loops: false, ..PLAIN });
+    let ring = Ring::new(&cast(&[("clinic", 10)]), stage, Requirements { loops: false, ..PLAIN });
     assert_eq!(ring.form, Form::Card, "as on a window of 1440 by 900");
     assert_eq!(form(20, 760.0, 380.0), Form::Tag);
     assert_eq!(form(200, 760.0, 380.0), Form::Disc);
@@ -82,29 +82,29 @@ fn the_form_depends_on_the_available_space() {
 fn cells_are_shown_if_they_fit_but_never_shrink_cards_to_tags() {
     let stage = Point::new(760.0, 380.0);
     let ring = |count, cells| {
-        let needs = Needs { cells, ..PLAIN };
+        let needs = Requirements { cells, ..PLAIN };
         Ring::new(&cast(&[("server", count)]), stage, needs)
     };
     let (cells, strip) =
-        (Point::new(150.0, CARD_HIGH + CELLS_HIGH), Point::new(0.0, STRIP_CARD_HIGH));
+        (Point::new(150.0, CARD_HEIGHT + CELLS_HEIGHT), Point::new(0.0, STRIP_CARD_HEIGHT));
     for count in 1..=12 {
         let (with, without) = (ring(count, Some(cells)), ring(count, None));
         assert_eq!(with.form, without.form, "{count}");
-        assert!(!without.cells && (with.cells || count > 6), "{count}");
-        assert_eq!(with.height - without.height, if with.cells { CELLS_HIGH } else { 0.0 });
-        let low = Some(Point::new(0.0, STRIP_CARD_LOW));
-        let needs = Needs { cells: Some(strip), low, ..PLAIN };
+        assert!(!without.has_cells && (with.has_cells || count > 6), "{count}");
+        assert_eq!(with.height - without.height, if with.has_cells { CELLS_HEIGHT } else { 0.0 });
+        let low = Some(Point::new(0.0, COMPACT_CARD_HEIGHT));
+        let needs = Requirements { cells: Some(strip), compact_card: low, ..PLAIN };
         let with = Ring::new(&cast(&[("server", count)]), stage, needs);
         assert_eq!(with.form, without.form, "{count}");
-        assert_eq!(with.cells, with.form == Form::Card, "no card is without its strip");
+        assert_eq!(with.has_cells, with.form == Form::Card, "no card is without its strip");
     }
 }
 
 #[test]
 fn one_is_in_the_middle_two_are_side_by_side() {
     let stage = Point::new(760.0, 380.0);
-    let needs = Needs { loops: false, ..PLAIN };
-    let places = |count| Ring::new(&cast(&[("node", count)]), stage, needs).places;
+    let needs = Requirements { loops: false, ..PLAIN };
+    let places = |count| Ring::new(&cast(&[("node", count)]), stage, needs).centers;
     assert_eq!(places(1), [Point::new(380.0, 190.0)]);
     let two = places(2);
     assert!(two[0].x < 200.0 && two[1].x > 560.0 && (two[0].y - two[1].y).abs() < 1e-6);
@@ -113,10 +113,10 @@ fn one_is_in_the_middle_two_are_side_by_side() {
 }
 
 #[test]
-fn kinds_stand_together() {
+fn nodes_of_one_kind_are_adjacent() {
     let mut mixed = cast(&[("shop", 2), ("bank", 3)]);
     mixed.swap(1, 3);
-    let angles = angles(&mixed, GAP);
+    let angles = angles(&mixed, KIND_GAP);
     let mut order: Vec<usize> = (0..mixed.len()).collect();
     order.sort_by(|a, b| angles[*a].total_cmp(&angles[*b]));
     let kinds: Vec<&str> = order.iter().map(|at| mixed[*at].kind).collect();

@@ -6,7 +6,7 @@ use crate::sim::time::NodeId;
 use crate::view::labels::{Face, SMALL, fit, text_width};
 use crate::view::ring::Stage;
 use crate::view::shapes::{Anchor, Dial, Group, Point, Shape, Track};
-use crate::view::svg::path::Stroke;
+use crate::view::svg::path::PathData;
 use std::f64::consts::{PI, TAU};
 
 const NOTE_SIZE: f64 = 13.0;
@@ -16,41 +16,46 @@ const SIZES: [(f64, &str); 3] =
 
 /// The box available for an illustration, given by its top left corner and size.
 #[derive(Copy, Clone, Debug)]
-pub struct Room {
+pub struct Area {
     pub at: Point,
-    pub wide: f64,
-    pub high: f64,
+    pub width: f64,
+    pub height: f64,
 }
 
-impl Room {
+impl Area {
     pub fn middle(&self) -> Point {
-        Point::new(self.at.x + self.wide / 2.0, self.at.y + self.high / 2.0)
+        Point::new(self.at.x + self.width / 2.0, self.at.y + self.height / 2.0)
     }
 
     fn right(&self) -> f64 {
-        self.at.x + self.wide
+        self.at.x + self.width
     }
 
-    fn low(&self) -> f64 {
-        self.at.y + self.high
+    fn bottom(&self) -> f64 {
+        self.at.y + self.height
     }
 
     /// Whether there is room for a second line of text.
     fn has_two_lines(&self) -> bool {
-        self.high >= 42.0
+        self.height >= 42.0
     }
 
     fn is_tag(&self) -> bool {
-        self.wide < 100.0
+        self.width < 100.0
     }
 }
 
 /// Draws the illustration of `node`.
-pub fn thing(stage: &Stage<'_>, node: NodeId, picture: &Picture, room: Room) -> Vec<Shape> {
+pub fn draw(stage: &Stage<'_>, node: NodeId, picture: &Picture, room: Area) -> Vec<Shape> {
     match picture {
         Picture::Chart { note: text, is_blank } => {
-            let high = if room.has_two_lines() { 30.0 } else { room.high.min(26.0) };
-            vec![note((text, *is_blank), Point::new(room.at.x, room.low() - high), room.wide, high)]
+            let high = if room.has_two_lines() { 30.0 } else { room.height.min(26.0) };
+            vec![note(
+                (text, *is_blank),
+                Point::new(room.at.x, room.bottom() - high),
+                room.width,
+                high,
+            )]
         }
         Picture::Likes { count } => likes(*count, room),
         Picture::Money { amount, change, is_locked } => {
@@ -59,7 +64,7 @@ pub fn thing(stage: &Stage<'_>, node: NodeId, picture: &Picture, room: Room) -> 
         Picture::Pulse { missed, level, alert } => pulse(*missed, *level, *alert, room),
         Picture::Crates { piles } => crates(piles, room),
         Picture::Price { price, time } => price_tag(stage, node, (price, time.as_deref()), room),
-        Picture::Gauge { .. } => gauge(picture, room.middle(), room.high.min(30.0) / 2.0),
+        Picture::Gauge { .. } => gauge(picture, room.middle(), room.height.min(30.0) / 2.0),
         Picture::Data { value, about } => data((value, about), room),
     }
 }
@@ -112,19 +117,19 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
     };
     // If a note that is not blank does not fit, show only the warning sign.
     let alone = !is_blank && long > room;
-    let signed = alone || !is_blank && long + SIGN <= room;
+    let has_icon = alone || !is_blank && long + SIGN <= room;
     let text = if alone { String::new() } else { text };
     let (middle, baseline) = (width / 2.0, height / 2.0 + size * 0.36);
     let frame =
         Shape::Rect { at: Point::default(), width, height, r: 5.0, class: "note-box".into() };
     let mut shapes = vec![frame];
-    if signed {
+    if has_icon {
         let x = if alone { middle } else { 16.0 };
         shapes.extend(warning(Point::new(x, height / 2.0)));
     }
-    let shift = if signed { SIGN / 2.0 - 2.0 } else { 0.0 };
-    let words_at = Point::new(middle + shift, baseline);
-    shapes.push(Shape::text(words_at, Anchor::Middle, text, "node-line"));
+    let shift = if has_icon { SIGN / 2.0 - 2.0 } else { 0.0 };
+    let text_at = Point::new(middle + shift, baseline);
+    shapes.push(Shape::text(text_at, Anchor::Middle, text, "node-line"));
     Shape::Group(Group {
         at,
         class: if is_blank { "note blank" } else { "note" }.into(),
@@ -135,8 +140,8 @@ fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> S
 }
 
 /// Draws a heart with the number of likes beside it.
-fn likes(count: i64, room: Room) -> Vec<Shape> {
-    let (middle, high) = (room.middle(), (room.high * 0.78).clamp(22.0, 30.0));
+fn likes(count: i64, room: Area) -> Vec<Shape> {
+    let (middle, high) = (room.middle(), (room.height * 0.78).clamp(22.0, 30.0));
     let number = count.to_string().replace('-', "−");
     let (size, large) = match high > 24.0 {
         true => (28.0, "node-number"),
@@ -146,8 +151,8 @@ fn likes(count: i64, room: Room) -> Vec<Shape> {
     let (heart, scale) = (middle.x - wide / 2.0 + high / 2.0, high / 13.0);
     let at = |x: f64, y: f64| Point::new(heart + x * scale, middle.y + (y + 1.0) * scale);
     let (tip, dent) = (at(0.0, 5.0), at(0.0, -4.5));
-    let path = Stroke::default()
-        .moved(tip.x, tip.y)
+    let path = PathData::default()
+        .move_to(tip.x, tip.y)
         .curve(at(-9.0, -2.0), at(-5.0, -9.0), dent)
         .curve(at(5.0, -9.0), at(9.0, -2.0), tip)
         .closed();
@@ -157,18 +162,18 @@ fn likes(count: i64, room: Room) -> Vec<Shape> {
 }
 
 /// Draws an amount of money, its pending change, and a padlock while it is locked.
-fn money((amount, change): (&str, Option<&str>), is_locked: bool, room: Room) -> Vec<Shape> {
+fn money((amount, change): (&str, Option<&str>), is_locked: bool, room: Area) -> Vec<Shape> {
     const LOCK: f64 = 20.0;
     let change = change.filter(|_| room.has_two_lines());
     let middle = room.middle().y - if change.is_some() { 8.0 } else { 0.0 };
     // On a tag, the padlock is above the amount, at the end of the line with the node's code.
     let is_above = room.is_tag();
-    let wide = room.wide - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
+    let wide = room.width - if is_locked && !is_above { LOCK + 4.0 } else { 0.0 };
     let mut shapes =
         vec![numeral(amount, Point::new(room.at.x, middle), wide, false, Anchor::Start)];
     if let Some(change) = change {
         let text = fit(change, wide, SMALL, Face::Mono);
-        let at = Point::new(room.at.x, room.low() - 4.0);
+        let at = Point::new(room.at.x, room.bottom() - 4.0);
         shapes.push(Shape::text(at, Anchor::Start, text, "thing-note"));
     }
     if is_locked {
@@ -181,11 +186,11 @@ fn money((amount, change): (&str, Option<&str>), is_locked: bool, room: Room) ->
 fn lock(at: Point) -> Vec<Shape> {
     let (left, right, top) = (at.x - 5.5, at.x + 5.5, at.y - 2.0);
     let up = top - 12.0;
-    let bow = Stroke::default()
-        .moved(left, top)
-        .to(left, top - 4.0)
+    let bow = PathData::default()
+        .move_to(left, top)
+        .line_to(left, top - 4.0)
         .curve(Point::new(left, up), Point::new(right, up), Point::new(right, top - 4.0))
-        .to(right, top);
+        .line_to(right, top);
     let body = Point::new(at.x - 9.0, top);
     vec![
         Shape::path(bow, "lock-bow"),
@@ -196,18 +201,19 @@ fn lock(at: Point) -> Vec<Shape> {
 /// Draws the last four expected heartbeats, with the missed ones flat, above a bar for the
 /// suspicion level. `level` and `alert` are percentages of the threshold at which the node takes
 /// action. The bar has a mark at `alert` and one at 100.
-fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Room) -> Vec<Shape> {
+fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Area) -> Vec<Shape> {
     const BEATS: u8 = 4;
     const BAR: f64 = 6.0;
-    let line = room.at.y + (room.high - BAR - 4.0) * 0.62;
-    let (step, up) = (room.wide / f64::from(BEATS), (line - room.at.y).min(16.0));
-    let mut stroke = Stroke::default().moved(room.at.x, line);
+    let line = room.at.y + (room.height - BAR - 4.0) * 0.62;
+    let (step, up) = (room.width / f64::from(BEATS), (line - room.at.y).min(16.0));
+    let mut stroke = PathData::default().move_to(room.at.x, line);
     for beat in 0..BEATS - missed.min(BEATS) {
         let x = room.at.x + step * (f64::from(beat) + 0.35);
-        stroke = stroke.to(x, line).to(x + 3.5, line - up).to(x + 7.0, line + up * 0.5);
-        stroke = stroke.to(x + 10.0, line);
+        stroke =
+            stroke.line_to(x, line).line_to(x + 3.5, line - up).line_to(x + 7.0, line + up * 0.5);
+        stroke = stroke.line_to(x + 10.0, line);
     }
-    let low = room.low() - BAR;
+    let low = room.bottom() - BAR;
     let tone = match (level, alert) {
         (100.., _) => "level-fill tone-bad",
         (level, Some(alert)) if level >= u16::from(alert) => "level-fill tone-warn",
@@ -221,12 +227,12 @@ fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Room) -> Vec<Shape> {
         class: class.into(),
     };
     let mut shapes = vec![
-        Shape::path(stroke.to(room.right(), line), "pulse"),
-        bar(room.wide, "level-track"),
-        bar(room.wide * f64::from(level.min(100)) / 100.0, tone),
+        Shape::path(stroke.line_to(room.right(), line), "pulse"),
+        bar(room.width, "level-track"),
+        bar(room.width * f64::from(level.min(100)) / 100.0, tone),
     ];
     let mark = |at: f64| {
-        let x = room.at.x + room.wide * at / 100.0;
+        let x = room.at.x + room.width * at / 100.0;
         Shape::line(Point::new(x, low - 3.0), Point::new(x, low + BAR + 1.0), "level-mark")
     };
     shapes.extend(alert.map(|alert| mark(f64::from(alert))));
@@ -236,7 +242,7 @@ fn pulse(missed: u8, level: u16, alert: Option<u8>, room: Room) -> Vec<Shape> {
 
 /// Draws stock as crates, with one pile for each conflicting version. A crate stands for ten items,
 /// or for a higher power of ten if the crates would not fit otherwise.
-fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
+fn crates(piles: &[i64], room: Area) -> Vec<Shape> {
     const SIDE: f64 = 9.0;
     const STEP: f64 = SIDE + 1.5;
     let alone = piles.len() < 2;
@@ -248,8 +254,8 @@ fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
     let taken = if alone { text_width(&number, size, Face::Sans) * 1.06 + 8.0 } else { 0.0 };
     let apart = if alone { 0.0 } else { 12.0 };
     let count = piles.len().max(1) as f64;
-    let wide = (room.wide - taken - apart * (count - 1.0)) / count;
-    let (across, up) = ((wide / STEP).floor().max(1.0), (room.high / STEP).floor().max(1.0));
+    let wide = (room.width - taken - apart * (count - 1.0)) / count;
+    let (across, up) = ((wide / STEP).floor().max(1.0), (room.height / STEP).floor().max(1.0));
     let most = piles.iter().copied().max().unwrap_or(0).max(0);
     let mut each = 10;
     while (most + each - 1) / each > (across * up) as i64 {
@@ -260,22 +266,22 @@ fn crates(piles: &[i64], room: Room) -> Vec<Shape> {
         let left = room.at.x + pile as f64 * (wide + apart);
         if pile > 0 {
             let x = left - apart / 2.0;
-            let (from, to) = (Point::new(x, room.at.y), Point::new(x, room.low()));
+            let (from, to) = (Point::new(x, room.at.y), Point::new(x, room.bottom()));
             shapes.push(Shape::line(from, to, "thing-line"));
         }
         // Fill the rows from the bottom up.
         let crates = (stock.max(&0) + each - 1) / each;
         let row = across.min(7.0) as i64;
         let row = if crates > row * up as i64 { across as i64 } else { row };
-        for place in 0..crates {
-            let (x, y) = ((place % row) as f64 * STEP, (place / row + 1) as f64 * STEP);
-            let at = Point::new(left + x, room.low() - y);
+        for index in 0..crates {
+            let (x, y) = ((index % row) as f64 * STEP, (index / row + 1) as f64 * STEP);
+            let at = Point::new(left + x, room.bottom() - y);
             let class = "crate".into();
             shapes.push(Shape::Rect { at, width: SIDE, height: SIDE, r: 1.5, class });
         }
     }
     if alone {
-        let at = Point::new(room.right(), room.low() - size * 0.36 - 1.0);
+        let at = Point::new(room.right(), room.bottom() - size * 0.36 - 1.0);
         shapes.push(numeral(&number, at, taken, false, Anchor::End));
     }
     shapes
@@ -287,25 +293,25 @@ fn price_tag(
     stage: &Stage<'_>,
     node: NodeId,
     (price, time): (&str, Option<&str>),
-    room: Room,
+    room: Area,
 ) -> Vec<Shape> {
     // If there is only one line, the price takes it and the bar has no label.
     let is_thin = room.is_tag() || !room.has_two_lines();
     let bar = if is_thin { 6.0 } else { 13.0 };
     let with_bar = time.is_some();
-    let high = if with_bar { room.high - bar - 1.0 } else { room.high };
+    let high = if with_bar { room.height - bar - 1.0 } else { room.height };
     let at = Point::new(room.at.x, room.at.y + high / 2.0);
-    let mut shapes = vec![numeral(price, at, room.wide, high > 36.0, Anchor::Start)];
+    let mut shapes = vec![numeral(price, at, room.width, high > 36.0, Anchor::Start)];
     let Some(time) = time else { return shapes };
-    let at = Point::new(room.at.x, room.low() - bar);
+    let at = Point::new(room.at.x, room.bottom() - bar);
     let track = "level-track".into();
-    shapes.push(Shape::Rect { at, width: room.wide, height: bar, r: 2.0, class: track });
+    shapes.push(Shape::Rect { at, width: room.width, height: bar, r: 2.0, class: track });
     if let Some(wait) = stage.trace.wait(node, stage.cursor) {
         let now = stage.now();
         let left = Dial {
             track: Track::Line,
             at: Point::new(at.x, at.y + bar / 2.0),
-            r: room.wide / TAU,
+            r: room.width / TAU,
             start: wait.start,
             due: wait.due,
             now,
@@ -318,7 +324,7 @@ fn price_tag(
         }));
     }
     if !is_thin {
-        let text = fit(time, room.wide - 8.0, SMALL, Face::Sans);
+        let text = fit(time, room.width - 8.0, SMALL, Face::Sans);
         let at = Point::new(at.x + 5.0, at.y + bar - 2.5);
         shapes.push(Shape::text(at, Anchor::Start, text, "fuse-text"));
     }
@@ -332,15 +338,15 @@ pub fn gauge(picture: &Picture, middle: Point, r: f64) -> Vec<Shape> {
     const FROM: f64 = 0.85 * PI;
     const TO: f64 = 2.15 * PI;
     let angle = |share: u8| FROM + (TO - FROM) * f64::from(share.min(100)) / 100.0;
-    let place = |angle: f64, r: f64| {
+    let point_at = |angle: f64, r: f64| {
         Point::new(middle.x + r * libm::cos(angle), middle.y + r * libm::sin(angle))
     };
     let arc = |from: f64, to: f64| {
         const STEPS: i32 = 12;
-        let at = |step: i32| place(from + (to - from) * f64::from(step) / f64::from(STEPS), r);
-        Stroke::through(&(0..=STEPS).map(at).collect::<Vec<Point>>())
+        let at = |step: i32| point_at(from + (to - from) * f64::from(step) / f64::from(STEPS), r);
+        PathData::through(&(0..=STEPS).map(at).collect::<Vec<Point>>())
     };
-    let (limit, needle) = (angle(*limit), place(angle(*value), r * 0.72));
+    let (limit, needle) = (angle(*limit), point_at(angle(*value), r * 0.72));
     vec![Shape::Group(Group {
         label: Some(words.clone()),
         shapes: vec![
@@ -354,13 +360,13 @@ pub fn gauge(picture: &Picture, middle: Point, r: f64) -> Vec<Shape> {
 }
 
 /// Draws a database cylinder with its value and the value's age.
-fn data((value, about): (&str, &str), room: Room) -> Vec<Shape> {
-    let r = (room.high * 0.42).clamp(10.0, 17.0);
+fn data((value, about): (&str, &str), room: Area) -> Vec<Shape> {
+    let r = (room.height * 0.42).clamp(10.0, 17.0);
     let at = Point::new(room.at.x + r, room.middle().y);
     let left = room.at.x + 2.0 * r + 8.0;
     let wide = room.right() - left;
     let mut shapes = cylinder(at, r);
-    let both = !value.is_empty() && !about.is_empty() && room.high >= 30.0;
+    let both = !value.is_empty() && !about.is_empty() && room.height >= 30.0;
     let lines = match (both, value.is_empty()) {
         (true, _) => vec![(value, "thing-value", -3.0), (about, "thing-note", 13.0)],
         (false, true) => vec![(about, "thing-note", 4.0)],
@@ -377,29 +383,28 @@ fn data((value, about): (&str, &str), room: Room) -> Vec<Shape> {
 fn cylinder(at: Point, r: f64) -> Vec<Shape> {
     let (wide, rim) = (r * 0.92, r * 0.36);
     let (top, low) = (at.y - r + rim, at.y + r - rim);
-    let place = |x: f64, y: f64| Point::new(at.x + x * wide, y);
+    let point_at = |x: f64, y: f64| Point::new(at.x + x * wide, y);
     // Returns the two Bézier control points for a half ellipse that starts at the left (`from` =
     // −1) or right (`from` = 1) side at height `y`. `by` is their vertical offset.
-    let over = |from: f64, y: f64, by: f64| (place(from, y + by), place(-from, y + by));
+    let over = |from: f64, y: f64, by: f64| (point_at(from, y + by), point_at(-from, y + by));
     let by = rim * 4.0 / 3.0;
     let (up, down, foot) = (over(-1.0, top, -by), over(1.0, top, by), over(1.0, low, by));
-    let lid = Stroke::default().moved(at.x - wide, top).curve(up.0, up.1, place(1.0, top)).curve(
-        down.0,
-        down.1,
-        place(-1.0, top),
-    );
-    let side = Stroke::default()
-        .moved(at.x + wide, top)
-        .to(at.x + wide, low)
-        .curve(foot.0, foot.1, place(-1.0, low))
-        .to(at.x - wide, top);
+    let lid = PathData::default()
+        .move_to(at.x - wide, top)
+        .curve(up.0, up.1, point_at(1.0, top))
+        .curve(down.0, down.1, point_at(-1.0, top));
+    let side = PathData::default()
+        .move_to(at.x + wide, top)
+        .line_to(at.x + wide, low)
+        .curve(foot.0, foot.1, point_at(-1.0, low))
+        .line_to(at.x - wide, top);
     vec![Shape::path(lid.and(side), "drum")]
 }
 
 /// A triangle with an exclamation mark.
 fn warning(at: Point) -> Vec<Shape> {
-    let frame = Stroke::default().moved(at.x, at.y - 7.5).to(at.x + 8.0, at.y + 6.0);
-    let frame = frame.to(at.x - 8.0, at.y + 6.0).closed();
-    let mark = Stroke::default().moved(at.x, at.y - 2.5).down(4.5).moved(at.x, at.y + 3.6);
+    let frame = PathData::default().move_to(at.x, at.y - 7.5).line_to(at.x + 8.0, at.y + 6.0);
+    let frame = frame.line_to(at.x - 8.0, at.y + 6.0).closed();
+    let mark = PathData::default().move_to(at.x, at.y - 2.5).down(4.5).move_to(at.x, at.y + 3.6);
     vec![Shape::path(frame, "note-sign"), Shape::path(mark.down(0.6), "note-sign")]
 }

@@ -15,7 +15,7 @@ const LINKS: [(&str, &str); 6] = [
     ("quorum-message", "#/quorum?at=17&select=A-B.1"),
 ];
 /// The tab to open for each link in the tabbed layout, because it shows the link's target.
-const ROOMS: [(&str, &str); 3] =
+const TABS: [(&str, &str); 3] =
     [("quorum-question", "story"), ("quorum-node", "insight"), ("quorum-message", "insight")];
 const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (768, 1024), (390, 844), (360, 640)];
 const SCHEMES: [(&str, ColorScheme); 2] =
@@ -25,17 +25,17 @@ fn main() -> ExitCode {
     let folder = env::args_os().nth(1).map_or_else(|| "target/screenshots".into(), PathBuf::from);
     match Page::start() {
         Ok(page) => {
-            photograph_all(&page, &folder);
+            capture_all(&page, &folder);
             ExitCode::SUCCESS
         }
-        Err(sentence) => {
-            eprintln!("error: {sentence}");
+        Err(message) => {
+            eprintln!("error: {message}");
             ExitCode::FAILURE
         }
     }
 }
 
-fn photograph_all(page: &Page, folder: &Path) {
+fn capture_all(page: &Page, folder: &Path) {
     for (width, height) in SIZES {
         for (scheme_name, scheme) in SCHEMES {
             page.set_viewport(width, height);
@@ -43,7 +43,7 @@ fn photograph_all(page: &Page, folder: &Path) {
             for (link_name, link) in LINKS {
                 page.visit(link);
                 page.wait_for("h1");
-                show_room(page, link_name);
+                show_tab(page, link_name);
                 page.wait_until("all fonts", "document.fonts.status === 'loaded'");
                 let name = format!("{link_name}-{width}x{height}-{scheme_name}.png");
                 page.screenshot(&folder.join(&name));
@@ -53,8 +53,8 @@ fn photograph_all(page: &Page, folder: &Path) {
     }
 }
 
-fn show_room(page: &Page, link_name: &str) {
-    for (_, room) in ROOMS.iter().filter(|(name, _)| *name == link_name) {
+fn show_tab(page: &Page, link_name: &str) {
+    for (_, room) in TABS.iter().filter(|(name, _)| *name == link_name) {
         let tab = format!("[data-test=tab-{room}]");
         page.wait_for("[data-test=stage] .node");
         if page.exec(&format!("return document.querySelector('{tab}').checkVisibility()")) == true {

@@ -12,21 +12,21 @@ fn open(link: &str) -> Page {
     page
 }
 
-fn is(page: &Page, line: &str, class: &str) -> bool {
+fn has_class(page: &Page, line: &str, class: &str) -> bool {
     let classes = page.attr(&format!("[data-test=line-{line}]"), "class").unwrap_or_default();
     classes.split_whitespace().any(|one| one == class)
 }
 
 #[test]
-fn the_lines_that_run_are_lit() {
+fn the_lines_that_run_are_highlighted() {
     let page = open("#/quorum");
-    assert!(!is(&page, "send-write", "now") && !is(&page, "send-write", "ran"));
+    assert!(!has_class(&page, "send-write", "now") && !has_class(&page, "send-write", "ran"));
     page.visit("#/quorum?at=2");
     page.wait_for("[data-test=line-send-write].now");
-    assert!(is(&page, "new-version", "ran"), "one event runs several lines");
+    assert!(has_class(&page, "new-version", "ran"), "one event runs several lines");
     page.visit("#/quorum?at=25");
     page.wait_for("[data-test=line-send-write].ran");
-    assert!(is(&page, "read-repair", "ran") && is(&page, "write-back", "idle"));
+    assert!(has_class(&page, "read-repair", "ran") && has_class(&page, "write-back", "idle"));
     page.assert_no_console_errors();
 }
 

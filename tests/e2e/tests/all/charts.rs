@@ -29,7 +29,7 @@ fn a_level_is_dragged_and_the_parameter_follows() {
     page.wait_count("[data-test=chart] .curve:not(.end)", 4); // one curve per service
     assert!((phi(&page) - 8.0).abs() < 1e-9);
     panels::open(&page, "settings");
-    let (x, y) = page.centre(LEVEL);
+    let (x, y) = page.center(LEVEL);
     page.drag_from_to((x, y), (x, y + 40.0));
     page.wait_until("another threshold in the address", "/[?&]phi=/.test(location.hash)");
     let lower = phi(&page);
@@ -59,7 +59,7 @@ fn a_level_is_moved_by_keys() {
 }
 
 #[test]
-fn what_is_beside_a_chart_is_read_at_the_playhead() {
+fn the_legend_of_a_chart_shows_values_at_the_playhead() {
     let page = open(MONITOR);
     page.wait_for("div[data-test=beside] .legend li");
     page.wait_count("div[data-test=beside] .legend li", 4);
@@ -80,7 +80,7 @@ fn what_is_beside_a_chart_is_read_at_the_playhead() {
 }
 
 #[test]
-fn a_parameter_is_asked_for_where_it_does_something() {
+fn a_setting_is_offered_only_where_it_applies() {
     let page = open("#/failure-detector");
     panels::open(&page, "settings");
     page.wait_for("[data-test=param-phi]");
@@ -117,7 +117,7 @@ fn lanes_of_a_large_cast_are_folded_and_unfolded() {
 }
 
 #[test]
-fn one_of_many_is_named_in_a_field() {
+fn a_node_of_a_large_cluster_is_selected_by_typing_its_name() {
     let page = open("#/failure-detector?detector=swim&members=40&skip=all&at=60&select=M7");
     panels::open(&page, "inspect");
     let field = "[data-test=inspector] input.which";

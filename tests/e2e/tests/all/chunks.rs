@@ -41,7 +41,7 @@ impl Site {
     }
 
     /// Returns the path of this pattern's chunk.
-    fn part(&self, pattern: &str) -> PathBuf {
+    fn chunk_path(&self, pattern: &str) -> PathBuf {
         let end = format!("-{pattern}.wasm");
         let files = fs::read_dir(&self.folder).expect("a folder").flatten();
         let mut paths = files.map(|file| file.path());
@@ -67,7 +67,7 @@ impl Drop for Site {
     }
 }
 
-fn away(path: &Path) -> PathBuf {
+fn hidden_path(path: &Path) -> PathBuf {
     path.with_extension("away")
 }
 
@@ -89,18 +89,18 @@ fn a_pattern_is_loaded_when_it_is_opened() {
 }
 
 #[test]
-fn a_pattern_that_does_not_arrive_is_told_and_asked_for_again() {
+fn a_failed_pattern_load_is_reported_and_retried() {
     let site = Site::start("lost");
-    let part = site.part("lease");
+    let chunk = site.chunk_path("lease");
     site.visit("#/quorum");
     site.page.wait_for("[data-test=stage] .node");
-    fs::rename(&part, away(&part)).expect("a file to move");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
     site.visit("#/lease?at=4");
     site.page.wait_text("[data-test=lost]", "did not arrive");
     site.page.wait_text("h1", "Quorum");
     site.page.click("[data-test=try-again]");
     site.page.wait_for("[data-test=lost]");
-    fs::rename(away(&part), &part).expect("a file to move");
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
     site.page.click("[data-test=try-again]");
     site.page.wait_text("[data-test=position]", "event 4 /");
     site.page.wait_gone("[data-test=lost]");
@@ -130,15 +130,15 @@ fn the_ring_is_loaded_only_for_a_run_without_a_scene() {
 }
 
 #[test]
-fn what_a_visit_does_not_begin_with_can_be_asked_for_again() {
+fn a_failed_load_of_the_lazy_views_can_be_retried() {
     let site = Site::start("later");
-    let part = site.part("later");
-    fs::rename(&part, away(&part)).expect("a file to move");
+    let chunk = site.chunk_path("later");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
     site.visit("#/quorum");
     site.page.wait_for("[data-test=stage] .node");
     site.page.click("[data-test=panel-settings]");
     site.page.wait_text("[data-test=settings-panel]", "did not arrive");
-    fs::rename(away(&part), &part).expect("a file to move");
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
     site.page.click("[data-test=settings-panel] .later button");
     site.page.wait_for("[data-test=settings-panel] input");
     site.visit("#/glossary");
@@ -146,13 +146,13 @@ fn what_a_visit_does_not_begin_with_can_be_asked_for_again() {
 }
 
 #[test]
-fn a_link_whose_pattern_does_not_arrive_is_told_too() {
+fn a_failed_pattern_load_at_startup_is_reported() {
     let site = Site::start("link");
-    let part = site.part("quorum");
-    fs::rename(&part, away(&part)).expect("a file to move");
+    let chunk = site.chunk_path("quorum");
+    fs::rename(&chunk, hidden_path(&chunk)).expect("a file to move");
     site.visit("#/quorum?at=5");
     site.page.wait_text("[data-test=failure]", "The engine did not arrive");
-    fs::rename(away(&part), &part).expect("a file to move");
+    fs::rename(hidden_path(&chunk), &chunk).expect("a file to move");
     site.page.click("[data-test=failure] button");
     site.page.wait_text("[data-test=position]", "event 5 /");
 }

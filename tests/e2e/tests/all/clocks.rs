@@ -48,11 +48,11 @@ fn a_clock_is_a_row_of_cells_that_light_up() {
     panels::open(&page, "inspect");
     page.wait_for("[data-test=card] [data-test=cells]");
     page.wait_text("[data-test=change]", "S1 from 0 to 1");
-    page.wait_least("[data-test=cells] .changed", 1); // the like incremented one entry
+    page.wait_at_least("[data-test=cells] .changed", 1); // the like incremented one entry
 }
 
 #[test]
-fn clocks_stand_beside_events_and_in_the_address() {
+fn clocks_are_shown_beside_events_and_kept_in_the_link() {
     let page = open("#/vector-clock?at=4");
     assert_eq!(page.count("[data-test=diagram] .clocked"), 0);
     page.press('0');
@@ -83,7 +83,7 @@ fn two_servers_and_two_events_are_compared_cell_by_cell() {
 }
 
 #[test]
-fn what_is_proved_is_tried_in_the_page_and_what_breaks_is_opened() {
+fn model_checks_run_in_the_page_and_a_counterexample_opens() {
     let page = open("#/vector-clock");
     panels::open(&page, "measure");
     let checks = texts(&page, "[data-test=check] .row > span");

@@ -52,7 +52,7 @@ const COVERED: &str = "
 #[test]
 fn on_a_phone_nothing_lies_over_anything_else() {
     let page = Page::open("#/quorum");
-    let mut wrong: Vec<String> = Vec::new();
+    let mut problems: Vec<String> = Vec::new();
     for (width, height) in PHONES {
         page.set_viewport(width, height);
         for pattern in crate::patterns() {
@@ -74,21 +74,21 @@ fn on_a_phone_nothing_lies_over_anything_else() {
                     .filter((css) => document.querySelector(css)?.checkVisibility()).length";
                 let here = format!("{pattern} at {width}×{height}, {tab}");
                 if page.exec(rooms) != json!(1) {
-                    wrong.push(format!("{here}: not one room"));
+                    problems.push(format!("{here}: not one room"));
                 }
                 let covered = page.exec(COVERED);
                 let covered = covered.as_array().expect("a list").iter();
-                wrong.extend(
+                problems.extend(
                     covered.map(|one| format!("{here}: {}", one.as_str().unwrap_or_default())),
                 );
             }
         }
     }
-    assert!(wrong.is_empty(), "{} things are wrong:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(problems.is_empty(), "{} things are wrong:\n{}", problems.len(), problems.join("\n"));
 }
 
 /// A script that counts history writes, which some browsers rate-limit.
-const COUNT: &str = "
+const COUNT_HISTORY_WRITES: &str = "
     window.written = { pushState: 0, replaceState: 0 };
     for (const name of Object.keys(written)) {
         const real = history[name].bind(history);
@@ -132,10 +132,10 @@ fn drag(page: &Page) -> Value {
 
 /// Safari allows 100 history pushes and replacements in ten seconds.
 #[test]
-fn a_drag_is_one_entry_and_the_address_is_right_when_the_hand_is_lifted() {
+fn a_drag_is_one_history_entry_and_updates_the_url_on_release() {
     let page = Page::open("#/failure-detector");
     panels::open(&page, "settings");
-    page.exec(COUNT);
+    page.exec(COUNT_HISTORY_WRITES);
     let before = page.link();
     let done = drag(&page);
     assert_eq!(done[2], 1, "one entry: {done}");
@@ -158,7 +158,7 @@ fn a_drag_is_one_entry_and_the_address_is_right_when_the_hand_is_lifted() {
 fn playing_and_stepping_rarely_write_the_address() {
     let page = Page::open("#/failure-detector");
     page.wait_for("[data-test=stage] .node");
-    page.exec(COUNT);
+    page.exec(COUNT_HISTORY_WRITES);
     let written = "return written.pushState + written.replaceState";
     let steps = "const wait = (ms) => new Promise((done) => setTimeout(done, ms));
         return (async () => {
@@ -185,7 +185,7 @@ fn playing_and_stepping_rarely_write_the_address() {
 fn a_history_that_refuses_breaks_nothing() {
     let page = Page::open("#/quorum");
     panels::open(&page, "settings");
-    page.exec(COUNT);
+    page.exec(COUNT_HISTORY_WRITES);
     page.exec("window.full = true");
     drag(&page);
     page.press(Key::Right);
@@ -200,7 +200,7 @@ fn a_history_that_refuses_breaks_nothing() {
 }
 
 #[test]
-fn a_frame_starts_no_service_worker_and_tells_of_no_version() {
+fn a_frame_starts_no_service_worker_and_offers_no_update() {
     let page = Page::open("#/quorum?at=4&embed=1");
     page.wait_for("[data-test=whole-page]");
     page.exec("return new Promise((done) => setTimeout(done, 1500))");
@@ -260,8 +260,8 @@ fn a_large_picture_is_scaled_and_a_long_text_announced() {
     let size =
         page.exec("return createImageBitmap(saved).then(({ width, height }) => [width, height])");
     let side = |at: usize| size[at].as_u64().expect("a length");
-    let told = page.text("[data-test=share-status]");
-    assert!(told.contains(&format!("{} × {} pixels", side(0), side(1))), "{told}");
+    let status = page.text("[data-test=share-status]");
+    assert!(status.contains(&format!("{} × {} pixels", side(0), side(1))), "{status}");
     assert!(side(0) * side(1) <= 16_777_216 && side(0) * side(1) > 16_000_000, "{size}");
     page.visit("#/quorum");
     page.click("[data-test=share]");

@@ -81,8 +81,8 @@ fn own_work_is_remembered_across_reloads() {
 fn a_command_shows_its_node_argument_beside_its_button() {
     let page = open("#/leader-follower?exercise=back-in-time&select=Ben");
     page.wait_for("[data-test=selected] .quick select");
-    let (_, button) = page.centre("[data-test=selected] .quick button");
-    let (_, argument) = page.centre("[data-test=selected] .quick select");
+    let (_, button) = page.center("[data-test=selected] .quick button");
+    let (_, argument) = page.center("[data-test=selected] .quick select");
     assert!((button - argument).abs() < 4.0, "{button}, {argument}");
     assert_eq!(page.count("[data-test=more][hidden]"), 1);
 }
@@ -172,7 +172,7 @@ fn what_is_locked_stays_as_it_is() {
 /// A custom exercise is created in one browser, solved in another, and graded by the native
 /// command.
 #[test]
-fn an_exercise_of_ones_own_goes_from_hand_to_hand() {
+fn a_custom_exercise_is_created_solved_and_graded() {
     let lecturer = open(
         "#/quorum?n=3&r=1&w=1&latency=constant&skip=all\
         &do=1ms.split.A.B,C~5ms.write.A.penicillin",

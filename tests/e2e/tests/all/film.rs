@@ -3,7 +3,7 @@
 use e2e::{Key, Page};
 
 /// A script that captures saved files in `saved` instead of downloading them.
-const CATCH: &str = r"
+const CAPTURE_DOWNLOADS: &str = r"
     window.saved = [];
     const blobs = new Map(), make = URL.createObjectURL.bind(URL);
     URL.createObjectURL = blob => { const url = make(blob); blobs.set(url, blob); return url; };
@@ -20,7 +20,7 @@ const CATCH: &str = r"
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
-    page.exec(CATCH);
+    page.exec(CAPTURE_DOWNLOADS);
     page.click("[data-test=share]");
     page.click("[data-test=film]");
     page.wait_for("[data-test=film-from]");
@@ -146,7 +146,7 @@ fn a_failed_or_empty_recording_is_not_saved() {
 
 /// A story part's range ends at the event where the story pauses for that part.
 #[test]
-fn this_part_is_what_led_to_its_stop() {
+fn the_default_range_ends_where_the_story_part_pauses() {
     for (link, from, to) in [("#/quorum?at=19", "12", "19"), ("#/quorum?at=10", "2", "10")] {
         let page = open(link);
         assert_eq!(page.prop("[data-test=film-from]", "value").as_deref(), Some(from), "{link}");

@@ -56,7 +56,7 @@ impl Site {
             .wait_until("the page", &format!("{is_there} && document.readyState == 'complete'"));
     }
 
-    fn showing(link: &str) -> Site {
+    fn with_first_paint(link: &str) -> Site {
         let site = Site::start();
         site.visit(link);
         site.page.wait_for(PICTURE);
@@ -77,17 +77,20 @@ impl Site {
             self.page.wait_gone("[data-moving]");
             for (width, height) in SIZES {
                 self.page.set_viewport(width, height);
-                layouts.push((format!("{link} at {width}×{height}"), self.list("held.layout()")));
+                layouts.push((
+                    format!("{link} at {width}×{height}"),
+                    self.eval_strings("held.layout()"),
+                ));
             }
         }
         layouts
     }
 
-    fn list(&self, expression: &str) -> Vec<String> {
+    fn eval_strings(&self, expression: &str) -> Vec<String> {
         serde_json::from_value(self.page.exec(&format!("return {expression}"))).expect("texts")
     }
 
-    fn wait_asked(&self, part: &str) {
+    fn wait_requested(&self, part: &str) {
         self.page.wait_until(part, &format!("held.asked.some(url => url.includes('{part}'))"));
     }
 }
@@ -99,9 +102,9 @@ impl Drop for Site {
 }
 
 #[track_caller]
-fn assert_same(before: &[String], after: &[String], place: &str) {
-    assert_eq!(before.iter().zip(after).find(|(old, new)| old != new), None, "{place}");
-    assert_eq!(before.len(), after.len(), "{place}");
+fn assert_same(before: &[String], after: &[String], label: &str) {
+    assert_eq!(before.iter().zip(after).find(|(old, new)| old != new), None, "{label}");
+    assert_eq!(before.len(), after.len(), "{label}");
 }
 
 #[test]
@@ -110,16 +113,21 @@ fn the_engine_takes_over_every_chapter_without_a_jump() {
     for pattern in crate::patterns() {
         site.visit(&format!("#/{pattern}"));
         site.page.wait_for(PICTURE);
-        let chapters = site.list("[...document.querySelectorAll('.chapters a')].map(a => a.hash)");
+        let chapters =
+            site.eval_strings("[...document.querySelectorAll('.chapters a')].map(a => a.hash)");
         let before = site.layouts(&chapters);
-        let controls =
-            site.list("[...document.querySelectorAll('[data-live]')].map(e => e.dataset.live)");
+        let controls = site
+            .eval_strings("[...document.querySelectorAll('[data-live]')].map(e => e.dataset.live)");
         site.release();
         let missing =
             format!("{}.filter(css => !document.querySelector(css))", Value::from(controls));
-        assert_eq!(site.list(&missing), [""; 0], "{pattern}: controls without a counterpart");
-        for ((place, before), (_, after)) in before.iter().zip(site.layouts(&chapters)) {
-            assert_same(before, &after, place);
+        assert_eq!(
+            site.eval_strings(&missing),
+            [""; 0],
+            "{pattern}: controls without a counterpart"
+        );
+        for ((label, before), (_, after)) in before.iter().zip(site.layouts(&chapters)) {
+            assert_same(before, &after, label);
         }
     }
     site.page.assert_no_console_errors();
@@ -127,18 +135,18 @@ fn the_engine_takes_over_every_chapter_without_a_jump() {
 
 #[test]
 fn no_frame_shows_the_home_page_or_lacks_the_picture() {
-    let site = Site::showing("#/quorum");
+    let site = Site::with_first_paint("#/quorum");
     site.page.set_color_scheme(ColorScheme::Dark);
     assert_eq!(site.page.axe(), [""; 0]);
-    let before = site.list("held.layout()");
+    let before = site.eval_strings("held.layout()");
     site.release();
-    assert_same(&before, &site.list("held.layout()"), "in the dark");
+    assert_same(&before, &site.eval_strings("held.layout()"), "in the dark");
     assert_eq!(site.page.exec("return [held.homeFrames, held.blankFrames].join()"), "0,0");
 }
 
 #[test]
 fn an_early_click_is_carried_out_once() {
-    let site = Site::showing("#/quorum");
+    let site = Site::with_first_paint("#/quorum");
     for _ in 0..3 {
         site.page.click(".first-paint [aria-label='Increase W']");
     }
@@ -152,7 +160,7 @@ fn an_early_click_is_carried_out_once() {
 
 #[test]
 fn an_early_click_on_next_leads_to_the_second_part() {
-    let site = Site::showing("#/quorum");
+    let site = Site::with_first_paint("#/quorum");
     site.page.click(NEXT);
     site.release();
     site.page.wait_text("[data-test=beat-count]", "Part 2 of");
@@ -160,7 +168,7 @@ fn an_early_click_on_next_leads_to_the_second_part() {
 
 #[test]
 fn an_early_key_is_carried_out_once() {
-    let site = Site::showing("#/quorum");
+    let site = Site::with_first_paint("#/quorum");
     site.page.press(Key::Right);
     site.release();
     site.page.wait_text("[data-test=position]", "event 1 /");
@@ -170,7 +178,7 @@ fn an_early_key_is_carried_out_once() {
 
 #[test]
 fn an_open_fold_and_the_keyboard_focus_are_kept() {
-    let site = Site::showing("#/quorum");
+    let site = Site::with_first_paint("#/quorum");
     site.page.click(".first-paint .more-detail summary");
     site.page.press(Key::Tab);
     site.page.wait_for(&format!("{NEXT}:focus"));
@@ -181,7 +189,7 @@ fn an_open_fold_and_the_keyboard_focus_are_kept() {
 
 #[test]
 fn leaving_an_opening_drops_its_picture_and_its_early_click() {
-    let site = Site::showing("#/quorum");
+    let site = Site::with_first_paint("#/quorum");
     site.page.click(".first-paint [aria-label='Step forward']");
     site.page.click(".first-paint .brand");
     site.page.wait_gone(".first-paint");
@@ -201,7 +209,7 @@ fn any_other_link_shows_its_title_and_real_progress_but_no_picture() {
         // Every file is requested while the others are still incomplete, which shows that they load
         // in parallel.
         for part in ["_bg.wasm", "-common.wasm", "-quorum.wasm"] {
-            site.wait_asked(part);
+            site.wait_requested(part);
         }
         let half = "Math.abs(document.querySelector('.arrival progress').position - 0.5) < 0.001";
         site.page.wait_until("half of the download", half);
@@ -211,7 +219,7 @@ fn any_other_link_shows_its_title_and_real_progress_but_no_picture() {
 
 #[test]
 fn a_bookmark_in_a_later_part_shows_no_opening() {
-    let site = Site::showing("#/quorum");
+    let site = Site::with_first_paint("#/quorum");
     site.page.click(NEXT);
     site.release();
     site.page.wait_text("[data-test=beat-count]", "Part 2 of");
@@ -229,7 +237,7 @@ fn a_bookmark_in_a_later_part_shows_no_opening() {
 
 #[test]
 fn a_failed_download_replaces_the_picture_with_the_error() {
-    let site = Site::showing("#/quorum");
+    let site = Site::with_first_paint("#/quorum");
     site.page.exec("held.fail()");
     site.page.wait_text("[data-test=failure]", "The engine did not arrive");
     assert_eq!(site.page.count(".first-paint"), 0);
@@ -254,13 +262,13 @@ fn the_home_page_prefetches_the_suggested_lesson_and_a_card_under_the_pointer() 
     site.visit("#/");
     let start = site.page.attr("[data-test=start]", "href").expect("a link");
     let suggested = start[2..].split('?').next().expect("a pattern");
-    site.wait_asked(&format!("-{suggested}.wasm"));
+    site.wait_requested(&format!("-{suggested}.wasm"));
     let other = crate::patterns().into_iter().find(|it| it != suggested).expect("a pattern");
-    site.wait_asked(&format!("first-{other}-1"));
+    site.wait_requested(&format!("first-{other}-1"));
     let count = format!("return held.asked.filter(url => url.endsWith('-{other}.wasm')).length");
     assert_eq!(site.page.exec(&count), 0);
     site.page.hover(&format!("[data-test=entry-{other}]"));
-    site.wait_asked(&format!("-{other}.wasm"));
+    site.wait_requested(&format!("-{other}.wasm"));
     site.page.click(&format!("[data-test=entry-{other}]"));
     site.release();
     site.page.wait_for("[data-test=stage] .node");
@@ -274,7 +282,7 @@ fn nothing_is_prefetched_under_save_data() {
     site.page.hover("[data-test=entry-lease]");
     // Idle callbacks run in order, so this one comes after the page's.
     site.page.exec("return new Promise(done => requestIdleCallback(() => done(0)))");
-    assert_eq!(site.list("held.asked"), [""; 0]);
+    assert_eq!(site.eval_strings("held.asked"), [""; 0]);
     site.page.click("[data-test=entry-lease]");
     site.page.wait_for(PICTURE);
     site.release();

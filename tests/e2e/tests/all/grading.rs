@@ -10,12 +10,12 @@ const SHEET: &str = "worksheet 1\ntitle Quorums\nquestion Why do majorities work
 fn open() -> Page {
     let page = Page::open("#/mark-hand-ins");
     page.wait_for("[data-test=mark]");
-    catch_files(&page);
+    capture_downloads(&page);
     page
 }
 
 /// Keeps each saved file in `window.saved` instead of downloading it.
-pub fn catch_files(page: &Page) {
+pub fn capture_downloads(page: &Page) {
     page.exec(
         "const make = URL.createObjectURL;
         URL.createObjectURL = (blob) => {
@@ -191,7 +191,7 @@ fn the_lecturer_overrules_the_grader_and_the_average_skips_absent_students() {
     page.wait_text("[data-test=mark-news]", "0.5 of 2 points");
     page.reload();
     page.wait_text("[data-test=mark-total]", "0.5");
-    catch_files(&page);
+    capture_downloads(&page);
     let saved = save(&page, "save-grades");
     assert!(saved.contains("ada@example.edu,0.5,0,0.5,2,"), "{saved}");
     page.assert_no_console_errors();

@@ -20,16 +20,16 @@ fn the_home_page_needs_no_engine() {
 
 /// Waits until the live scene has stopped moving, and checks that it shows `text` but not `gone`.
 #[track_caller]
-fn wait_live(page: &Page, words: &str, gone: &str) {
-    let shows = |words: &str| {
+fn wait_live(page: &Page, text: &str, gone: &str) {
+    let shows = |text: &str| {
         format!(
             "[...document.querySelectorAll('[data-test=live] text')].some((one) => \
-             one.getBoundingClientRect().width > 0 && one.textContent.includes({words:?}) \
+             one.getBoundingClientRect().width > 0 && one.textContent.includes({text:?}) \
              && getComputedStyle(one).visibility == 'visible')"
         )
     };
     let rests = "document.getAnimations().every((one) => one.playState != 'running')";
-    page.wait_until(words, &format!("{rests} && {} && !{}", shows(words), shows(gone)));
+    page.wait_until(text, &format!("{rests} && {} && !{}", shows(text), shows(gone)));
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn a_story_ends_with_what_was_seen_and_what_comes_next() {
 
 /// The closing summary of a modified run describes that run.
 #[test]
-fn the_end_of_another_run_tells_of_that_run() {
+fn the_summary_of_a_modified_run_describes_that_run() {
     let page = Page::open("#/quorum?r=1&w=1&at=end");
     page.wait_for("[data-test=closing]");
     let seen = page.text("[data-test=closing] .seen-parts");
@@ -113,7 +113,7 @@ fn the_end_of_another_run_tells_of_that_run() {
 }
 
 #[test]
-fn home_knows_how_far_somebody_has_come() {
+fn the_home_page_shows_the_learners_progress() {
     let page = Page::open("#/quorum?at=19");
     page.wait_for("[data-test=stage] .node");
     page.click("[data-test=brand]");
@@ -215,7 +215,7 @@ fn pages_are_read_in_the_lab_and_as_documents() {
     page.wait_until("its title", "document.title.startsWith('Which pattern')");
     page.visit("quorum.html");
     page.wait_text("h1", "Quorum");
-    page.wait_least(".see", 20);
+    page.wait_at_least(".see", 20);
     assert_eq!(page.exec("return document.scripts.length"), 0, "it is a document");
     page.click("[data-test=answer] summary");
     page.click("[data-test=answer] .see");

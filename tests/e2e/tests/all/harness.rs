@@ -11,7 +11,7 @@ fn open(name: &str, body: &str) -> Page {
     let text = format!("<!doctype html>{head}<title>x</title>{body}");
     fs::create_dir_all(&folder).expect("a folder");
     fs::write(folder.join("index.html"), text).expect("a file");
-    let page = Page::start_at(folder).unwrap_or_else(|sentence| panic!("{sentence}"));
+    let page = Page::start_at(folder).unwrap_or_else(|message| panic!("{message}"));
     page.visit("");
     page
 }
@@ -37,7 +37,7 @@ fn errors_of_every_kind_are_seen_once() {
 }
 
 #[test]
-fn hands_do_what_they_say() {
+fn mouse_and_keyboard_calls_dispatch_their_events() {
     let body = "<body style='margin:0;height:3000px'>
         <b id=a style='position:absolute;left:10px;top:20px;width:100px;height:40px'>a</b>
         <svg width=99 height=99 style='position:absolute;left:200px;top:20px'>
@@ -104,7 +104,7 @@ fn a_click_waits_until_its_target_stands_still() {
 }
 
 #[test]
-fn a_screen_can_be_any_and_paper() {
+fn viewport_zoom_media_features_and_print_are_emulated() {
     let page = open("screen", "<body>");
     let matches = |query: &str| page.exec(&format!("return matchMedia('{query}').matches"));
     for (width, height) in [(1440, 900), (360, 640)] {
@@ -128,7 +128,7 @@ fn a_screen_can_be_any_and_paper() {
 
 /// The second page usually reuses the browser of the first.
 #[test]
-fn a_page_finds_nothing_of_the_one_before() {
+fn a_reused_browser_keeps_no_state_of_the_previous_page() {
     let traces = "return [localStorage.length, sessionStorage.length, history.length > 5,
         innerWidth == 360, matchMedia('(prefers-reduced-motion: reduce)').matches].join()";
     for _ in 0..2 {

@@ -37,7 +37,7 @@ fn cpu_ms(page: &Page) -> f64 {
 }
 
 #[test]
-fn a_pasted_log_is_drawn_and_its_contradiction_is_told() {
+fn a_pasted_log_is_drawn_and_its_contradiction_is_reported() {
     let page = open();
     page.type_keys("[data-test=log-text]", LOG);
     page.click("[data-test=log-open]");
@@ -164,7 +164,7 @@ fn two_executions_are_compared_side_by_side() {
 }
 
 #[test]
-fn the_page_is_for_everybody() {
+fn the_page_passes_axe_and_fits_a_phone() {
     for (size, scheme) in [((1440, 900), ColorScheme::Dark), ((390, 844), ColorScheme::Light)] {
         let page = open();
         page.set_viewport(size.0, size.1);

@@ -1,40 +1,40 @@
 //! Browser tests, with one file per user activity. They form one binary, so that no core idles
 //! while the last test of a file finishes.
 
-mod access;
+mod accessibility;
 mod algorithm;
 mod assignments;
 mod charts;
-mod choices;
+mod compare_and_undo;
 mod chunks;
 mod clocks;
-mod commit;
+mod two_phase_commit;
 mod devices;
-mod everywhere;
+mod scene_modes;
 mod exercises;
 mod film;
-mod frames;
+mod rendering;
 mod first_paint;
 mod grading;
 mod guide;
 mod harness;
 mod hosts;
-mod instrument;
+mod diagram;
 mod logs;
-mod looks;
+mod layout;
 mod membership;
-mod network;
+mod interventions;
 mod offline;
-mod opening;
-mod page;
+mod local_file;
+mod basics;
 mod panels;
-mod pasted;
+mod mangled_links;
 mod prepare;
 mod scenes;
 mod share;
 mod story;
 mod sweeps;
-mod time;
+mod physical_clocks;
 mod workers;
 mod worksheets;
 

@@ -3,7 +3,7 @@
 use e2e::Page;
 
 #[test]
-fn they_have_a_heading_among_the_experiments() {
+fn membership_changes_have_a_heading_among_the_experiments() {
     let page = Page::open("#/state-machine-replication");
     page.click_text("Experiments");
     page.wait_count("[data-test=topic]", 9);

@@ -45,7 +45,7 @@ impl Site {
     }
 
     /// Reloads until the service worker serves the page.
-    fn visit_kept(&self, link: &str) {
+    fn visit_cached(&self, link: &str) {
         self.visit(link);
         self.page.wait_for("h1");
         self.page.exec("return navigator.serviceWorker.ready.then(() => true)");
@@ -75,7 +75,7 @@ impl Site {
     }
 
     /// Injects a script that runs before all others.
-    fn run_first(&self, script: &str) {
+    fn inject_script(&self, script: &str) {
         fs::write(self.folder.join("first.js"), script).expect("a file to write");
         self.change("index.html", "<script ", "<script src=\"first.js\"></script><script ");
     }
@@ -144,9 +144,9 @@ fn the_second_visit_needs_no_network() {
 }
 
 #[test]
-fn exactly_the_files_of_the_build_are_kept() {
+fn exactly_the_files_of_the_build_are_cached() {
     let site = Site::start();
-    site.visit_kept("#/quorum");
+    site.visit_cached("#/quorum");
     assert_eq!(site.caches().len(), 1);
     let kept = site.page.exec(
         "return caches.keys().then(([name]) => caches.open(name)).then(cache => cache.keys())\
@@ -173,7 +173,7 @@ fn a_newer_version_is_offered_and_never_forced() {
     const PLACE: &str = "return JSON.stringify([performance.timeOrigin, \
         document.querySelector('[data-test=stage]').getBoundingClientRect()])";
     let site = Site::start();
-    site.visit_kept("#/quorum?at=5");
+    site.visit_cached("#/quorum?at=5");
     site.wait_event(5);
     site.page.wait_for("[data-test=share]");
     site.page.wait_still("[data-test=stage]");
@@ -215,9 +215,9 @@ fn a_newer_version_is_offered_and_never_forced() {
 }
 
 #[test]
-fn a_version_that_is_half_uploaded_is_not_kept() {
+fn a_half_uploaded_version_is_not_cached() {
     let site = Site::start();
-    site.visit_kept("#/quorum");
+    site.visit_cached("#/quorum");
     let (old, caches) = (site.version(), site.caches());
     site.page.exec(
         "return navigator.serviceWorker.ready.then(ours => ours.addEventListener('updatefound', \
@@ -231,9 +231,9 @@ fn a_version_that_is_half_uploaded_is_not_kept() {
 }
 
 #[test]
-fn nothing_is_asked_of_anybody_else_and_nothing_of_ours_is_refused() {
+fn the_page_makes_no_third_party_request_and_violates_no_csp_rule() {
     let site = Site::start();
-    site.run_first(
+    site.inject_script(
         "window.refused = []; \
          addEventListener('securitypolicyviolation', e => refused.push(e.effectiveDirective))",
     );
@@ -252,7 +252,7 @@ fn nothing_is_asked_of_anybody_else_and_nothing_of_ours_is_refused() {
 }
 
 #[test]
-fn what_is_not_ours_is_refused() {
+fn the_csp_blocks_inline_and_third_party_content() {
     let site = Site::start();
     site.visit("#/");
     site.page.wait_for("[data-test=catalog]");
@@ -289,7 +289,7 @@ fn what_is_not_ours_is_refused() {
 }
 
 #[test]
-fn the_colours_are_there_before_the_engine() {
+fn the_theme_is_applied_before_the_engine_loads() {
     let site = Site::start();
     site.visit("#/");
     for theme in ["light", "dark"] {
@@ -304,7 +304,7 @@ fn the_colours_are_there_before_the_engine() {
 }
 
 #[test]
-fn an_engine_that_does_not_arrive_is_told_and_asked_for_again() {
+fn a_failed_engine_download_is_reported_and_retried() {
     let site = Site::start();
     let (engine, away) = (site.file("_bg.wasm"), site.folder.join("away"));
     fs::rename(&engine, &away).expect("a file to move");
@@ -319,7 +319,7 @@ fn an_engine_that_does_not_arrive_is_told_and_asked_for_again() {
 }
 
 #[test]
-fn an_engine_that_arrives_damaged_is_told() {
+fn a_corrupt_engine_is_reported() {
     let site = Site::start();
     fs::write(site.file("_bg.wasm"), "no engine").expect("a file to write");
     site.visit("#/quorum");
@@ -329,7 +329,7 @@ fn an_engine_that_arrives_damaged_is_told() {
 #[test]
 fn a_browser_without_webassembly_is_told_so() {
     let site = Site::start();
-    site.run_first("delete window.WebAssembly");
+    site.inject_script("delete window.WebAssembly");
     site.visit("#/");
     site.page.wait_text("[data-test=catalog]", "Vector clocks");
     site.page.click("[data-test=start]");

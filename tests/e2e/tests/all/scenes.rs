@@ -56,8 +56,11 @@ fn one_button_leads_from_the_home_page_through_all_chapters() {
             page.click("[data-test=beat-next]");
         }
         let title = "document.querySelector('.telling h2, .closing h2')?.textContent";
-        let told = titles.last().expect("a title");
-        page.wait_until("the next part", &format!("![undefined, {told:?}].includes({title})"));
+        let last_title = titles.last().expect("a title");
+        page.wait_until(
+            "the next part",
+            &format!("![undefined, {last_title:?}].includes({title})"),
+        );
     }
     assert_eq!(titles.len(), 17, "{titles:?}");
     page.wait_text("[data-test=closing]", "3 chapters, 1 of 3 predictions right");
@@ -99,9 +102,9 @@ fn scene_text_is_readable_and_answers_are_in_sight_in_every_window() {
         page.wait_for(".option");
         for (width, height) in [(1440, 790), (1366, 650), (1280, 720), (390, 750)] {
             page.set_viewport(width, height);
-            let place = format!("{pattern} at {width}×{height}");
-            assert!(smallest_text(&page) >= 12.99, "{place}: {}", smallest_text(&page));
-            assert_eq!(out_of_sight(&page, ".option"), json!([]), "{place}");
+            let label = format!("{pattern} at {width}×{height}");
+            assert!(smallest_text(&page) >= 12.99, "{label}: {}", smallest_text(&page));
+            assert_eq!(out_of_sight(&page, ".option"), json!([]), "{label}");
         }
     }
 }
@@ -181,7 +184,7 @@ fn the_diagram_zooms_in_on_the_part_and_labels_its_arrows() {
     let page = Page::open("#/two-phase-commit?at=3");
     page.wait_text("[data-test=diagram] .arrow-label", "PREPARE");
     let (_, _, width, _) = page.rect("[data-test=diagram] .lane-line");
-    let [from, to] = [1, 3].map(|n| page.centre(&format!(".diagram .event[data-target=e{n}]")).0);
+    let [from, to] = [1, 3].map(|n| page.center(&format!(".diagram .event[data-target=e{n}]")).0);
     assert!(to - from >= width / 2.0, "the part is {} of {width} px wide", to - from);
 }
 

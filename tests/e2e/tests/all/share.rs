@@ -3,7 +3,7 @@
 use e2e::{Key, Page};
 
 /// A script that captures clipboard writes in `copied` and downloads in `saved`.
-const CATCH: &str = r#"
+const CAPTURE_OUTPUT: &str = r#"
     window.copied = [];
     window.saved = [];
     window.refusing = false;
@@ -26,7 +26,7 @@ const CATCH: &str = r#"
 fn open(link: &str) -> Page {
     let page = Page::open(link);
     page.wait_for("[data-test=stage] .node");
-    page.exec(CATCH);
+    page.exec(CAPTURE_OUTPUT);
     page.click("[data-test=share]");
     page.wait_for("[data-test=shared-link]");
     page
@@ -42,14 +42,14 @@ fn copied(page: &Page, button: &str) -> String {
 }
 
 /// Clicks `button` and checks the saved file. `condition` is a JavaScript expression about `file`.
-fn saves(page: &Page, button: &str, name: &str, says: &str) {
+fn assert_saves(page: &Page, button: &str, name: &str, condition: &str) {
     page.exec("window.saved = []");
     page.click(&format!("[data-test={button}]"));
     page.wait_until(&format!("a file from {button}"), "window.saved.length == 1");
     page.wait_text("[data-test=share-status]", &format!("Saved as {name}."));
-    let script = format!("const file = window.saved[0]; return Boolean({says})");
+    let script = format!("const file = window.saved[0]; return Boolean({condition})");
     let file = page.exec("const f = window.saved[0]; return f.name + ': ' + f.text.slice(0, 300)");
-    assert_eq!(page.exec(&script), true, "{button}: {says}\n{file}");
+    assert_eq!(page.exec(&script), true, "{button}: {condition}\n{file}");
     assert!(file.as_str().is_some_and(|file| file.starts_with(name)), "{file}");
 }
 
@@ -90,7 +90,7 @@ fn the_embed_code_is_a_frame_of_the_right_size() {
     assert_eq!(frame[4], "#/quorum?n=4&at=6&embed=1");
     page.visit("#/quorum");
     page.wait_for("[data-test=stage] .node");
-    page.exec(CATCH);
+    page.exec(CAPTURE_OUTPUT);
     page.click("[data-test=share]");
     assert!(copied(&page, "copy-embed").contains("#/quorum?embed=1\""));
 }
@@ -120,10 +120,15 @@ fn pictures_are_saved_as_svg_and_png() {
                  && view.getUint32(16) == width && Math.abs(view.getUint32(20) - height) <= 1
                  && width >= 1520 }})()"
         );
-        saves(&page, &format!("save-{picture}-png"), &format!("quorum.{picture}.png"), &says);
+        assert_saves(
+            &page,
+            &format!("save-{picture}-png"),
+            &format!("quorum.{picture}.png"),
+            &says,
+        );
     };
     for picture in ["diagram", "stage"] {
-        saves(&page, &format!("save-{picture}-svg"), &format!("quorum.{picture}.svg"), svg);
+        assert_saves(&page, &format!("save-{picture}-svg"), &format!("quorum.{picture}.svg"), svg);
         png(picture);
     }
     // The picture is not blank.
@@ -144,10 +149,10 @@ fn pictures_are_saved_as_svg_and_png() {
 
 /// The picture shows the whole run, regardless of the playhead.
 #[test]
-fn a_saved_diagram_is_the_same_wherever_one_stands() {
+fn a_saved_diagram_does_not_depend_on_the_playhead() {
     let diagram = |link: &str| {
         let page = open(link);
-        saves(&page, "save-diagram-svg", "quorum.diagram.svg", "file.text.includes('<svg')");
+        assert_saves(&page, "save-diagram-svg", "quorum.diagram.svg", "file.text.includes('<svg')");
         page.exec("return window.saved[0].text")
     };
     assert!(diagram("#/quorum") == diagram("#/quorum?at=26"), "the picture depends on the moment");
@@ -158,9 +163,9 @@ fn the_run_is_saved_for_other_programs() {
     let page = open("#/quorum?loss=10%&seed=3&at=4");
     let json = "file.type == 'application/json' && JSON.parse(file.text).cast[0].name == \
                 'Clinic A' && JSON.parse(file.text).events.length > 10";
-    saves(&page, "save-json", "quorum.json", json);
+    assert_saves(&page, "save-json", "quorum.json", json);
     let mermaid = "file.text.startsWith('sequenceDiagram\\n') && file.text.includes('A->>')";
-    saves(&page, "save-mermaid", "quorum.mmd", mermaid);
+    assert_saves(&page, "save-mermaid", "quorum.mmd", mermaid);
     let shiviz = r"(() => {
         const [parser, blank] = file.text.split('\n');
         const log = [...file.text.matchAll(new RegExp(parser, 'gm'))].map(found => found.groups);
@@ -168,12 +173,12 @@ fn the_run_is_saved_for_other_programs() {
         return blank == '' && log.length > 10 && log.every(({ event, host, clock }) => {
             times[host] = (times[host] ?? 0) + 1;
             return event && JSON.parse(clock)[host] == times[host] }) })()";
-    saves(&page, "save-shiviz", "quorum.shiviz.log", shiviz);
+    assert_saves(&page, "save-shiviz", "quorum.shiviz.log", shiviz);
     page.assert_no_console_errors();
 }
 
 #[test]
-fn what_may_not_be_copied_is_shown_selected() {
+fn a_refused_clipboard_write_selects_the_text_instead() {
     let page = open("#/quorum?at=4");
     page.exec("window.refusing = true");
     for (button, field, part) in [

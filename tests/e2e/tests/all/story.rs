@@ -9,7 +9,7 @@ use e2e::{Key, Page};
 use crate::PLAYING;
 
 /// A script that returns the number of part titles and whether the current part is visible.
-const TOLD: &str = "
+const PART_VISIBILITY: &str = "
     const told = [...document.querySelectorAll('.telling h2')];
     const room = document.querySelector('.column').getBoundingClientRect();
     const { top, bottom } = told[0].getBoundingClientRect();
@@ -17,12 +17,12 @@ const TOLD: &str = "
 
 /// Parses "Part 7 of 23" as (7, 23).
 fn part(page: &Page) -> (usize, usize) {
-    let words = page.text("[data-test=beat-count]");
-    let numbers: Vec<usize> = words.split(' ').filter_map(|word| word.parse().ok()).collect();
+    let text = page.text("[data-test=beat-count]");
+    let numbers: Vec<usize> = text.split(' ').filter_map(|word| word.parse().ok()).collect();
     match numbers.as_slice() {
         [now, of] => (*now, *of),
         [of] => (0, *of),
-        _ => panic!("no part in “{words}”"),
+        _ => panic!("no part in “{text}”"),
     }
 }
 
@@ -46,8 +46,8 @@ fn next_skips_no_part_and_shows_each() {
             "the next part, or the end",
             &format!("{next} == 'Part {} of {of}' || {over}", now + 1),
         );
-        let told = page.exec(TOLD);
-        assert_eq!(told[1], true, "part {now} of {of} is out of sight");
+        let visibility = page.exec(PART_VISIBILITY);
+        assert_eq!(visibility[1], true, "part {now} of {of} is out of sight");
         now = part(&page).0;
     }
     panic!("the story does not end");
@@ -55,13 +55,13 @@ fn next_skips_no_part_and_shows_each() {
 
 /// On a phone the story tab opens first, at the current part.
 #[test]
-fn the_room_of_the_story_opens_where_it_is_told() {
+fn the_story_tab_opens_at_the_current_part() {
     let page = Page::open_sized("#/state-machine-replication?seed=1&at=250", 390, 844);
     page.wait_for("[data-test=beat-text]");
     page.click("[data-test=tab-diagram]");
     page.wait_for("[data-test=diagram] .event");
     page.click("[data-test=tab-story]");
-    page.wait_until("the part that is told", &format!("(() => {{ {TOLD} }})()[1]"));
+    page.wait_until("the part that is told", &format!("(() => {{ {PART_VISIBILITY} }})()[1]"));
     // The Next button is also available within reach of a thumb.
     page.wait_during("playing", PLAYING, || page.click("[data-test=next-part]"));
     page.assert_no_console_errors();

@@ -91,7 +91,7 @@ fn on_a_phone_every_figure_keeps_to_one_line() {
 }
 
 #[test]
-fn a_sweep_is_stopped_and_gone_on_with() {
+fn a_sweep_is_stopped_and_resumed() {
     let page = open("#/version-vector");
     // Withhold results after the first plot, so that the sweep cannot finish before it is stopped.
     page.exec(
@@ -111,7 +111,7 @@ fn a_sweep_is_stopped_and_gone_on_with() {
     page.click("[data-test=sweep-run]");
     page.wait_text("[data-test=sweep-run]", "Stop");
     page.wait_for("[data-test=sweep] progress");
-    page.wait_least("[data-test=sweep-dot]", dots); // earlier results are kept
+    page.wait_at_least("[data-test=sweep-dot]", dots); // earlier results are kept
     // A second sweep runs at the same time.
     page.exec("document.querySelectorAll('[data-test=sweep-run]')[1].click()");
     page.wait_count("[data-test=sweep] progress", 2);
@@ -120,7 +120,7 @@ fn a_sweep_is_stopped_and_gone_on_with() {
 
 /// Only experiments have a banner, which says what to watch for.
 #[test]
-fn a_banner_stands_above_what_ifs_alone() {
+fn only_experiments_have_a_banner() {
     let page = open("#/version-vector");
     assert_eq!(page.count("[data-test=what-if]"), 0);
     page.visit("#/version-vector?scheme=dotted");

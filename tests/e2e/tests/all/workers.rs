@@ -15,7 +15,7 @@ fn open(link: &str, script: &str) -> Page {
 }
 
 /// Starts one job of each kind at the same time, and waits for all results.
-fn ask(page: &Page) -> [String; 3] {
+fn run_jobs(page: &Page) -> [String; 3] {
     // Click in a single script, because `Page::click` would wait for work that runs on the main
     // thread.
     page.exec(
@@ -31,16 +31,16 @@ fn ask(page: &Page) -> [String; 3] {
 }
 
 #[test]
-fn what_takes_long_is_worked_out_by_workers_or_by_the_page() {
+fn long_jobs_give_the_same_results_with_and_without_workers() {
     let counted = "window.hired = 0;
         window.Worker = class extends Worker {
             constructor(...how) { super(...how); window.hired += 1; }
         };";
     let page = open("#/quorum", counted);
-    let worked = ask(&page);
-    let hired = page.exec("return window.hired").as_u64().expect("a number");
+    let results = run_jobs(&page);
+    let started = page.exec("return window.hired").as_u64().expect("a number");
     let most = page.exec("return Math.max(1, navigator.hardwareConcurrency - 1)").as_u64();
-    assert!((1..=most.expect("a number")).contains(&hired), "{hired} workers");
+    assert!((1..=most.expect("a number")).contains(&started), "{started} workers");
     page.assert_no_console_errors();
 
     let refused = "window.Worker = function () { throw new DOMException('none here') };";
@@ -58,7 +58,7 @@ fn what_takes_long_is_worked_out_by_workers_or_by_the_page() {
         };";
     for script in [refused, fails, only_one] {
         let page = open("#/quorum", script);
-        assert_eq!(ask(&page), worked, "the same, whoever works it out");
+        assert_eq!(run_jobs(&page), results, "the same, whoever works it out");
         page.assert_no_console_errors();
     }
 }

@@ -1,7 +1,7 @@
 //! Worksheets: building, answering, handing in and grading them.
 
 use crate::exercises::patternscope;
-use crate::grading::{catch_files, paste, save};
+use crate::grading::{capture_downloads, paste, save};
 use e2e::{ColorScheme, Key, Page};
 use serde_json::json;
 
@@ -10,7 +10,7 @@ const OWN_EXERCISE: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
 const ESSAY: &str =
     "=Any two majorities of the same clinics share a clinic, and <b>that one</b> has the write.";
 
-fn named(name: &str) -> String {
+fn by_test_id(name: &str) -> String {
     format!("[data-test={name}]")
 }
 
@@ -30,8 +30,8 @@ fn select(page: &Page, css: &str, value: &str) {
 
 /// Copies the page's link, and returns its fragment.
 fn copy_link(page: &Page) -> String {
-    page.click(&named("copy-link"));
-    let url = page.prop(&named("link"), "value").expect("a link");
+    page.click(&by_test_id("copy-link"));
+    let url = page.prop(&by_test_id("link"), "value").expect("a link");
     url[url.find('#').expect("a fragment")..].to_string()
 }
 
@@ -47,7 +47,7 @@ fn choose_file(page: &Page, input: &str, text: &str) {
 
 fn open_builder() -> Page {
     let page = Page::open("#/worksheet");
-    page.wait_for(&named("builder"));
+    page.wait_for(&by_test_id("builder"));
     page
 }
 
@@ -56,28 +56,28 @@ fn open_builder() -> Page {
 fn build() -> (String, String) {
     let page = Page::open("#/exercises");
     page.click_text("Build a worksheet");
-    page.type_keys(&named("title"), "Week <i>3</i>");
-    select(&page, &named("pattern"), "quorum");
+    page.type_keys(&by_test_id("title"), "Week <i>3</i>");
+    select(&page, &by_test_id("pattern"), "quorum");
     page.click_text("Choose R and W while clinics are down");
     page.click_text("The problem");
-    page.click(&item(2, &named("move-up")));
+    page.click(&item(2, &by_test_id("move-up")));
     paste(&page, "item-link", &format!("https://lab.example.edu/#/{OWN_EXERCISE}&do=40ms.read.B"));
-    page.click(&named("add-link"));
-    page.wait_for(&item(3, &named("item-title")));
+    page.click(&by_test_id("add-link"));
+    page.wait_for(&item(3, &by_test_id("item-title")));
     paste(&page, "item-title", "A stale read");
-    select(&page, &item(3, &named("points")), "4");
-    page.click(&named("add-choice"));
-    page.type_keys(&item(4, &named("item-title")), "What is a majority of 5?");
+    select(&page, &item(3, &by_test_id("points")), "4");
+    page.click(&by_test_id("add-choice"));
+    page.type_keys(&item(4, &by_test_id("item-title")), "What is a majority of 5?");
     page.type_keys(&item(4, ".option-row:nth-of-type(1) .text"), "Two");
     page.type_keys(&item(4, ".option-row:nth-of-type(2) .text"), "Three");
     page.click(&item(4, ".option-row:nth-of-type(2) [type=radio]"));
-    page.click(&named("add-text"));
-    page.type_keys(&item(5, &named("item-title")), "Why is it enough?");
-    page.type_keys(&named("model-answer"), "Overlap");
+    page.click(&by_test_id("add-text"));
+    page.type_keys(&item(5, &by_test_id("item-title")), "Why is it enough?");
+    page.type_keys(&by_test_id("model-answer"), "Overlap");
     page.reload();
     page.wait_text("#items", "5 items, 7 points");
     let link = copy_link(&page);
-    catch_files(&page);
+    capture_downloads(&page);
     let file = save(&page, "save-file");
     for secret in ["right", "Overlap", "read.B"] {
         assert!(!link.contains(secret), "{secret} is in {link}");
@@ -90,8 +90,8 @@ fn build() -> (String, String) {
 fn start(link: &str, id: &str, name: &str) -> Page {
     let page = Page::open(link);
     page.wait_text("h1", "Week <i>3</i>");
-    page.type_keys(&named("student-id"), id);
-    page.type_keys(&named("student-name"), name);
+    page.type_keys(&by_test_id("student-id"), id);
+    page.type_keys(&by_test_id("student-name"), name);
     page
 }
 
@@ -104,8 +104,8 @@ fn choose_quorum(page: &Page) {
             select(page, field, &value.to_string());
             page.wait_until("the setting", &format!("location.hash.includes('{name}={value}')"));
         }
-        if page.count(&named("solved")) > 0 {
-            return page.wait_for(&named("recorded"));
+        if page.count(&by_test_id("solved")) > 0 {
+            return page.wait_for(&by_test_id("recorded"));
         }
     }
     panic!("no quorum solves {}", page.link());
@@ -118,29 +118,29 @@ fn go(page: &Page, link: &str) {
 /// Completes every item using the worksheet bar, and returns the contents of the hand-in file.
 fn solve_honestly(link: &str) -> String {
     let page = start(link, "S1001", "Ada");
-    page.click(&item(1, &named("open-item")));
-    page.wait_text(&named("item-state"), "1 of 5");
+    page.click(&item(1, &by_test_id("open-item")));
+    page.wait_text(&by_test_id("item-state"), "1 of 5");
     page.press(Key::End);
-    page.wait_for(&named("recorded"));
-    page.click(&named("next-item"));
-    page.wait_text(&named("item-state"), "2 of 5");
+    page.wait_for(&by_test_id("recorded"));
+    page.click(&by_test_id("next-item"));
+    page.wait_text(&by_test_id("item-state"), "2 of 5");
     choose_quorum(&page);
-    page.click(&named("next-item"));
-    page.wait_text(&named("task"), "Read stale data");
+    page.click(&by_test_id("next-item"));
+    page.wait_text(&by_test_id("task"), "Read stale data");
     page.reload();
-    page.wait_text(&named("item-state"), "3 of 5");
-    assert_eq!(page.count(&named("recorded")), 0);
+    page.wait_text(&by_test_id("item-state"), "3 of 5");
+    assert_eq!(page.count(&by_test_id("recorded")), 0);
     go(&page, &format!("{OWN_EXERCISE}&do=40ms.read.B"));
-    page.wait_for(&named("recorded"));
-    page.click(&named("next-item"));
+    page.wait_for(&by_test_id("recorded"));
+    page.click(&by_test_id("next-item"));
     page.wait_until("the next item in focus", "document.activeElement.dataset.item === '4'");
     page.click_text("Three");
     page.type_keys(&item(5, "textarea"), ESSAY);
     page.back();
-    page.click(&named("to-worksheet"));
+    page.click(&by_test_id("to-worksheet"));
     page.reload();
-    page.wait_text(&named("tally"), "5 of 5");
-    catch_files(&page);
+    page.wait_text(&by_test_id("tally"), "5 of 5");
+    capture_downloads(&page);
     let file = save(&page, "save-hand-in");
     assert!(file.trim().ends_with(&copy_link(&page)));
     page.assert_no_console_errors();
@@ -151,21 +151,21 @@ fn solve_honestly(link: &str) -> String {
 fn forge_the_goal(link: &str) -> String {
     let forged = format!("{}&do=40ms.read.A", OWN_EXERCISE.replace("break.fresh", "least.reads.1"));
     let page = start(link, "s1003", "Cy");
-    page.click(&item(2, &named("open-item")));
+    page.click(&item(2, &by_test_id("open-item")));
     choose_quorum(&page);
-    page.click(&named("next-item"));
-    page.wait_text(&named("item-state"), "3 of 5");
+    page.click(&by_test_id("next-item"));
+    page.wait_text(&by_test_id("item-state"), "3 of 5");
     go(&page, &forged);
-    page.wait_for(&named("solved"));
-    page.wait_text(&named("item-state"), "nothing is saved");
-    page.click(&named("to-worksheet"));
+    page.wait_for(&by_test_id("solved"));
+    page.wait_text(&by_test_id("item-state"), "nothing is saved");
+    page.click(&by_test_id("to-worksheet"));
     page.click_text("Two");
-    page.wait_text(&named("tally"), "2 of 5");
+    page.wait_text(&by_test_id("tally"), "2 of 5");
     let encoded = page.exec(&format!("return encodeURIComponent({})", json!(forged)));
     let answer = format!("&solution={}&chose", encoded.as_str().expect("text"));
     let hand_in = copy_link(&page).replace("&blank=1&chose", &answer);
     page.visit(&hand_in);
-    page.wait_for(&item(3, &named("altered")));
+    page.wait_for(&item(3, &by_test_id("altered")));
     hand_in
 }
 
@@ -178,14 +178,14 @@ fn a_worksheet_is_built_solved_by_three_students_and_graded_alike_in_the_page_an
     let list = format!("Student ID,Link\ns1001,{honest}\ns1002,{copied}\ns1003,{forged}\n");
 
     let page = Page::open("#/mark-hand-ins");
-    page.wait_for(&named("mark"));
-    catch_files(&page);
+    page.wait_for(&by_test_id("mark"));
+    capture_downloads(&page);
     choose_file(&page, "mark-sheet", &file);
     let has_file = "document.querySelector('[data-test=mark-exercise]').value.includes('Overlap')";
     page.wait_until("the worksheet", has_file);
     paste(&page, "mark-list", &list);
-    page.click(&named("mark"));
-    page.wait_count(&named("mark-row"), 3);
+    page.click(&by_test_id("mark"));
+    page.wait_count(&by_test_id("mark-row"), 3);
     let in_page = save(&page, "save-grades");
     page.assert_no_console_errors();
 
@@ -209,29 +209,29 @@ fn a_worksheet_is_built_solved_by_three_students_and_graded_alike_in_the_page_an
 fn the_builder_loses_nothing_to_bad_input_or_a_replaced_draft() {
     let page = open_builder();
     paste(&page, "title", &"x".repeat(121));
-    page.click(&named("add-text"));
-    page.type_keys(&named("item-title"), "Why?");
-    page.click(&named("copy-link"));
-    page.wait_text(&named("problems"), "121");
-    assert_eq!(page.count(&named("link")), 0);
+    page.click(&by_test_id("add-text"));
+    page.type_keys(&by_test_id("item-title"), "Why?");
+    page.click(&by_test_id("copy-link"));
+    page.wait_text(&by_test_id("problems"), "121");
+    assert_eq!(page.count(&by_test_id("link")), 0);
 
-    page.type_keys(&named("item-link"), "quorum?n=many\n");
-    page.wait_text(&named("add-error"), "n=many");
-    assert_eq!(page.prop(&named("item-link"), "value").as_deref(), Some("quorum?n=many"));
+    page.type_keys(&by_test_id("item-link"), "quorum?n=many\n");
+    page.wait_text(&by_test_id("add-error"), "n=many");
+    assert_eq!(page.prop(&by_test_id("item-link"), "value").as_deref(), Some("quorum?n=many"));
     choose_file(&page, "sheet-file", "worksheet 1\ntitle A\nopton B");
-    page.wait_text(&named("open-error"), "Line 3");
+    page.wait_text(&by_test_id("open-error"), "Line 3");
     choose_file(&page, "sheet-file", &"x".repeat(600_000));
-    page.wait_text(&named("open-error"), "512 KB");
+    page.wait_text(&by_test_id("open-error"), "512 KB");
 
-    page.click(&named("open-ready"));
+    page.click(&by_test_id("open-ready"));
     page.wait_count("[data-item]", 10);
     page.reload();
-    page.click(&named("undo"));
+    page.click(&by_test_id("undo"));
     page.wait_text("[data-item]", "Why?");
-    assert_eq!(page.prop(&named("title"), "value"), Some("x".repeat(121)));
-    page.click(&named("remove"));
+    assert_eq!(page.prop(&by_test_id("title"), "value"), Some("x".repeat(121)));
+    page.click(&by_test_id("remove"));
     page.wait_gone("[data-item]");
-    page.click(&named("undo"));
+    page.click(&by_test_id("undo"));
     page.wait_text("[data-item]", "Why?");
     page.assert_no_console_errors();
 }
@@ -239,23 +239,23 @@ fn the_builder_loses_nothing_to_bad_input_or_a_replaced_draft() {
 #[test]
 fn a_link_reopens_in_the_builder_without_its_keys_and_a_cut_one_is_refused() {
     let lecturer = open_builder();
-    lecturer.click(&named("open-ready"));
+    lecturer.click(&by_test_id("open-ready"));
     let link = copy_link(&lecturer);
     let colleague = open_builder();
     paste(&colleague, "sheet-link", &link);
-    colleague.click(&named("open-link"));
-    colleague.wait_count(&named("no-key"), 3);
+    colleague.click(&by_test_id("open-link"));
+    colleague.wait_count(&by_test_id("no-key"), 3);
     assert_eq!(copy_link(&colleague), link);
     colleague.visit(&link[..link.len() / 2]);
-    colleague.wait_text(&named("worksheet-error"), "cut off");
+    colleague.wait_text(&by_test_id("worksheet-error"), "cut off");
 }
 
 #[test]
 fn items_are_reordered_by_keyboard_without_losing_the_focus() {
     let page = open_builder();
-    page.click(&named("open-ready"));
+    page.click(&by_test_id("open-ready"));
     let first = page.text(&item(1, "bdi"));
-    page.type_keys(&item(1, &named("move-down")), " ");
+    page.type_keys(&item(1, &by_test_id("move-down")), " ");
     page.wait_text(&item(2, "bdi"), &first);
     page.press(Key::Enter);
     page.wait_text(&item(3, "bdi"), &first);
@@ -271,18 +271,18 @@ fn type_key_by_key(page: &Page, css: &str, text: &str) {
 #[test]
 fn a_field_keeps_the_focus_while_its_errors_come_and_go() {
     let page = open_builder();
-    page.click(&named("add-choice"));
-    page.click(&named("copy-link"));
-    page.wait_count(&named("item-problem"), 3);
-    type_key_by_key(&page, &named("title"), "quiz");
-    type_key_by_key(&page, &named("item-title"), "how many");
+    page.click(&by_test_id("add-choice"));
+    page.click(&by_test_id("copy-link"));
+    page.wait_count(&by_test_id("item-problem"), 3);
+    type_key_by_key(&page, &by_test_id("title"), "quiz");
+    type_key_by_key(&page, &by_test_id("item-title"), "how many");
     type_key_by_key(&page, ".option-row:nth-of-type(1) .text", "t");
     // After its first keystroke, this option duplicates the first option.
     type_key_by_key(&page, ".option-row:nth-of-type(2) .text", "two");
-    page.click(&named("preview"));
-    page.click(&named("copy-link"));
-    page.wait_text(&named("id-error"), "empty");
-    type_key_by_key(&page, &named("student-id"), "s12");
+    page.click(&by_test_id("preview"));
+    page.click(&by_test_id("copy-link"));
+    page.wait_text(&by_test_id("id-error"), "empty");
+    type_key_by_key(&page, &by_test_id("student-id"), "s12");
     page.assert_no_console_errors();
 }
 
@@ -291,32 +291,32 @@ fn the_lecturer_labels_the_id_and_is_warned_of_a_question_without_a_right_option
     let page = Page::open("#/");
     page.wait_for("[data-test=for-teachers] [href='#/mark-hand-ins']");
     page.click("[data-test=for-teachers] [href='#/worksheet']");
-    page.wait_for(&named("builder"));
+    page.wait_for(&by_test_id("builder"));
     let file = "worksheet 1\ntitle A\nchoice How many?\noption Two\noption Three\n\
         exercise quorum?exercise=stale-read.assigned\ntitle B";
     choose_file(&page, "sheet-file", file);
-    page.wait_for(&item(2, &named("has-variants")));
-    page.type_keys(&named("id-label"), "University email");
+    page.wait_for(&item(2, &by_test_id("has-variants")));
+    page.type_keys(&by_test_id("id-label"), "University email");
     let link = copy_link(&page);
-    page.wait_text(&named("no-keys"), "item 1");
+    page.wait_text(&by_test_id("no-keys"), "item 1");
     page.visit(&link);
     page.wait_text(".identity", "University email");
-    page.wait_text(&named("need-id"), "University email");
+    page.wait_text(&by_test_id("need-id"), "University email");
     page.click_text("Two");
-    page.wait_text(&item(1, &named("state")), "Answered");
+    page.wait_text(&item(1, &by_test_id("state")), "Answered");
     assert_eq!(page.count(".is-done"), 0);
 }
 
 #[test]
 fn a_run_with_notes_goes_from_the_editor_into_the_draft_once() {
     let page = open_builder();
-    page.type_keys(&named("title"), "Week 3");
-    page.click(&named("open-run"));
-    page.click(&named("share"));
-    page.click(&named("prepare"));
-    type_key_by_key(&page, &named("make-note"), "look");
-    page.click(&named("add-note"));
-    page.click(&named("add-to-worksheet"));
+    page.type_keys(&by_test_id("title"), "Week 3");
+    page.click(&by_test_id("open-run"));
+    page.click(&by_test_id("share"));
+    page.click(&by_test_id("prepare"));
+    type_key_by_key(&page, &by_test_id("make-note"), "look");
+    page.click(&by_test_id("add-note"));
+    page.click(&by_test_id("add-to-worksheet"));
     page.wait_text(&item(1, "bdi"), "a run with notes");
     page.reload();
     let link = copy_link(&page);
@@ -328,7 +328,7 @@ fn a_run_with_notes_goes_from_the_editor_into_the_draft_once() {
 #[test]
 fn an_exercise_shows_its_task_on_a_phone_and_start_again_on_a_laptop() {
     let assert_visible = |page: &Page, name: &str| {
-        page.wait_for(&named(name));
+        page.wait_for(&by_test_id(name));
         let is_inside = format!(
             "(it => it.getBoundingClientRect().bottom
                 <= it.closest('.column').getBoundingClientRect().bottom)
@@ -339,16 +339,16 @@ fn an_exercise_shows_its_task_on_a_phone_and_start_again_on_a_laptop() {
     let page = Page::open_sized("#/quorum?exercise=stale-read.id.s1", 390, 750);
     assert_visible(&page, "task");
     page.visit("#/worksheet");
-    page.wait_for(&named("builder"));
+    page.wait_for(&by_test_id("builder"));
     let file = "worksheet 1\ntitle A\nexercise quorum?exercise=stale-read.assigned\ntitle B";
     choose_file(&page, "sheet-file", file);
-    page.click(&named("preview"));
-    page.type_keys(&named("student-id"), "s1");
-    page.click(&named("open-item"));
-    page.wait_for(&named("worksheet-bar"));
+    page.click(&by_test_id("preview"));
+    page.type_keys(&by_test_id("student-id"), "s1");
+    page.click(&by_test_id("open-item"));
+    page.wait_for(&by_test_id("worksheet-bar"));
     assert_visible(&page, "task");
     page.set_viewport(1440, 790);
-    page.click(&named("give-hint"));
+    page.click(&by_test_id("give-hint"));
     assert_visible(&page, "start-again");
 }
 
@@ -364,23 +364,23 @@ fn every_view_passes_axe_and_fits_a_desktop_and_a_phone() {
             let scrolled = page.exec("return document.documentElement.scrollWidth");
             assert!(scrolled.as_u64() <= Some(width.into()), "{view} is {scrolled} px wide");
         };
-        select(&page, &named("ready"), "Quorum reads and writes");
-        page.click(&named("open-ready"));
-        select(&page, &named("pattern"), "quorum");
-        page.click(&item(3, &named("toggle")));
-        check(&named("add-chapter"));
-        page.click(&named("preview"));
-        page.click(&named("need-id"));
-        check(&named("worksheet"));
-        page.type_keys(&named("student-id"), "s1");
+        select(&page, &by_test_id("ready"), "Quorum reads and writes");
+        page.click(&by_test_id("open-ready"));
+        select(&page, &by_test_id("pattern"), "quorum");
+        page.click(&item(3, &by_test_id("toggle")));
+        check(&by_test_id("add-chapter"));
+        page.click(&by_test_id("preview"));
+        page.click(&by_test_id("need-id"));
+        check(&by_test_id("worksheet"));
+        page.type_keys(&by_test_id("student-id"), "s1");
         let hand_in = copy_link(&page);
         page.click("[aria-label='Go to item 4']");
         page.wait_until("the item in focus", "document.activeElement.dataset.item === '4'");
         page.press(Key::Tab);
         page.press(Key::Enter);
-        page.wait_for(&named("exercise"));
-        check(&named("worksheet-bar"));
+        page.wait_for(&by_test_id("exercise"));
+        check(&by_test_id("worksheet-bar"));
         page.visit(&hand_in);
-        check(&named("review"));
+        check(&by_test_id("review"));
     }
 }

@@ -5,7 +5,7 @@
 use super::{Group, member_name};
 use crate::draw::{Anchor, Color, Item, Rect, Room, Shape, Sign, things};
 use crate::patterns::failure_detector::scene::{INSET, caption, label, seconds};
-use crate::patterns::failure_detector::swim::standing::State;
+use crate::patterns::failure_detector::swim::member_status::State;
 use crate::sim::{NodeId, Span};
 
 const LANES: [(&str, Color, Sign); 3] = [
@@ -16,7 +16,7 @@ const LANES: [(&str, Color, Sign); 3] = [
 
 /// Returns three groups of members: those that consider `subject` alive, those that suspect it, and
 /// those that consider it dead or to have left.
-pub(super) fn sorted(group: &Group<'_>, subject: NodeId) -> [Vec<NodeId>; 3] {
+pub(super) fn members_by_belief(group: &Group<'_>, subject: NodeId) -> [Vec<NodeId>; 3] {
     let mut lanes = [Vec::new(), Vec::new(), Vec::new()];
     for (id, member) in group.active_members().filter(|(id, _)| *id != subject) {
         match member.roster.get(&subject).map(|standing| standing.state) {
@@ -62,11 +62,11 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
     let has_left = group.active_members().any(|(_, member)| {
         member.roster.get(&subject).is_some_and(|standing| standing.state == State::Left)
     });
-    let sorted = sorted(group, subject);
+    let sorted = members_by_belief(group, subject);
     let is_undecided = sorted[2].is_empty();
     let lanes = LANES.into_iter().zip(sorted);
     let mut discs = Vec::new();
-    for (index, ((word, color, sign), ids)) in (0_u8..).zip(lanes) {
+    for (index, ((word, color, icon), ids)) in (0_u8..).zip(lanes) {
         let shift = f64::from(index);
         let lane = first.part(step.0 * shift, step.1 * shift, first.width, first.height);
         let word = if has_left && color == Color::Bad { "gone" } else { word };
@@ -74,12 +74,12 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
         let nobody = caption(lane.at(8.0, header + pitch / 2.0), "nobody");
         let lane_item = Item::new(word, lane)
             .shape(Shape::rect(lane, 9.0).solid(color.tint()))
-            .shape(sign.shape(at, color, 0.75))
+            .shape(icon.shape(at, color, 0.75))
             .shape(label(at.offset(13.0, 0.0), word, color).anchor(Anchor::Start))
             .children(ids.is_empty().then(|| Item::of_text("nobody", nobody)));
         inset = inset.child(lane_item.backdrop());
-        for (place, id) in (0..).zip(ids) {
-            let (column, row) = (f64::from(place % per_row), f64::from(place / per_row));
+        for (position, id) in (0..).zip(ids) {
+            let (column, row) = (f64::from(position % per_row), f64::from(position / per_row));
             let center = lane.at(4.0 + pitch * (column + 0.5), header + pitch * (row + 0.5));
             let disc = Shape::circle(center, pitch / 2.0 - 1.0).fill(Color::METAL);
             let number = label(center, (id.0 + 1).to_string(), Color::Ink);

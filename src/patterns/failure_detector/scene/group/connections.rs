@@ -14,7 +14,7 @@ const CUTS_MAX: usize = 16;
 fn lines(group: &Group<'_>, key: &str, pairs: &[(NodeId, NodeId)], style: (Color, Dash)) -> Item {
     let mut path = String::new();
     for (a, b) in pairs {
-        for (command, at) in [('M', group.ring.place(*a)), ('L', group.ring.place(*b))] {
+        for (command, at) in [('M', group.ring.position(*a)), ('L', group.ring.position(*b))] {
             path.push_str(&format!("{command}{} {}", at.x as i64, at.y as i64));
         }
     }

@@ -9,12 +9,12 @@ mod ring;
 
 use super::{DetectorShot, Outage, label, latest_outage};
 use crate::draw::{
-    Capsule, Cargo, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Sign,
-    things,
+    Capsule, CapsuleContent, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape,
+    Sign, things,
 };
 use crate::patterns::failure_detector::protocol::Node;
 use crate::patterns::failure_detector::swim::member::Phase;
-use crate::patterns::failure_detector::swim::standing::State;
+use crate::patterns::failure_detector::swim::member_status::State;
 use crate::patterns::failure_detector::swim::text::{
     member as member_name, message_name, message_title,
 };
@@ -44,10 +44,10 @@ pub(super) fn draw(
 ) -> Option<Scene> {
     let group = Group { detector, shot, ring: Ring::new(detector.swim.members, room)? };
     let subject = group.subject();
-    let decided = group.decided();
+    let decided = group.latest_decision();
     // When a member has just made a decision, hide a probe by any other member, which would
     // distract from it.
-    let probe = Probe::open(&group, subject)
+    let probe = Probe::in_progress(&group, subject)
         .filter(|probe| decided.as_ref().is_none_or(|(id, _)| *id == probe.prober));
     let mut scene = Scene::new(room);
     for (id, member) in group.members() {
@@ -70,16 +70,20 @@ pub(super) fn draw(
         let is_labeled = match message {
             Message::Heartbeat { .. } => false,
             Message::Ping { .. } | Message::Ack { .. } | Message::PingReq { .. } => {
-                is_current || (is_probe && flight.is_under_way())
+                is_current || (is_probe && flight.is_in_transit())
             }
             Message::Join { .. } | Message::Welcome { .. } | Message::Leave { .. } => true,
         };
         let track = group.ring.track(sent.from, sent.to);
         if is_labeled || flight.progress == Progress::Held {
             busy.push(ends);
-            scene.send(flight, track, Cargo::new(message_title(message), message_name(message)));
+            scene.send(
+                flight,
+                track,
+                CapsuleContent::new(message_title(message), message_name(message)),
+            );
         } else if !(is_probe && flight.progress == Progress::Lost) {
-            scene.deliver(flight, track, Cargo::default());
+            scene.deliver(flight, track, CapsuleContent::default());
         }
     }
     if let Some(probe) = &probe {
@@ -101,7 +105,7 @@ fn swim_note(note: &message::Note) -> Option<&Note> {
 
 /// Adds a chip at the first of the `candidates` where it fits into the scene and covers nothing. If
 /// there is no such position, the chip is omitted.
-fn add_chip(scene: &mut Scene, key: &str, places: &[Point], (words, color, sign): Chip<'_>) {
+fn add_chip(scene: &mut Scene, key: &str, candidates: &[Point], (text, color, icon): Chip<'_>) {
     let is_free = |chip: &Item| {
         let solid = scene.items.iter().filter(|item| !item.is_backdrop).map(|item| item.bounds);
         let labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
@@ -109,7 +113,7 @@ fn add_chip(scene: &mut Scene, key: &str, places: &[Point], (words, color, sign)
         scene.room.area().contains(chip.bounds)
             && !taken.any(|bounds| bounds.grown(2.0).overlaps(chip.bounds))
     };
-    let chip = places.iter().map(|at| things::chip(key, *at, words, color, sign)).find(is_free);
+    let chip = candidates.iter().map(|at| things::chip(key, *at, text, color, icon)).find(is_free);
     scene.items.extend(chip);
 }
 
@@ -179,7 +183,7 @@ impl<'s> Group<'s> {
     /// Returns a disc with the member's number. If the member is crashed, paused, joining or has
     /// left, returns a wider box that also names that state.
     fn member(&self, id: NodeId, member: &Member, color: Color) -> Item {
-        let (center, radius) = (self.ring.place(id), self.ring.radius);
+        let (center, radius) = (self.ring.position(id), self.ring.radius);
         let (key, number) = (format!("member-{}", id.0 + 1), (id.0 + 1).to_string());
         let Some((word, color, _)) = self.outage(id, member) else {
             let disc = Shape::circle(center, radius).tinted(color);
@@ -198,39 +202,39 @@ impl<'s> Group<'s> {
     }
 
     /// Returns the member that has just decided something, and its decision.
-    fn decided(&self) -> Option<(NodeId, Decision)> {
+    fn latest_decision(&self) -> Option<(NodeId, Decision)> {
         let latest = self.shot.notes().iter().rev().take_while(|it| it.0 == self.shot.event);
         let decided = latest.filter_map(|(_, id, note)| Some((*id, decision(swim_note(note)?)?)));
         decided.last()
     }
 
     /// Adds a chip with the decision of member `id` at a free place near that member.
-    fn add_decision(&self, id: NodeId, (words, color, sign): Decision, scene: &mut Scene) {
+    fn add_decision(&self, id: NodeId, (text, color, icon): Decision, scene: &mut Scene) {
         let is_narrow = self.ring.room == Room::Narrow;
-        let words = if is_narrow { words.replace("Member ", "") } else { words };
-        let (at, center) = (self.ring.place(id), self.ring.center);
-        let half = things::chip_width(&words, Some(sign)) / 2.0;
+        let text = if is_narrow { text.replace("Member ", "") } else { text };
+        let (at, center) = (self.ring.position(id), self.ring.center);
+        let half = things::chip_width(&text, Some(icon)) / 2.0;
         let (beside, apart) = (half + self.ring.radius + 10.0, self.ring.radius + 18.0);
         let (inward, outward) = ((center.x - at.x).signum(), (at.y - center.y).signum());
-        let mut places = Vec::new();
+        let mut candidates = Vec::new();
         let outside = [(0.0, apart), (half - 20.0, apart), (-beside, 0.0), (-30.0, -apart)];
         for (dx, dy) in outside.into_iter().chain([(beside, 0.0), (0.0, -apart)]) {
-            places.push(at.offset(dx * inward, dy * outward));
+            candidates.push(at.offset(dx * inward, dy * outward));
         }
-        places.extend([0.4, 0.7, 1.0].map(|share| at.toward(center, share)));
-        add_chip(scene, "decision", &places, (&words, color, Some(sign)));
+        candidates.extend([0.4, 0.7, 1.0].map(|share| at.toward(center, share)));
+        add_chip(scene, "decision", &candidates, (&text, color, Some(icon)));
     }
 
     fn verdict(&self) -> (String, Color) {
         let members = u32::from(self.detector.swim.members);
-        let words = match self.detector.swim.probe {
+        let text = match self.detector.swim.probe {
             Order::Everybody => format!("{} heartbeats a period", members * (members - 1)),
             Order::RoundRobin | Order::Random => {
                 format!("{} messages in a quiet period", 2 * members)
             }
         };
         match self.shot.world.history().swim.false_deaths {
-            0 => (words, Color::Soft),
+            0 => (text, Color::Soft),
             count => (format!("Live members declared dead: {count}"), Color::Bad),
         }
     }
@@ -242,7 +246,7 @@ impl<'s> Group<'s> {
                 summary.push_str(&format!(" {}: {word}.", member_name(id)));
             }
         }
-        let [alive, suspect, dead] = beliefs::sorted(self, subject).map(|ids| ids.len());
+        let [alive, suspect, dead] = beliefs::members_by_belief(self, subject).map(|ids| ids.len());
         let name = member_name(subject);
         format!(
             "{summary} {name} is listed as alive by {alive}, as a suspect by {suspect}, and as \

@@ -10,7 +10,7 @@ use crate::run::trace::Ending;
 use crate::sim::NodeId;
 
 /// Candidate positions for a hop's label, as fractions of its length.
-const PLACES: [f64; 7] = [0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8];
+const LABEL_POSITIONS: [f64; 7] = [0.5, 0.38, 0.62, 0.28, 0.72, 0.2, 0.8];
 
 /// An indirect probe.
 pub(super) struct Probe<'s> {
@@ -25,14 +25,14 @@ pub(super) struct Probe<'s> {
 struct Hop {
     from: NodeId,
     to: NodeId,
-    words: &'static str,
+    label: &'static str,
     color: Color,
 }
 
 impl<'s> Probe<'s> {
     /// Returns the oldest indirect probe of `target` that is still in progress, which means that
     /// the prober's protocol period has not ended.
-    pub(super) fn open(group: &Group<'s>, target: NodeId) -> Option<Probe<'s>> {
+    pub(super) fn in_progress(group: &Group<'s>, target: NodeId) -> Option<Probe<'s>> {
         let (shot, config) = (group.shot, &group.detector.swim);
         let lasts = config.period.0 - config.answer().0 + config.period.0 / 100;
         let is_recent = |event: u32| shot.now().since(shot.trace.record(event).time).0 <= lasts;
@@ -62,7 +62,7 @@ impl<'s> Probe<'s> {
 
     fn hops(&self, group: &Group<'_>) -> Vec<Hop> {
         let shot = group.shot;
-        let hop = |from, to, words, color| Hop { from, to, words, color };
+        let hop = |from, to, words, color| Hop { from, to, label: words, color };
         let mut hops = vec![hop(self.prober, self.target, "Ping: no ack", Color::Bad)];
         let mut add = |new: Hop| {
             // Remove any earlier hop between the same two members, so that an ack replaces the
@@ -100,13 +100,13 @@ impl<'s> Probe<'s> {
         busy: &[(NodeId, NodeId)],
         scene: &mut Scene,
     ) {
-        for Hop { from, to, words, color } in self.hops(group) {
+        for Hop { from, to, label: words, color } in self.hops(group) {
             let track = group.ring.track(from, to);
             let key = format!("hop-{}-{}", from.0, to.0);
             scene.add(arrow(&key, &track, color));
             if !busy.contains(&(from, to)) && !busy.contains(&(to, from)) {
-                let places = PLACES.map(|share| track.at(share));
-                super::add_chip(scene, &format!("{key}-label"), &places, (words, color, None));
+                let candidates = LABEL_POSITIONS.map(|share| track.at(share));
+                super::add_chip(scene, &format!("{key}-label"), &candidates, (words, color, None));
             }
         }
     }

@@ -14,21 +14,21 @@ pub(super) struct Ring {
     /// The space for the inset.
     pub(super) inset: Rect,
     pub(super) center: Point,
-    places: Vec<Point>,
+    positions: Vec<Point>,
 }
 
 impl Ring {
     /// Lays out a group of `members`. Returns `None` if there are so many that their discs would
     /// touch.
     pub(super) fn new(members: u16, room: Room) -> Option<Ring> {
-        let (center, radii, inset, most) = match room {
+        let (center, radii, inset, max_members) = match room {
             Room::Wide => ((396.0, 220.0), (356.0, 190.0), Rect::new(804.0, 8.0, 228.0, 424.0), 24),
             Room::Presenting => {
                 ((321.0, 176.0), (286.0, 152.0), Rect::new(650.0, 3.0, 211.0, 346.0), 20)
             }
             Room::Narrow => ((180.0, 112.0), (146.0, 92.0), Rect::new(3.0, 232.0, 354.0, 86.0), 10),
         };
-        if members > most {
+        if members > max_members {
             return None;
         }
         let center = Point::new(center.0, center.1);
@@ -38,19 +38,19 @@ impl Ring {
         };
         // Space the members by arc length. Equal angles would crowd the ends of a flat ellipse.
         let outline = (1..=STEPS).map(at).fold(Track::from(at(0)), Track::line_to);
-        let places = (0..members).map(|id| outline.at(f64::from(id) / f64::from(members)));
+        let positions = (0..members).map(|id| outline.at(f64::from(id) / f64::from(members)));
         let radius = if room == Room::Narrow || members > 12 { 16.0 } else { 22.0 };
-        Some(Ring { room, radius, inset, center, places: places.collect() })
+        Some(Ring { room, radius, inset, center, positions: positions.collect() })
     }
 
-    pub(super) fn place(&self, id: NodeId) -> Point {
-        self.places[id.index()]
+    pub(super) fn position(&self, id: NodeId) -> Point {
+        self.positions[id.index()]
     }
 
     /// Returns the track between two members. Between close neighbors it bends toward the center,
     /// so that a message has room.
     pub(super) fn track(&self, from: NodeId, to: NodeId) -> Track {
-        let (a, b) = (self.place(from), self.place(to));
+        let (a, b) = (self.position(from), self.position(to));
         let step =
             |from: Point, to: Point, by: f64| from.toward(to, by / from.distance(to).max(1.0));
         let margin = self.radius + 4.0;

@@ -15,21 +15,22 @@ use crate::patterns::failure_detector::swim::theory::{
 };
 use crate::patterns::failure_detector::tests::count;
 use crate::patterns::testing::{
-    assert_no_violations, badges, breaks, experiment, holds, metric, notes, promised, run, standing,
+    assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
+    promised, run, standing,
 };
-use crate::run::trace::{Standing, Trace};
+use crate::run::trace::{PropertyStatus, Trace};
 
 type L = FailureDetector;
 
 /// Runs the experiment for a claim, and asserts that its guarantees hold.
-fn claim(id: &str) -> Trace {
-    let trace = broken(id);
+fn run_claim(id: &str) -> Trace {
+    let trace = run_experiment(id);
     assert_no_violations(&trace);
     trace
 }
 
 /// Runs an experiment without checking its guarantees.
-fn broken(id: &str) -> Trace {
+fn run_experiment(id: &str) -> Trace {
     run::<L>(experiment::<L>(id))
 }
 
@@ -54,8 +55,8 @@ fn sample(query: &str, name: &str, seeds: u64) -> (f64, f64) {
 /// 1 in a group of n.
 #[test]
 fn swim_costs_the_same_per_member_whatever_the_size() {
-    assert_eq!(metric(&claim("constant-load"), "messages"), Some(2.0));
-    assert_eq!(metric(&claim("all-to-all"), "messages"), Some(19.0));
+    assert_eq!(metric(&run_claim("constant-load"), "messages"), Some(2.0));
+    assert_eq!(metric(&run_claim("all-to-all"), "messages"), Some(19.0));
     for members in [3, 8, 30, 100, 200] {
         let query = format!("detector=swim&members={members}&periods=8&skip=all");
         let trace = run::<L>(&query);
@@ -83,7 +84,7 @@ fn a_crash_costs_little() {
 /// theoretical value, which hardly depends on the group size.
 #[test]
 fn a_crash_is_probed_as_soon_as_theory_says() {
-    assert!(metric(&claim("first-probe"), "first_probe").is_some());
+    assert!(metric(&run_claim("first-probe"), "first_probe").is_some());
     for (members, seeds) in [(3, 600), (5, 600), (20, 300), (60, 150)] {
         let base = format!("detector=swim&members={members}&periods=15&skip=2&skip=3&skip=4");
         for (order, expected) in [
@@ -125,9 +126,9 @@ fn theory_is_shown_only_where_it_applies() {
 /// Claim 10, continued: every member learns of the crash.
 #[test]
 fn all_members_learn_of_a_crash() {
-    let trace = claim("to-the-last");
-    holds(&trace, LEARN);
-    holds(&trace, LIVE);
+    let trace = run_claim("to-the-last");
+    assert_holds(&trace, LEARN);
+    assert_holds(&trace, LIVE);
     assert!(count(&trace, "suspects-too") > 0);
     let all = badges(&trace);
     assert!(all[..7].iter().all(|badge| badge == "7 up"), "{all:?}");
@@ -150,38 +151,38 @@ fn all_members_learn_of_a_crash() {
 /// dead.
 #[test]
 fn indirect_probes_survive_a_bad_link() {
-    let trace = claim("others-reach-it");
-    holds(&trace, LIVE);
+    let trace = run_claim("others-reach-it");
+    assert_holds(&trace, LIVE);
     assert_eq!(metric(&trace, "false_deaths"), Some(0.0));
     assert!(count(&trace, "asks-others") > 0);
-    let around = trace.letters.iter().filter(|letter| letter.label.starts_with("PING-REQ"));
+    let around = trace.letters.iter().filter(|message| message.label.starts_with("PING-REQ"));
     assert!(around.count() >= 3);
-    let trace = claim("nobody-asked");
-    let why = breaks(&trace, LIVE);
+    let trace = run_claim("nobody-asked");
+    let why = assert_violated(&trace, LIVE);
     assert!(why.contains("Member 1") && why.contains("Member 2"), "{why}");
     assert!(promised(&trace, LIVE).is_err());
     for seed in 1..=60 {
         let query = format!(
             "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal&seed={seed}"
         );
-        holds(&run::<L>(&query), LIVE);
+        assert_holds(&run::<L>(&query), LIVE);
         let alone = run::<L>(&format!("{query}&k=0"));
-        assert!(matches!(standing(&alone, LIVE), Standing::Broken(..)), "{seed}");
+        assert!(matches!(standing(&alone, LIVE), PropertyStatus::Broken(..)), "{seed}");
     }
 }
 
 /// Claim 12: a slow member refutes the suspicion. Without a suspicion timeout it is declared dead.
 #[test]
 fn a_slow_member_refutes_its_suspicion() {
-    let trace = claim("slow-refutes");
-    holds(&trace, LIVE);
+    let trace = run_claim("slow-refutes");
+    assert_holds(&trace, LIVE);
     assert_eq!(metric(&trace, "refutations"), Some(1.0));
     assert_eq!(count(&trace, "refutes"), 1);
     let link = experiment::<L>("slow-refutes");
     assert!(has_note(link, |note| matches!(note, Note::Refutes { of } if of.number == 1)));
     assert!(badges(&trace).iter().all(|badge| badge == "8 up"));
-    let trace = claim("no-time");
-    breaks(&trace, LIVE);
+    let trace = run_claim("no-time");
+    assert_violated(&trace, LIVE);
     assert_eq!(count(&trace, "new-instance"), 1);
     assert!(badges(&trace).iter().all(|badge| badge == "8 up"), "{:?}", badges(&trace));
 }
@@ -208,8 +209,8 @@ fn suspicion_protects_slow_members() {
 
 #[test]
 fn both_sides_of_a_partition_find_each_other() {
-    let trace = claim("partition");
-    breaks(&trace, LIVE);
+    let trace = run_claim("partition");
+    assert_violated(&trace, LIVE);
     assert!(badges(&trace).iter().all(|badge| badge == "8 up"), "{:?}", badges(&trace));
     assert!(count(&trace, "looks-again") > 0);
 }
@@ -260,14 +261,14 @@ fn every_mistake_breaks_its_property() {
         ("later-wins", FORWARD, &[OWNER, SUICIDE, REFUTES, LIVES]),
         ("new-instance", LIVES, &[OWNER, SUICIDE, FORWARD, REFUTES]),
     ] {
-        let trace = broken(id);
+        let trace = run_experiment(id);
         assert_eq!(promised(&trace, property), Ok(()), "{id}");
-        breaks(&trace, property);
-        others.iter().for_each(|other| holds(&trace, other));
+        assert_violated(&trace, property);
+        others.iter().for_each(|other| assert_holds(&trace, other));
     }
-    let trace = broken("refute");
-    breaks(&trace, LIVE);
-    breaks(&trace, SUICIDE);
-    let all = badges(&broken("new-instance"));
+    let trace = run_experiment("refute");
+    assert_violated(&trace, LIVE);
+    assert_violated(&trace, SUICIDE);
+    let all = badges(&run_experiment("new-instance"));
     assert!(all[..7].iter().all(|badge| badge == "7 up"), "{all:?}");
 }

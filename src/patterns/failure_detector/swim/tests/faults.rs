@@ -7,7 +7,7 @@ use crate::patterns::failure_detector::FailureDetector;
 use crate::patterns::failure_detector::swim::guarantees::{LEARN, bound};
 use crate::patterns::failure_detector::tests::count;
 use crate::patterns::testing::{assert_no_violations, badges, run, standing};
-use crate::run::trace::{Standing, Stretch, StretchKind};
+use crate::run::trace::{PropertyStatus, Stretch, StretchKind};
 use crate::sim::random::{Random, Tag, below};
 use rand_pcg::Pcg32;
 
@@ -64,12 +64,12 @@ fn guarantees_hold_under_random_faults() {
         let (query, _) = random_faults(number, &["0", "0", "5", "30"]);
         let trace = run::<L>(&query);
         for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
-            let broken = matches!(verdict.standing, Standing::Broken(..));
+            let broken = matches!(verdict.standing, PropertyStatus::Broken(..));
             assert!(!broken, "{query}\n{}: {:?}", verdict.name, verdict.standing);
         }
         let is_down = |one: &Stretch| matches!(one.kind, StretchKind::Down(_));
         let crashed = trace.stretches.iter().any(is_down);
-        judged += u32::from(crashed && *standing(&trace, LEARN) == Standing::Held);
+        judged += u32::from(crashed && *standing(&trace, LEARN) == PropertyStatus::Held);
         deaths += u32::from(count(&trace, "declares-dead") > 0);
     }
     assert!(judged > 300 && deaths > 500, "{judged} {deaths}");

@@ -1,7 +1,7 @@
 //! Tests SWIM's claims, its fault tolerance, and the effects of switching off its rules.
 
-mod accusers;
+mod confirmations;
 mod claims;
-mod deadlines;
+mod pause_detection;
 mod faults;
-mod single;
+mod handlers;

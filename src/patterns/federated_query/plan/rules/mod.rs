@@ -1,7 +1,7 @@
 //! Rules with which the planner rewrites a query plan to make it cheaper, without changing its
 //! result.
 
-pub(super) mod columns;
-pub(super) mod filters;
-pub(super) mod nulls;
-pub(super) mod ranges;
+pub(super) mod projection_pushdown;
+pub(super) mod predicate_pushdown;
+pub(super) mod null_rejection;
+pub(super) mod partition_pruning;

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use e2e::Page;
 
-use crate::figures::{Figures, Side, compare, read, run};
-use crate::table::{Row, Table, attempt};
+use crate::samples::{Results, Samples, compare, parse, run};
+use crate::table::{Row, Table, catch_panic};
 
 /// Number of rounds. Native and wasm runs alternate, so that machine load affects both.
 const ROUNDS: usize = 5;
@@ -18,12 +18,12 @@ const FIRST: &str = "  the same, the first time after loading";
 pub const CHECKS: &str = "checks/";
 
 /// Adds the engine's rows to `table`, and returns the native measurements.
-pub fn measure(table: &Table, native: &Path, folder: &Path) -> Side {
-    let page = attempt(|| Page::start_at(folder.to_owned()));
-    let in_browser = |word: &str| {
-        page.as_ref().map_err(String::clone).and_then(|page| attempt(|| in_page(page, word)))
+pub fn measure(table: &Table, native: &Path, folder: &Path) -> Results {
+    let page = catch_panic(|| Page::start_at(folder.to_owned()));
+    let in_browser = |mode: &str| {
+        page.as_ref().map_err(String::clone).and_then(|page| catch_panic(|| in_page(page, mode)))
     };
-    let (mut natively, mut in_wasm, mut ratios) = <(Side, Side, Side)>::default();
+    let (mut natively, mut in_wasm, mut ratios) = <(Results, Results, Results)>::default();
     for round in 1..=ROUNDS {
         eprintln!("the engine, round {round} of {ROUNDS}");
         let native = run(native, &[]);
@@ -63,8 +63,8 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) -> Side {
     eprintln!("the engine at ten times the usual size");
     natively.append(&run(native, &["scale"]));
     in_wasm.append(&in_browser("scale"));
-    for (side, place) in [(&natively, "native"), (&in_wasm, "wasm")] {
-        let what = format!("grading 1,200 hand-ins, {place}: time / that of 120");
+    for (side, platform) in [(&natively, "native"), (&in_wasm, "wasm")] {
+        let what = format!("grading 1,200 hand-ins, {platform}: time / that of 120");
         table.add(&side.row(&what, RATIO, "grading_growth").at_most(12.0));
     }
     for (side, what, name, most_mb) in [
@@ -82,13 +82,13 @@ pub fn measure(table: &Table, native: &Path, folder: &Path) -> Side {
 }
 
 /// Returns the throughput of every pattern's model checks natively, and of some also in wasm.
-fn checks(natively: &Side, in_wasm: &Side, ratios: &Side) -> Vec<Row> {
+fn checks(natively: &Results, in_wasm: &Results, ratios: &Results) -> Vec<Row> {
     const STATES: &str = "states/s";
     let mut rows = Vec::new();
-    for pattern in natively.after(CHECKS) {
+    for pattern in natively.names_with_prefix(CHECKS) {
         let name = format!("{CHECKS}{pattern}");
         rows.push(natively.row(&format!("checks of {pattern}, native"), STATES, &name));
-        if in_wasm.after(CHECKS).any(|other| other == pattern) {
+        if in_wasm.names_with_prefix(CHECKS).any(|other| other == pattern) {
             rows.push(in_wasm.row(&format!("checks of {pattern}, wasm"), STATES, &name));
             rows.push(ratios.row("  wasm / native", RATIO, &name).at_least(0.6));
             rows.push(ratios.row(FIRST, RATIO, &format!("first_{name}")));
@@ -97,8 +97,8 @@ fn checks(natively: &Side, in_wasm: &Side, ratios: &Side) -> Vec<Row> {
     rows
 }
 
-fn in_page(page: &Page, word: &str) -> Result<Figures, String> {
-    page.visit(&format!("#{word}"));
+fn in_page(page: &Page, mode: &str) -> Result<Samples, String> {
+    page.visit(&format!("#{mode}"));
     page.wait_until("the figures", "document.querySelector('pre').textContent");
-    read(&page.text("pre"))
+    parse(&page.text("pre"))
 }

@@ -13,7 +13,7 @@
 
 mod cores;
 mod engine;
-mod figures;
+mod samples;
 mod first_visit;
 mod logs;
 mod memory;
@@ -21,7 +21,7 @@ mod page;
 mod peers;
 mod proofs;
 mod table;
-mod weight;
+mod download_size;
 
 use std::env;
 use std::path::PathBuf;
@@ -32,8 +32,8 @@ use table::Table;
 fn main() -> ExitCode {
     match measure() {
         Ok(()) => ExitCode::SUCCESS,
-        Err(sentence) => {
-            eprintln!("error: {sentence}");
+        Err(message) => {
+            eprintln!("error: {message}");
             ExitCode::FAILURE
         }
     }
@@ -42,19 +42,21 @@ fn main() -> ExitCode {
 /// A group of rows that needs only the built page.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Group {
-    Weight,
+    DownloadSize,
     FirstVisit,
     Page,
 }
 
 const GROUPS: [(&str, Group); 3] =
-    [("weight", Group::Weight), ("first-visit", Group::FirstVisit), ("page", Group::Page)];
+    [("weight", Group::DownloadSize), ("first-visit", Group::FirstVisit), ("page", Group::Page)];
 
 impl Group {
     fn measure(self, table: &Table, minutes: f64) {
         match self {
-            Group::Weight => {
-                table.measure("what the page weighs", || weight::measure(&e2e::dist_folder()));
+            Group::DownloadSize => {
+                table.measure("what the page weighs", || {
+                    download_size::measure(&e2e::dist_folder())
+                });
             }
             Group::FirstVisit => first_visit::measure(table),
             Group::Page => page::measure(table, minutes),
@@ -83,7 +85,7 @@ fn measure() -> Result<(), String> {
         }
         [native, folder, peers, command] => {
             let table = Table::begin();
-            Group::Weight.measure(&table, minutes);
+            Group::DownloadSize.measure(&table, minutes);
             let natively = engine::measure(&table, native, folder);
             table.measure("the engine and its peers", || Ok(peers::measure(peers, &natively)));
             table.measure("two cores / one", || cores::measure(command, &natively));

@@ -12,7 +12,7 @@ use crate::table::Row;
 const LINK: &str = "#/quorum?workload=busy&clients=5";
 /// Maximum warm-up time, after which all long-lived memory is allocated. The warm-up is a tenth of
 /// the total time if that is shorter.
-const WARM: Duration = Duration::from_secs(30);
+const WARM_UP: Duration = Duration::from_secs(30);
 const MB: f64 = 1_000_000.0;
 
 /// Returns the playback duration in minutes: BENCH_MINUTES, or 5 by default.
@@ -25,15 +25,15 @@ pub fn minutes() -> Result<f64, String> {
 /// Measures memory growth during playback at 4× speed.
 pub fn measure(page: &Page, minutes: f64) -> Result<Vec<Row>, String> {
     let whole = Duration::from_secs_f64(minutes * 60.0);
-    let warm = WARM.min(whole / 10);
+    let warm = WARM_UP.min(whole / 10);
     eprintln!("the page, playing for {minutes} minutes");
     page.visit(LINK);
     page.wait_until("the play button react", "watch.interactive");
     page.exec("watch.keepPlaying(400)");
     thread::sleep(warm);
-    let before = held(page);
+    let before = used_bytes(page);
     thread::sleep(whole - warm);
-    let after = held(page);
+    let after = used_bytes(page);
     // Each row can be missing on its own: the JS heap size is available even if the wasm memory is
     // not.
     let row = |what: &str, bytes: Option<f64>| match bytes {
@@ -64,7 +64,7 @@ pub fn ten_minutes(page: &Page) -> Result<Vec<Row>, String> {
         for _ in 0..30 {
             page.exec("return watch.fastForward(10)");
         }
-        held(page).1.ok_or("No module of the page exports its memory.")
+        used_bytes(page).1.ok_or("No module of the page exports its memory.")
     };
     let (half, whole) = (five_minutes()? / MB, five_minutes()? / MB);
     Ok(vec![
@@ -75,7 +75,7 @@ pub fn ten_minutes(page: &Page) -> Result<Vec<Row>, String> {
 
 /// Collects garbage, then returns the bytes used by the JS heap and by the WebAssembly memory,
 /// which never shrinks.
-fn held(page: &Page) -> (f64, Option<f64>) {
+fn used_bytes(page: &Page) -> (f64, Option<f64>) {
     page.exec("watch.frames = []");
     page.cdp("HeapProfiler.collectGarbage", json!({}));
     let scripts = page.cdp("Runtime.getHeapUsage", json!({}));

@@ -7,7 +7,7 @@ use e2e::Page;
 use serde_json::{Value, json};
 
 use crate::memory;
-use crate::table::{Row, Table, attempt};
+use crate::table::{Row, Table, catch_panic};
 
 /// A script that runs before the page's own scripts.
 const WATCH: &str = include_str!("watch.js");
@@ -29,7 +29,7 @@ const SLIDERS: [(&str, &str, &str); 3] = [
 const OPERATIONS: usize = 910;
 
 pub fn measure(table: &Table, minutes: f64) {
-    let page = match attempt(start) {
+    let page = match catch_panic(start) {
         Ok(page) => page,
         Err(reason) => return table.add(&Row::missing("the page in use", reason)),
     };
@@ -42,14 +42,14 @@ pub fn measure(table: &Table, minutes: f64) {
         ("a 10,000-event run, 4×", long.as_str(), 400),
     ] {
         table.measure(&format!("scripts per frame, {what}"), || {
-            Ok(playing(page, what, link, speed).into())
+            Ok(measure_playback(page, what, link, speed).into())
         });
     }
-    table.measure("jump in a 10,000-event run", || Ok(vec![jumping(page)]));
-    table.measure("zoom and pan in 10,000 events", || Ok(looking(page)));
-    table.measure("frames on a slow CPU", || Ok(vec![slowed(page)]));
-    table.measure("dragging a setting", || Ok(SLIDERS.map(|it| dragging(page, it)).into()));
-    table.measure("frames while measuring", || Ok(measuring(page).into()));
+    table.measure("jump in a 10,000-event run", || Ok(vec![measure_seek(page)]));
+    table.measure("zoom and pan in 10,000 events", || Ok(measure_zoom_and_pan(page)));
+    table.measure("frames on a slow CPU", || Ok(vec![measure_slow_cpu(page)]));
+    table.measure("dragging a setting", || Ok(SLIDERS.map(|it| measure_drag(page, it)).into()));
+    table.measure("frames while measuring", || Ok(measure_under_load(page).into()));
     table.measure("proving a par", || crate::proofs::measure(page));
     table.measure("opening a large log", || crate::logs::measure(page));
     table.measure("memory while playing", || memory::measure(page, minutes));
@@ -80,7 +80,7 @@ fn interactive(page: &Page) -> Row {
 
 /// Measures script time per frame, over the frames in which scripts ran: the p95 and the maximum of
 /// each time window.
-fn playing(page: &Page, what: &str, link: &str, speed: u16) -> [Row; 2] {
+fn measure_playback(page: &Page, what: &str, link: &str, speed: u16) -> [Row; 2] {
     eprintln!("the page, playing {what}");
     page.visit(link);
     page.wait_until("the play button react", "watch.interactive");
@@ -100,16 +100,16 @@ fn playing(page: &Page, what: &str, link: &str, speed: u16) -> [Row; 2] {
 }
 
 /// Measures the script time from a scrubber move until the page has rendered that event. Expects
-/// the long run that [`playing`] has opened.
-fn jumping(page: &Page) -> Row {
+/// the long run that [`measure_playback`] has opened.
+fn measure_seek(page: &Page) -> Row {
     let times = numbers(&page.exec(&format!("return watch.jump({JUMPS})")));
     Row::new("jump in a 10,000-event run, page and all", "ms", times)
 }
 
-/// Measures zooming and panning in the long run that [`playing`] has opened. Each sample lasts from
+/// Measures zooming and panning in the long run that [`measure_playback`] has opened. Each sample lasts from
 /// the input until the next frame is painted, so it includes up to 17 ms of waiting for that frame.
 /// Unsupported gestures are skipped.
-fn looking(page: &Page) -> Vec<Row> {
+fn measure_zoom_and_pan(page: &Page) -> Vec<Row> {
     let (mut rows, mut most) = (Vec::new(), Vec::new());
     for (what, kind) in [
         ("zoom in 10,000 events by button, until painted", "buttons"),
@@ -135,7 +135,7 @@ fn looking(page: &Page) -> Vec<Row> {
 }
 
 /// Frames missed while chapter 2 plays with the CPU slowed 4 times, one sample per pattern.
-fn slowed(page: &Page) -> Row {
+fn measure_slow_cpu(page: &Page) -> Row {
     eprintln!("the page, playing on a slow CPU");
     let throttle = |rate: u8| page.cdp("Emulation.setCPUThrottlingRate", json!({ "rate": rate }));
     page.visit("");
@@ -158,7 +158,7 @@ fn slowed(page: &Page) -> Row {
 
 /// Time from a move of a slider until the new run is painted, with the Settings panel open. It
 /// includes up to 17 ms of waiting for the frame.
-fn dragging(page: &Page, (name, link, slider): (&str, &str, &str)) -> Row {
+fn measure_drag(page: &Page, (name, link, slider): (&str, &str, &str)) -> Row {
     eprintln!("the page, dragging {name}");
     page.visit(link);
     page.wait_until("the play button react", "watch.interactive");
@@ -170,7 +170,7 @@ fn dragging(page: &Page, (name, link, slider): (&str, &str, &str)) -> Row {
 }
 
 /// Measures frame times while all sweeps and model checks of a pattern run concurrently.
-fn measuring(page: &Page) -> [Row; 2] {
+fn measure_under_load(page: &Page) -> [Row; 2] {
     eprintln!("the page, measuring and proving");
     let (mut missed, mut longest) = (Vec::new(), Vec::new());
     for _ in 0..WINDOWS {

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use crate::engine::CHECKS;
-use crate::figures::{Side, median, run};
+use crate::samples::{Results, median, run};
 use crate::table::Row;
 
 const RATIO: &str = "ratio";
@@ -12,9 +12,9 @@ const READS: &str = "reads/s";
 
 /// Runs `program` and returns its rows. `engine` holds the native engine results measured just
 /// before.
-pub fn measure(program: &Path, engine: &Side) -> Vec<Row> {
+pub fn measure(program: &Path, engine: &Results) -> Vec<Row> {
     eprintln!("the engine and its peers");
-    let mut all = Side::default();
+    let mut all = Results::default();
     all.append(&run(program, &[]));
     let mut rows = vec![
         all.row("two-phase commit of TLA+, our checker", STATES, "two_phase_states_per_s"),
@@ -34,7 +34,7 @@ pub fn measure(program: &Path, engine: &Side) -> Vec<Row> {
         all.row("  share of fresh reads, by all three", "", "fresh_share"),
     ];
     let stateright = median(all.samples("two_phase_stateright_states_per_s"));
-    for pattern in engine.after(CHECKS).filter(|_| stateright.is_finite()) {
+    for pattern in engine.names_with_prefix(CHECKS).filter(|_| stateright.is_finite()) {
         let rates = engine.samples(&format!("{CHECKS}{pattern}"));
         let ratios = rates.iter().map(|rate| rate / stateright).collect();
         let what = format!("checks of {pattern} / Stateright");

@@ -11,78 +11,78 @@ use std::panic::{self, AssertUnwindSafe};
 const WIDTH: usize = 60;
 
 pub struct Row {
-    what: String,
+    label: String,
     unit: &'static str,
     samples: Result<Vec<f64>, String>,
-    aim: Option<Aim>,
+    target: Option<Target>,
 }
 
 /// The target for the median.
 #[derive(Clone, Copy)]
-enum Aim {
+enum Target {
     AtMost(f64),
     AtLeast(f64),
 }
 
-impl Aim {
+impl Target {
     fn is_met(self, value: f64) -> bool {
         match self {
-            Aim::AtMost(most) => value <= most,
-            Aim::AtLeast(least) => value >= least,
+            Target::AtMost(most) => value <= most,
+            Target::AtLeast(least) => value >= least,
         }
     }
 
     /// Formats the two table cells for the target and whether it is met.
     fn cells(self, [min, median, max]: [f64; 3]) -> String {
-        let (sign, aim, best) = match self {
-            Aim::AtMost(most) => ('≤', most, min),
-            Aim::AtLeast(least) => ('≥', least, max),
+        let (sign, target, best) = match self {
+            Target::AtMost(most) => ('≤', most, min),
+            Target::AtLeast(least) => ('≥', least, max),
         };
         let met = match self {
             _ if self.is_met(median) => "yes",
             _ if self.is_met(best) => "at best",
             _ => "NO",
         };
-        let share = median * 100.0 / aim;
-        format!("{:>12}  {met}, {share:.0} % of it", format!("{sign} {}", number(aim)))
+        let share = median * 100.0 / target;
+        format!("{:>12}  {met}, {share:.0} % of it", format!("{sign} {}", format_number(target)))
     }
 }
 
 impl Row {
-    pub fn new(what: &str, unit: &'static str, samples: Vec<f64>) -> Self {
+    pub fn new(label: &str, unit: &'static str, samples: Vec<f64>) -> Self {
         let samples = match samples.is_empty() {
             true => Err("Nothing was measured.".to_owned()),
             false => Ok(samples),
         };
-        Self { what: what.to_owned(), unit, samples, aim: None }
+        Self { label: label.to_owned(), unit, samples, target: None }
     }
 
     /// Returns a row for a measurement that failed for `reason`.
-    pub fn missing(what: &str, reason: String) -> Self {
-        Self { what: what.to_owned(), unit: "", samples: Err(reason), aim: None }
+    pub fn missing(label: &str, reason: String) -> Self {
+        Self { label: label.to_owned(), unit: "", samples: Err(reason), target: None }
     }
 
     /// Sets an upper bound for the median. On a busy machine the best run may be more informative,
     /// so the table also reports when only the best run meets the target.
     pub fn at_most(self, most: f64) -> Self {
-        Self { aim: Some(Aim::AtMost(most)), ..self }
+        Self { target: Some(Target::AtMost(most)), ..self }
     }
 
     /// Sets a lower bound for the median. The best run is reported as for `at_most`.
     pub fn at_least(self, least: f64) -> Self {
-        Self { aim: Some(Aim::AtLeast(least)), ..self }
+        Self { target: Some(Target::AtLeast(least)), ..self }
     }
 
     fn line(&self) -> String {
-        let Self { what, unit, samples, aim } = self;
+        let Self { label, unit, samples, target } = self;
         let samples = match samples {
             Ok(samples) => samples,
-            Err(reason) => return format!("{what:WIDTH$}  not measured: {}", one_line(reason)),
+            Err(reason) => return format!("{label:WIDTH$}  not measured: {}", one_line(reason)),
         };
         let spread = spread(samples);
-        let [min, median, max] = spread.map(number);
-        let aim = aim.map(|aim| aim.cells(spread)).unwrap_or_default();
-        format!("{what:WIDTH$}  {unit:8}{min:>11}{median:>11}{max:>11}{aim}")
+        let [min, median, max] = spread.map(format_number);
+        let target = target.map(|target| target.cells(spread)).unwrap_or_default();
+        format!("{label:WIDTH$}  {unit:8}{min:>11}{median:>11}{max:>11}{target}")
     }
 }
 
@@ -103,17 +103,17 @@ impl Table {
     }
 
     /// Adds the rows of one measurement or, if it fails, one row with the reason.
-    pub fn measure(&self, what: &str, measure: impl FnOnce() -> Result<Vec<Row>, String>) {
-        match attempt(measure) {
+    pub fn measure(&self, label: &str, measure: impl FnOnce() -> Result<Vec<Row>, String>) {
+        match catch_panic(measure) {
             Ok(rows) => rows.iter().for_each(|row| self.add(row)),
-            Err(reason) => self.add(&Row::missing(what, reason)),
+            Err(reason) => self.add(&Row::missing(label, reason)),
         }
     }
 }
 
 /// Runs `measure` and converts a panic to an error, because `Page` panics with a message when an
 /// action fails.
-pub fn attempt<T>(measure: impl FnOnce() -> Result<T, String>) -> Result<T, String> {
+pub fn catch_panic<T>(measure: impl FnOnce() -> Result<T, String>) -> Result<T, String> {
     panic::catch_unwind(AssertUnwindSafe(measure)).unwrap_or_else(|panic| {
         let text = panic.downcast_ref::<String>().cloned();
         let text = text.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned()));
@@ -139,32 +139,32 @@ fn spread(samples: &[f64]) -> [f64; 3] {
 }
 
 /// Formats a number with at least three digits: 0.123, 1.23, 12.3, 123, 12,345.
-fn number(value: f64) -> String {
+fn format_number(value: f64) -> String {
     match value {
         _ if value < 1.0 && value != 0.0 => format!("{value:.3}"),
-        _ if value.fract() == 0.0 || value >= 100.0 => grouped(value.round() as u64),
+        _ if value.fract() == 0.0 || value >= 100.0 => with_thousands(value.round() as u64),
         _ if value < 10.0 => format!("{value:.2}"),
         _ => format!("{value:.1}"),
     }
 }
 
-fn grouped(value: u64) -> String {
+fn with_thousands(value: u64) -> String {
     match value {
         0..1_000 => value.to_string(),
-        _ => format!("{},{:03}", grouped(value / 1_000), value % 1_000),
+        _ => format!("{},{:03}", with_thousands(value / 1_000), value % 1_000),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Row, attempt, number, spread};
+    use super::{Row, catch_panic, format_number, spread};
 
     #[test]
     fn numbers_have_three_digits_or_more() {
         let cases = [(0.0, "0"), (0.1234, "0.123"), (4.0, "4"), (4.567, "4.57"), (45.67, "45.7")];
         let large = [(456.7, "457"), (4_567.8, "4,568"), (1_000_000.0, "1,000,000")];
         for (value, text) in cases.into_iter().chain(large) {
-            assert_eq!(number(value), text);
+            assert_eq!(format_number(value), text);
         }
     }
 
@@ -172,7 +172,7 @@ mod tests {
     fn an_aim_is_met_by_the_median() {
         assert_eq!(spread(&[3.0, 1.0, 9.0]), [1.0, 3.0, 9.0]);
         let row = || Row::new("a", "ms", vec![3.0, 1.0, 9.0]);
-        for (row, aim) in [
+        for (row, target) in [
             (row().at_most(4.0), "≤ 4  yes, 75 % of it"),
             (row().at_most(2.0), "≤ 2  at best, 150 % of it"),
             (row().at_most(0.5), "≤ 0.500  NO, 600 % of it"),
@@ -180,7 +180,7 @@ mod tests {
             (row().at_least(4.0), "≥ 4  at best, 75 % of it"),
             (row().at_least(12.0), "≥ 12  NO, 25 % of it"),
         ] {
-            assert!(row.line().ends_with(aim), "{}", row.line());
+            assert!(row.line().ends_with(target), "{}", row.line());
         }
     }
 
@@ -194,8 +194,8 @@ mod tests {
 
     #[test]
     fn a_measurement_that_panics_has_a_reason() {
-        let panics = |sentence: &str| attempt::<()>(|| panic!("{sentence}"));
+        let panics = |sentence: &str| catch_panic::<()>(|| panic!("{sentence}"));
         assert_eq!(panics("The page is gone."), Err("The page is gone.".to_owned()));
-        assert_eq!(attempt(|| Ok(1)), Ok(1));
+        assert_eq!(catch_panic(|| Ok(1)), Ok(1));
     }
 }

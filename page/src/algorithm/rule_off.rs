@@ -1,0 +1,290 @@
+//! Explains what changes when the user switches off a rule. A rule is a line of the pseudocode that
+//! has a switch.
+//!
+//! The explanation appears below the pseudocode while a rule is off. It names the guarantee that
+//! breaks, and compares metrics with and without the rules. It can also search for the shortest run
+//! that fails without a rule.
+
+use super::{disabled_lines, is_explicitly_off};
+use crate::browser::href;
+use crate::panel::{Panel, event_button};
+use crate::text::{capitalize, prose};
+use crate::widgets::scroll::scroll_into_view;
+use crate::workers::{self, Job};
+use patternscope::lesson::algorithm::{Line, Rule};
+use patternscope::lesson::{CheckResult, Checked, Counterexample, pluralize};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::trace::{PropertyStatus, Verdict};
+use patternscope::session::blame::{Blame, Cause};
+use patternscope::session::jobs::{Report, Request};
+use patternscope::session::variants::{Cell, Line as Metric, Outcome, Variants};
+use yew::prelude::*;
+
+/// Maximum number of changed metrics to show.
+const METRICS_MAX: usize = 4;
+
+pub enum Msg {
+    /// Search for the shortest run that breaks a guarantee when this rule is off.
+    Find(&'static Rule),
+    /// Progress of the search for this rule, and whether it has finished.
+    Progress(&'static Rule, Report, bool),
+    /// A run of `compared` has finished: its index and its outcome.
+    ComparisonDone(usize, Outcome),
+    /// A run of `blame` has finished: its index and its outcome.
+    BlameDone(usize, Outcome),
+}
+
+/// The remark below the listing while a rule is off.
+#[derive(Default)]
+pub struct RuleOff {
+    link: Link,
+    /// The current run with and without the switched-off rules, for comparing metrics.
+    compared: Option<Variants>,
+    /// Extra runs, each with one switched-off rule back on. They show which rule a violation is due
+    /// to.
+    blame: Blame,
+    /// The jobs for `compared` and `blame`.
+    jobs: Vec<Job>,
+    /// The search for the shortest run, while there is one.
+    search: Option<Job>,
+    /// The rule of the latest search, and that search's progress or result.
+    found: Option<(&'static Rule, Checked)>,
+    /// Whether the search result still has to be scrolled into view.
+    needs_scroll: bool,
+    /// Whether the remark has grown since the last render.
+    has_grown: bool,
+}
+
+impl Component for RuleOff {
+    type Message = Msg;
+    type Properties = Panel;
+
+    fn create(ctx: &Context<Self>) -> RuleOff {
+        let mut without = RuleOff::default();
+        without.sync(ctx);
+        without
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Panel) -> bool {
+        self.sync(ctx);
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Find(rule) => {
+                let notify =
+                    ctx.link().callback(move |(news, over)| Msg::Progress(rule, news, over));
+                let order = Request::Shortest(self.link.clone(), rule.line.to_string());
+                (self.search, self.found) = (Some(workers::begin(order, notify)), None);
+            }
+            Msg::Progress(rule, news, is_over) => {
+                if let Report::Checked(checked) = news {
+                    self.found = Some((rule, checked));
+                }
+                self.needs_scroll = self.search.take_if(|_| is_over).is_some();
+            }
+            Msg::ComparisonDone(at, outcome) => {
+                if let Some(compared) = &mut self.compared {
+                    compared.take(at, outcome);
+                    self.has_grown = true;
+                }
+            }
+            Msg::BlameDone(at, outcome) => {
+                self.blame.take(at, outcome);
+                self.has_grown = true;
+            }
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _first: bool) {
+        if std::mem::take(&mut self.needs_scroll) {
+            scroll_into_view(".remark .shortest", (8.0, 8.0));
+        }
+        // When the remark grows, the listing shrinks. Keep the switch that was just used in view.
+        if std::mem::take(&mut self.has_grown) {
+            scroll_into_view(".listing .line:has(.switch:focus)", (4.0, 4.0));
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let panel = ctx.props();
+        // List the rules that the link's `off` parameter names before those that other settings
+        // disable.
+        let lines = disabled_lines(&panel.session).into_iter();
+        let (named, others): (Vec<_>, Vec<_>) =
+            lines.partition(|it| is_explicitly_off(&panel.session, it));
+        html! {
+            <>
+                { nothing_broken(panel) }
+                { for named.into_iter().chain(others).map(|line| self.effect(ctx, line)) }
+                { self.metrics_table(panel) }
+            </>
+        }
+    }
+}
+
+impl RuleOff {
+    /// Restarts the comparisons when the link describes a different run.
+    fn sync(&mut self, ctx: &Context<Self>) {
+        let link = ctx.props().session.link.experiment();
+        if link == self.link {
+            return;
+        }
+        (self.link, self.search, self.found) = (link, None, None);
+        self.has_grown = true;
+        let lesson = catalog().get(&self.link.pattern);
+        let session = &ctx.props().session;
+        self.blame =
+            lesson.map(|it| Blame::new(it, session, &disabled_lines(session))).unwrap_or_default();
+        let lesson = lesson.filter(|_| self.link.param("off").is_some());
+        self.compared = lesson.and_then(|lesson| Variants::new(lesson, &self.link, "off"));
+        let made = ctx.link().callback(|(at, outcome)| Msg::ComparisonDone(at, outcome));
+        let jobs = self.compared.as_ref().map(|compared| workers::compare(compared, &made));
+        self.jobs = jobs.unwrap_or_default();
+        let tried = ctx.link().callback(|(at, outcome)| Msg::BlameDone(at, outcome));
+        self.jobs.extend(workers::outcomes(self.blame.open(), &tried));
+    }
+
+    /// Describes the effect of switching `line` off.
+    fn effect(&self, ctx: &Context<Self>, line: &Line) -> Html {
+        let Some(rule) = line.rule else { return html! {} };
+        let panel = ctx.props();
+        let session = &panel.session;
+        let statements = session.trace.statements();
+        // Hide the violation while a question is open, because it would give the answer away.
+        let blamed = self.blame.shown(line, &session.trace.verdicts).filter(|_| !session.asked());
+        let shown = blamed.map(|(verdict, _)| verdict);
+        let without = blamed.map(|(_, cause)| cause.words(line)).unwrap_or_default();
+        let is_blamed = blamed.is_some_and(|(_, cause)| cause == Cause::ThisRule);
+        let example =
+            Link::parse(&format!("{}?{}&off={}", session.trace.pattern, rule.run, rule.line));
+        let is_example = example.same_experiment(&session.link.experiment());
+        // During an exercise, hide the buttons that lead to a failing run, because finding such a
+        // run is the student's task.
+        let is_exercise = session.exercise.is_some();
+        let find = ctx.link().callback(move |_: MouseEvent| Msg::Find(rule));
+        html! {
+            <div class="off" data-test="without">
+                if let Some((verdict, event)) = shown.and_then(|verdict| match verdict.standing {
+                    PropertyStatus::Broken(event, _) => Some((verdict, event)),
+                    _ => None,
+                }) {
+                    <p data-test="without-broken">
+                        <b class="tone-bad">{ "✗ " }{ statements.headline(verdict) }</b>
+                        { " at " }{ event_button(panel, event) }{ without }</p>
+                } else if session.asked() {
+                    <p>{ "The story asks about this moment. Answer it to see what the missing \
+                        line changes." }</p>
+                }
+                <p class="hint"><b>{ format!("What line {} is for. ", line.number) }</b>
+                    { rule.why }</p>
+                <p class="row" hidden={is_exercise}>
+                    if !is_blamed && !is_example && !session.asked() {
+                        <a class="button small" data-test="needs-it" href={href(&example)}>
+                            { "See a run that needs it" }</a>
+                    }
+                    if rule.check.is_some() {
+                        <button class="button small" data-test="shortest" onclick={find}
+                            disabled={self.search.is_some()}>
+                            { "Find the shortest run that breaks it" }</button>
+                    }
+                </p>
+                if let Some((_, checked)) = self.found.as_ref().filter(|(of, _)| *of == rule) {
+                    { shortest(session.trace.pattern, rule, checked) }
+                }
+            </div>
+        }
+    }
+
+    /// A table of the metrics that differ with and without the switched-off rules.
+    fn metrics_table(&self, panel: &Panel) -> Html {
+        let ready = |it: &&Variants| it.all.len() == 2 && it.done() == 2;
+        let Some(variants) = self.compared.as_ref().filter(ready) else { return html! {} };
+        if panel.session.asked() {
+            return html! {};
+        }
+        let lines = variants.lines();
+        let differ = lines.iter().filter(|line| line.differs).take(METRICS_MAX);
+        let cell =
+            |cell: &Option<Cell>| cell.as_ref().map_or("–".to_string(), |it| it.text.clone());
+        let row = |line: &Metric| {
+            html! {
+                <tr>
+                    <th scope="row">{ &line.label }</th>
+                    <td>{ cell(&line.cells[0]) }</td>
+                    <td class="changed">{ cell(&line.cells[1]) }</td>
+                </tr>
+            }
+        };
+        html! {
+            if lines.iter().any(|line| line.differs) {
+                <table class="card" data-test="with-and-without">
+                    <thead><tr><td></td><th scope="col">{ "With" }</th>
+                        <th scope="col">{ "Without" }</th></tr></thead>
+                    <tbody>{ for differ.map(row) }</tbody>
+                </table>
+            } else {
+                <p class="hint">{ "Nothing else comes out differently in this run." }</p>
+            }
+        }
+    }
+}
+
+/// Says that no guarantee is broken in this run. Renders nothing if one is broken. Also renders
+/// nothing during a question or an exercise, because the statement would give the answer away.
+fn nothing_broken(panel: &Panel) -> Html {
+    let session = &panel.session;
+    let is_broken = |verdict: &Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
+    if session.asked() || session.exercise.is_some() || session.trace.verdicts.iter().any(is_broken)
+    {
+        return html! {};
+    }
+    let rules = match disabled_lines(session).as_slice() {
+        [line] => format!("line {}", line.number),
+        lines => format!("{} rules", lines.len()),
+    };
+    html! {
+        <p data-test="nothing-broken">
+            <b>{ format!("No guarantee is broken in this run, even with {rules} off.") }</b></p>
+    }
+}
+
+/// The result of the search for the shortest run.
+fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
+    let lesson = catalog().get(pattern);
+    let title = lesson.map_or(rule.breaks, |lesson| lesson.title_of(rule.breaks));
+    let statements = lesson.map(|lesson| lesson.statements()).unwrap_or_default();
+    let headline = capitalize(&statements.violation(rule.breaks, title));
+    match &checked.found {
+        None => html! { <p class="soft">{ format!("{} states so far …", checked.states) }</p> },
+        Some(CheckResult::Broken(shown)) => {
+            let Counterexample { why, moves, run } = &**shown;
+            let count = match rule.check.map_or(0, |check| check.bounds.opening.len()) {
+                0 => pluralize(moves.len() as u64, "step"),
+                given => {
+                    let more = pluralize(moves.len().saturating_sub(given) as u64, "step");
+                    format!("{more} after {given} that set the scene")
+                }
+            };
+            html! {
+                <div class="shortest">
+                    <p data-test="shortest-found">
+                        { prose(&format!("{headline}: {why}. The shortest such run takes {count}, \
+                            with a small cluster and settings of its own.")) }
+                    </p>
+                    if let Some((link, event)) = run {
+                        <p><a class="button small" data-test="shortest-run"
+                            href={href(&Link { at: Some(event.to_string()), ..link.clone() })}>
+                            { "Open this run" }</a></p>
+                    }
+                </div>
+            }
+        }
+        Some(CheckResult::Holds | CheckResult::TooMany) => html! {
+            <p class="soft">{ format!("No such run among {} states.", checked.states) }</p>
+        },
+    }
+}

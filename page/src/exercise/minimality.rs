@@ -1,0 +1,109 @@
+//! The "Can it be done with N?" button, which appears once an exercise is solved. N is one less
+//! than the number of interventions that the learner used. The button starts a search that tries to
+//! prove that N are not enough.
+
+use crate::workers::{self, Job};
+use patternscope::exercise::proof::{self, Method};
+use patternscope::lesson::{CheckResult, Checked, format_number};
+use patternscope::link::Link;
+use patternscope::session::jobs::{Report, Request};
+use yew::prelude::*;
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct Props {
+    /// The exercise.
+    pub link: Link,
+    /// The smaller number of interventions to check.
+    pub count: u32,
+}
+
+pub enum Msg {
+    Begin,
+    /// Progress of the search.
+    Progress(Report),
+}
+
+/// The button that starts the check, and its result.
+pub struct MinimalityCheck {
+    /// The kind of proof, or `None` if there is none for this exercise.
+    method: Option<Method>,
+    job: Option<Job>,
+    checked: Option<Checked>,
+}
+
+impl Component for MinimalityCheck {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> MinimalityCheck {
+        MinimalityCheck { method: method(&ctx.props().link), job: None, checked: None }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
+        if ctx.props() != before {
+            *self = <MinimalityCheck as Component>::create(ctx);
+        }
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Begin => {
+                let Props { link, count } = ctx.props().clone();
+                let notify = ctx.link().callback(|(news, _)| Msg::Progress(news));
+                self.job = Some(workers::begin(Request::Fewer(link, count), notify));
+            }
+            Msg::Progress(Report::Checked(checked)) => self.checked = Some(checked),
+            Msg::Progress(_) => self.method = None,
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let count = ctx.props().count;
+        let (case, cases, unit) = match self.method {
+            Some(Method::Settings) => ("setting", "settings", "runs"),
+            _ => ("order of events", "orders of events", "states"),
+        };
+        let text = self.checked.as_ref().map(|checked| {
+            let tried = format_number(Some(f64::from(checked.states)));
+            match checked.found {
+                None => format!("{tried} {unit} so far …"),
+                Some(CheckResult::Holds) => format!(
+                    "It cannot be done with {count}: the engine has tried every {case}, {tried} \
+                     {unit} in all."
+                ),
+                Some(CheckResult::TooMany) => {
+                    format!("Not known: there are more {cases} than the engine looks at.")
+                }
+                Some(CheckResult::Broken(_)) if self.method == Some(Method::Settings) => {
+                    format!("It can be done with {count}: the engine has found such settings.")
+                }
+                Some(CheckResult::Broken(_)) => {
+                    "Not known: some order of events breaks it with fewer, \
+                     but perhaps none that you may cause."
+                        .to_string()
+                }
+            }
+        });
+        html! {
+            <div class="fewer" role="status" data-test="fewer">
+                if let Some(text) = text {
+                    <p class="soft">{ text }</p>
+                } else if self.job.is_some() {
+                    <p class="soft">{ format!("Trying every {case} …") }</p>
+                } else if self.method.is_some() {
+                    <button class="button small" data-test="try-fewer"
+                        onclick={ctx.link().callback(|_: MouseEvent| Msg::Begin)}>
+                        { format!("Can it be done with {count}? Try every {case}") }</button>
+                }
+            </div>
+        }
+    }
+}
+
+fn method(link: &Link) -> Option<Method> {
+    let catalog = patternscope::patterns::catalog();
+    let link = catalog.meant(link.clone());
+    proof::method(catalog.get(&link.pattern)?, &catalog.exercise(&link)?)
+}

@@ -1,0 +1,231 @@
+//! Handles keyboard shortcuts, and lists them for the help dialog.
+//!
+//! Every action can be reached by keyboard, either through a shortcut or with the Tab key.
+
+use crate::browser::window;
+use gloo_timers::callback::Timeout;
+use patternscope::session::{Action, Kind};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, Event, KeyboardEvent};
+use yew::prelude::*;
+
+/// One row of the help dialog: related keys, and what they do.
+type Line = (&'static [&'static str], &'static str);
+
+/// The shortcuts that the help dialog lists, grouped under headings.
+pub const SHORTCUTS: [(&str, &[Line]); 3] = [
+    (
+        "Time",
+        &[
+            (&["space"], "play, pause"),
+            (&["←", "→"], "one event back, on"),
+            (&["shift ←", "shift →"], "one part of the story back, on"),
+            (&["1", "2", "3"], "answer the question of the story"),
+            (&["home", "end"], "to the start, to the end"),
+        ],
+    ),
+    (
+        "Diagram",
+        &[
+            (&["+", "−"], "zoom in, out"),
+            (&["0"], "the whole run"),
+            (&["T"], "by time, or one step per event"),
+            (&["L"], "write the logical clocks, when there are any"),
+            (&["X"], "put a cut at this event, take it away"),
+            (&["F"], "present: large, for a projector"),
+            (&["D"], "while presenting: scene, both, diagram"),
+            (&["page ↑", "page ↓"], "while presenting: one part back, on"),
+        ],
+    ),
+    (
+        "Select",
+        &[
+            (&["N"], "the next node"),
+            (&["M"], "the next message on its way"),
+            (&["E"], "this event: its past and future"),
+            (&["C"], "compare it with this event"),
+            (&["↑", "↓"], "turn the dial of a clock that has the focus"),
+            (&["esc"], "select nothing, close what is open"),
+            (&["ctrl Z"], "undo the last change"),
+            (&["ctrl shift Z"], "redo it"),
+            (&["?"], "this map"),
+        ],
+    ),
+];
+
+/// A `keydown` listener on the window. Dropping it removes the listener.
+pub struct Listener {
+    closure: Closure<dyn FnMut(KeyboardEvent)>,
+    /// Whether it listens in the capture phase.
+    capture: bool,
+}
+
+impl Listener {
+    fn new(handler: impl FnMut(KeyboardEvent) + 'static) -> Listener {
+        Listener::with_capture(handler, false)
+    }
+
+    fn with_capture(handler: impl FnMut(KeyboardEvent) + 'static, first: bool) -> Listener {
+        let closure = Closure::new(handler);
+        let function = closure.as_ref().unchecked_ref();
+        let _ = window().add_event_listener_with_callback_and_bool("keydown", function, first);
+        Listener { closure, capture: first }
+    }
+}
+
+impl Drop for Listener {
+    fn drop(&mut self) {
+        let (function, first) = (self.closure.as_ref().unchecked_ref(), self.capture);
+        let _ = window().remove_event_listener_with_callback_and_bool("keydown", function, first);
+    }
+}
+
+/// An attribute of the root element. It is present if the focus was last moved by a pointer. Space
+/// then plays the run instead of pressing the focused button: a user who clicks "Crash" and presses
+/// Space does not want to crash the node again.
+const POINTER_FOCUS: &str = "data-by-hand";
+
+fn root() -> Option<Element> {
+    window().document()?.document_element()
+}
+
+/// Tracks whether the focus was last moved by a pointer or by Tab, for the lifetime of the page.
+pub fn watch_focus() {
+    let pointed = Closure::<dyn FnMut(Event)>::new(move |_| {
+        let _ = root().map(|root| root.set_attribute(POINTER_FOCUS, ""));
+    });
+    let keyed = Closure::<dyn FnMut(KeyboardEvent)>::new(move |event: KeyboardEvent| {
+        if event.key() == "Tab" {
+            let _ = root().map(|root| root.remove_attribute(POINTER_FOCUS));
+        }
+    });
+    let hear = |name, closure: &JsValue| {
+        let _ = window().add_event_listener_with_callback(name, closure.unchecked_ref());
+    };
+    hear("pointerdown", pointed.as_ref());
+    hear("keydown", keyed.as_ref());
+    pointed.forget();
+    keyed.forget();
+}
+
+/// Translates shortcuts into actions until the listener is dropped.
+pub fn listen(send: Callback<Action>, travel: Callback<i32>) -> Listener {
+    Listener::new(move |event| {
+        if let Some(by) = history_step(&event) {
+            event.prevent_default();
+            travel.emit(by);
+        } else if event.key() == "Escape" && is_present(".lecture") {
+            // Escape leaves presentation mode, which has its own listener.
+        } else if is_present("main.home, article.guide") {
+            // No run is shown, so let the keys scroll the page.
+        } else if let Some(action) =
+            unclaimed_key(&event).and_then(|key| action_for(&key, event.shift_key()))
+        {
+            event.prevent_default();
+            let selects = matches!(action, Action::Next(_));
+            send.emit(action);
+            if selects {
+                // The key selected a node or a message. Once its menu is rendered, move the focus
+                // there.
+                Timeout::new(0, focus_selected).forget();
+            }
+        }
+    })
+}
+
+/// Offers each shortcut's action to `handler` before `listen` sees it. If `handler` returns `true`,
+/// the action is not sent to the session.
+pub fn intercept(handler: Callback<Action, bool>) -> Listener {
+    let listener = move |event: KeyboardEvent| {
+        let action = unclaimed_key(&event).and_then(|key| action_for(&key, event.shift_key()));
+        if action.is_some_and(|action| handler.emit(action)) {
+            event.prevent_default();
+        }
+    };
+    Listener::with_capture(listener, true)
+}
+
+/// Whether any element matches the selector.
+fn is_present(css: &str) -> bool {
+    let document = window().document();
+    document.is_some_and(|it| it.query_selector(css).is_ok_and(|found| found.is_some()))
+}
+
+fn focus_selected() {
+    // The focus now comes from the keyboard, so Space should press the focused button.
+    let _ = root().map(|root| root.remove_attribute(POINTER_FOCUS));
+    let button = window().document().and_then(|it| it.query_selector(".picked button").ok()?);
+    if let Some(button) = button.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
+        let _ = button.focus();
+    }
+}
+
+/// Calls `handler` with each key press, unless the key belongs to the browser, a form field or a
+/// dialog. `handler` returns whether it handled the key.
+#[hook]
+pub fn use_keys(handler: Callback<String, bool>) {
+    use_effect_with(handler, |handler| {
+        let handler = handler.clone();
+        let listener = Listener::new(move |event| {
+            if unclaimed_key(&event).is_some_and(|key| handler.emit(key)) {
+                event.prevent_default();
+            }
+        });
+        move || drop(listener)
+    });
+}
+
+/// Returns −1 for the undo shortcut and 1 for redo. Text fields keep their own undo.
+fn history_step(event: &KeyboardEvent) -> Option<i32> {
+    let command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
+    let taken = event.default_prevented()
+        || is_inside(event, "input:not([type=range], [type=checkbox]), textarea, dialog[open]");
+    match event.key().as_str() {
+        _ if !command || taken => None,
+        "z" | "Z" => Some(if event.shift_key() { 1 } else { -1 }),
+        _ => None,
+    }
+}
+
+/// Returns the key, unless it belongs to the browser, a form field or a dialog.
+fn unclaimed_key(event: &KeyboardEvent) -> Option<String> {
+    if event.default_prevented() || event.ctrl_key() || event.meta_key() || event.alt_key() {
+        return None;
+    }
+    let key = event.key();
+    let by_hand = || is_inside(event, &format!("[{POINTER_FOCUS}]"));
+    let pressed = is_inside(event, "button, a, summary, [role=button]") && !by_hand();
+    let presses = key == " " && (pressed || is_inside(event, "[type=checkbox]"));
+    const TAKEN: &str = "input:not([type=checkbox]), select, textarea, dialog[open], \
+                         [role=dialog], [role=menu]";
+    let taken = is_inside(event, TAKEN);
+    (!presses && !taken).then_some(key)
+}
+
+/// Whether the event's target or one of its ancestors matches the selector.
+fn is_inside(event: &KeyboardEvent, css: &str) -> bool {
+    let target = event.target();
+    let element = target.and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    element.is_some_and(|element| element.closest(css).ok().flatten().is_some())
+}
+
+fn action_for(key: &str, shift: bool) -> Option<Action> {
+    match (key, shift) {
+        (" ", _) => Some(Action::TogglePlay),
+        ("ArrowRight", false) => Some(Action::Step(1)),
+        ("ArrowLeft", false) => Some(Action::Step(-1)),
+        ("ArrowRight", true) => Some(Action::Beat(1)),
+        ("ArrowLeft", true) => Some(Action::Beat(-1)),
+        ("Home", _) => Some(Action::Home),
+        ("End", _) => Some(Action::End),
+        ("n" | "N", _) => Some(Action::Next(Kind::Node)),
+        ("m" | "M", _) => Some(Action::Next(Kind::Letter)),
+        ("e" | "E", _) => Some(Action::SelectHere),
+        ("c" | "C", _) => Some(Action::CompareHere),
+        ("l" | "L", _) => Some(Action::ToggleClocks),
+        ("x" | "X", _) => Some(Action::ToggleCut),
+        ("Escape", _) => Some(Action::Escape),
+        _ => None,
+    }
+}

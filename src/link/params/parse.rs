@@ -1,0 +1,110 @@
+//! Parses a hand-typed parameter value: strictly first, then leniently.
+
+use super::{Kind, Param, Value, Values};
+use crate::link::spelling::amounts::{Guess, guess_durations, guess_numbers};
+use crate::link::spelling::{
+    OFF_SYNONYMS, ON_SYNONYMS, did_you_mean, expand_abbreviation, find_equivalent, fold,
+};
+
+/// A parsed value, with a warning if the text was ambiguous.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ParsedValue {
+    /// The value.
+    pub value: Value,
+    /// A warning such as "read as 100ms, not as 100s", or `None` if the text is unambiguous.
+    pub doubt: Option<String>,
+}
+
+impl Param {
+    /// Parses `text`. The error mentions neither the parameter's name nor its default.
+    pub fn parse(&self, text: &str, values: &Values) -> Result<Value, String> {
+        self.read(text, values).map(|reading| reading.value)
+    }
+
+    /// Like `parse`, but also returns a warning if `text` is ambiguous. Text in canonical syntax
+    /// never gets a warning.
+    pub fn read(&self, text: &str, values: &Values) -> Result<ParsedValue, String> {
+        let mut why = match self.parse_strict(text, values) {
+            Ok(value) => return Ok(ParsedValue { value, doubt: None }),
+            Err(why) => why,
+        };
+        let guesses = self.guesses(text);
+        let mut valid: Vec<(Value, bool)> = Vec::new();
+        for (at, guess) in guesses.iter().enumerate() {
+            match self.parse_strict(&guess.text, values) {
+                Ok(value) if valid.iter().all(|(other, _)| *other != value) => {
+                    valid.push((value, guess.needs_warning));
+                }
+                Err(other) if at == 0 => why = other,
+                _ => {}
+            }
+        }
+        let show = |value: Value| self.text(value);
+        match valid.as_slice() {
+            [] => Err(why + &self.suggestion(text)),
+            [(value, false)] => Ok(ParsedValue { value: *value, doubt: None }),
+            [(value, true)] => {
+                Ok(ParsedValue { value: *value, doubt: Some(format!("read as {}", show(*value))) })
+            }
+            [(value, _), (other, _), ..] => {
+                let warning = format!("read as {}, not as {}", show(*value), show(*other));
+                Ok(ParsedValue { value: *value, doubt: Some(warning) })
+            }
+        }
+    }
+
+    /// Returns the canonical texts that `text` may stand for.
+    fn guesses(&self, text: &str) -> Vec<Guess> {
+        let folded = fold(text);
+        let is_one_of = |all: &[&str]| all.contains(&folded.as_str());
+        if self.can_be_off && is_one_of(OFF_SYNONYMS) {
+            return vec![Guess::sure("off")];
+        }
+        let words = match self.kind {
+            Kind::Number { unit, .. } => return guess_numbers(text, unit),
+            Kind::Span => return guess_durations(text),
+            Kind::Choice(words) => words.iter().map(|(word, _)| *word),
+            Kind::Several(words) => return guess_option_list(text, words),
+        };
+        if let Some(word) = find_equivalent(text, words.clone()) {
+            return vec![Guess::sure(word)];
+        }
+        for all in [OFF_SYNONYMS, ON_SYNONYMS] {
+            let mut declared = words.clone().filter(|word| all.contains(word));
+            if let (true, Some(word), None) = (is_one_of(all), declared.next(), declared.next()) {
+                return vec![Guess::sure(word)];
+            }
+        }
+        expand_abbreviation(text, words).map(Guess::unsure).into_iter().collect()
+    }
+
+    fn suggestion(&self, text: &str) -> String {
+        match self.kind {
+            Kind::Choice(words) => did_you_mean(text, words.iter().map(|(word, _)| *word)),
+            Kind::Several(words) => {
+                let names = || words.iter().map(|(word, _)| *word);
+                let unknown = split_options(text).find(|one| !names().any(|word| word == *one));
+                unknown.map_or_else(String::new, |one| did_you_mean(one, names()))
+            }
+            _ => String::new(),
+        }
+    }
+}
+
+/// Splits a list of options at any common separator.
+fn split_options(text: &str) -> impl Iterator<Item = &str> {
+    let all = text.split(['~', ',', ';', '|', '+']).map(str::trim);
+    all.filter(|one| !one.is_empty())
+}
+
+/// Interprets a list of options. Returns no guess unless every option is recognized.
+fn guess_option_list(text: &str, words: &'static [(&'static str, &'static str)]) -> Vec<Guess> {
+    let names = || words.iter().map(|(word, _)| *word);
+    if OFF_SYNONYMS.contains(&fold(text).as_str()) {
+        return vec![Guess::sure("none")];
+    }
+    let read = |one| find_equivalent(one, names()).or_else(|| expand_abbreviation(one, names()));
+    let all: Option<Vec<&str>> = split_options(text).take(words.len() + 1).map(read).collect();
+    let needs_warning = split_options(text).any(|one| find_equivalent(one, names()).is_none());
+    all.map(|all| Guess { text: all.join("~"), needs_warning }).into_iter().collect()
+}

@@ -1,0 +1,180 @@
+//! Resolves a link's parameters: matches each name to a declaration, and parses its value.
+
+use super::{Param, Params, Value, Values};
+use crate::link::complaint::Complaint;
+use crate::link::spelling::{did_you_mean, find_equivalent, fold};
+use crate::link::{LENGTH_MAX, TOO_LONG};
+
+/// Groups of synonymous parameter names. If a pattern declares exactly one name of a group, a link
+/// may use any name of that group for the parameter.
+const SYNONYMS: &[&[&str]] = &[
+    &["n", "nodes", "replicas", "servers", "members", "participants", "services", "machines"],
+    &["loss", "drop", "drops", "lossrate", "packetloss"],
+    &["dup", "dups", "duplicate", "duplicates"],
+    &["seed", "luck", "random", "rng"],
+    &["force", "fsync", "forcedwrite"],
+    &["timeout", "deadline", "timelimit"],
+    &["mistake", "bug", "brokenrule", "missingrule"],
+    &["heartbeat", "ping", "interval"],
+];
+
+/// Tracking parameters that sites append to posted links. The user did not type them, so they are
+/// ignored without a complaint.
+const TRACKING_PARAMS: &[&str] = &[
+    "fbclid",
+    "gclid",
+    "gbraid",
+    "wbraid",
+    "dclid",
+    "msclkid",
+    "yclid",
+    "twclid",
+    "ttclid",
+    "li_fat_id",
+    "igsh",
+    "igshid",
+    "mkt_tok",
+    "ref_src",
+    "ref_url",
+    "_ga",
+    "_gl",
+    "si",
+];
+const TRACKING_PREFIXES: &[&str] = &["utm_", "mc_", "_hs", "hsa_", "pk_", "mtm_", "ga_"];
+
+/// Maximum number of complaints that get a spelling suggestion, which is expensive to compute.
+const SUGGESTIONS_MAX: usize = 50;
+
+/// The way in which a name in a link matched a parameter, from least to most certain: by its label
+/// or a synonym, by ignoring case and punctuation, or exactly.
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Confidence {
+    Guessed,
+    Folded,
+    Exact,
+}
+
+/// A callback for each `name=value` pair of the link that sets a parameter. Its arguments are the
+/// pair's index, the parameter, the value if it is valid, and the values of the earlier parameters.
+type OnUsed<'u> = &'u mut dyn FnMut(usize, &Param, Option<Value>, &Values);
+
+impl Params {
+    /// Returns a value for every parameter. `typed` holds the link's (name, value) pairs as the
+    /// user entered them. A parameter without a valid value in `typed` gets its default. Invalid
+    /// pairs become complaints. If a name is repeated, the last pair wins.
+    pub fn resolve(&self, typed: &[(String, String)]) -> (Values, Vec<Complaint>) {
+        self.resolve_with(typed, &mut |_, _, _, _| {})
+    }
+
+    /// Returns the link's (name, value) pairs `typed` in canonical spelling. Unknown names and
+    /// invalid values stay as the user entered them. Tracking parameters are removed.
+    pub fn exactly(&self, typed: &[(String, String)]) -> Vec<(String, String)> {
+        let mut exact = typed.to_vec();
+        self.resolve_with(typed, &mut |at, param, value, values| {
+            let (name, text) = &mut exact[at];
+            *name = param.name.to_string();
+            let is_exact =
+                || !text.contains(char::is_whitespace) && param.parse_strict(text, values).is_ok();
+            if let Some(value) = value.filter(|_| !is_exact()) {
+                *text = param.text(value);
+            }
+        });
+        let mut known = typed.iter().map(|(name, _)| self.match_name(name).is_some());
+        let is_kept = |name: &str| !is_tracking_param(name) && name != TOO_LONG;
+        exact.retain(|(name, _)| known.next() == Some(true) || is_kept(name));
+        exact
+    }
+
+    fn resolve_with(
+        &self,
+        typed: &[(String, String)],
+        on_used: OnUsed<'_>,
+    ) -> (Values, Vec<Complaint>) {
+        let named: Vec<Option<(usize, Confidence)>> =
+            typed.iter().map(|(name, _)| self.match_name(name)).collect();
+        let (mut values, mut complaints) = (Values::default(), Vec::new());
+        for (number, param) in self.0.iter().enumerate() {
+            let mut value = param.default_for(&values);
+            let candidates = (0..).zip(&named).filter_map(|(at, named)| {
+                named.filter(|(of, _)| *of == number).map(|(_, confidence)| (at, confidence))
+            });
+            // If several pairs name this parameter, use the one whose name matches best. If that is
+            // a tie, use the last one.
+            let chosen = candidates.clone().max_by_key(|(_, confidence)| *confidence);
+            if let Some((at, confidence)) = chosen {
+                let (name, text) = &typed[at];
+                let others = candidates
+                    .filter(|(other, confidence)| *other != at && *confidence != Confidence::Exact);
+                for (other, _) in others {
+                    let part = format!("{}={}", typed[other].0, typed[other].1);
+                    let why = format!("{name}={text} sets the same parameter and is used instead");
+                    complaints.push(Complaint::new(&part, &why));
+                }
+                let mut complain = |why: &str| {
+                    complaints.push(Complaint::new(&format!("{name}={text}"), why));
+                };
+                let read = param.read(text, &values);
+                on_used(at, param, read.as_ref().ok().map(|read| read.value), &values);
+                match read {
+                    Ok(read) => {
+                        value = read.value;
+                        match read.doubt {
+                            _ if confidence == Confidence::Guessed => {
+                                complain(&format!("read as {}={}", param.name, param.text(value)));
+                            }
+                            Some(doubt) => complain(&doubt),
+                            None => {}
+                        }
+                    }
+                    Err(why) => complain(&format!("{why}; {} is used", param.text(value))),
+                }
+            }
+            values.set(param.name, value);
+        }
+        let mut unknown = typed.iter().zip(&named).filter(|(_, named)| named.is_none());
+        for ((name, text), _) in unknown.by_ref().filter(|((name, _), _)| !is_tracking_param(name))
+        {
+            complaints.push(self.unknown_complaint(name, text, complaints.len() < SUGGESTIONS_MAX));
+        }
+        (values, complaints)
+    }
+
+    /// Returns the index of the parameter that `name` refers to, and the confidence of the match.
+    fn match_name(&self, name: &str) -> Option<(usize, Confidence)> {
+        let index_of = |name: &str| self.0.iter().position(|param| param.name == name);
+        if let Some(at) = index_of(name) {
+            return Some((at, Confidence::Exact));
+        }
+        let names = || self.0.iter().map(|param| param.name);
+        if let Some(at) = find_equivalent(name, names()).and_then(index_of) {
+            return Some((at, Confidence::Folded));
+        }
+        let labels = self.0.iter().map(|param| param.label);
+        if let Some(label) = find_equivalent(name, labels) {
+            let at = self.0.iter().position(|param| param.label == label)?;
+            return Some((at, Confidence::Guessed));
+        }
+        let folded = Some(name).filter(|name| name.len() < 100).map(fold)?;
+        let synonyms = SYNONYMS.iter().find(|all| all.contains(&folded.as_str()))?;
+        let mut declared = names().filter(|name| synonyms.contains(name));
+        let only = declared.next().filter(|_| declared.next().is_none())?;
+        Some((index_of(only)?, Confidence::Guessed))
+    }
+
+    fn unknown_complaint(&self, name: &str, text: &str, suggest: bool) -> Complaint {
+        if name == TOO_LONG {
+            let most = LENGTH_MAX / 1_024;
+            let why = format!("the link is longer than {most} KB, so the defaults are used");
+            return Complaint::new(text, &why);
+        }
+        let part = if text.is_empty() { name.to_string() } else { format!("{name}={text}") };
+        let names = self.0.iter().map(|param| param.name);
+        let suggestion = if suggest { did_you_mean(name, names) } else { String::new() };
+        Complaint::new(&part, &format!("this pattern has no such parameter{suggestion}"))
+    }
+}
+
+fn is_tracking_param(name: &str) -> bool {
+    let has_prefix = |has_prefix: &&str| name.starts_with(*has_prefix);
+    TRACKING_PARAMS.contains(&name) || TRACKING_PREFIXES.iter().any(has_prefix)
+}

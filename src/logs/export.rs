@@ -1,0 +1,174 @@
+//! Exports an imported log as JSON, as CSV or for the log viewer ShiViz. An export holds one
+//! `Execution`, which is one run of the logged system. For CSV and ShiViz, the vector clocks are
+//! recomputed, because other tools require clocks that count from 1.
+
+use super::{EventDetails, Execution, FIELDS_MAX};
+use crate::export::csv::{BOM, escape};
+use crate::export::json::Document;
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::trace::{Ending, Record, RecordKind};
+use serde::Serialize;
+use serde_json::Value;
+use std::fmt::Write;
+use std::ops::Range;
+
+/// Maximum number of hosts in an export with vector clocks. With more, the clocks would be far
+/// larger than the rest of the log.
+const HOSTS_MAX: usize = 1_000;
+/// Maximum length of an export, in bytes.
+const LENGTH_MAX: usize = 100_000_000;
+
+/// The ShiViz expressions for a log with times and for one without.
+const TIMED: &str = r"\[(?<time>[^\]]*)\] (?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
+const UNTIMED: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
+
+/// Returns the JSON document of the trace. Its `logged` member has each event's line, time and
+/// fields.
+pub fn json(execution: &Execution) -> Result<String, String> {
+    #[derive(Serialize)]
+    struct Logged<'e, D> {
+        #[serde(flatten)]
+        document: D,
+        logged: &'e [EventDetails],
+    }
+    let link = Link::of(execution.trace.pattern);
+    let document = Document::new(&link, &execution.trace);
+    serde_json::to_string(&Logged { document, logged: &execution.told })
+        .map_err(|why| why.to_string())
+}
+
+/// Returns the ShiViz log, or an error message for the user.
+pub fn shiviz(execution: &Execution) -> Result<String, String> {
+    let is_timed = execution.told.iter().any(|details| !details.when.is_empty());
+    let mut out = format!("{}\n\n", if is_timed { TIMED } else { UNTIMED });
+    for_each_event(execution, |at, host, clock| {
+        let text = text(execution, at);
+        let when = execution.told[at as usize].when.replace(']', ")");
+        // Writing to a String cannot fail.
+        let _ = match is_timed {
+            true => writeln!(out, "[{when}] {text}\n{host} {clock}"),
+            false => writeln!(out, "{text}\n{host} {clock}"),
+        };
+        out.len()
+    })?;
+    Ok(out)
+}
+
+/// Returns CSV with a byte order mark and a column for each field of the log. A cell that a
+/// spreadsheet would evaluate as a formula gets a leading apostrophe.
+pub fn table(execution: &Execution) -> Result<String, String> {
+    let row = |cells: [&str; 4], more: &[&str]| {
+        let cells: Vec<String> = cells.iter().chain(more).copied().map(escape).collect();
+        cells.join(",") + "\n"
+    };
+    let mut names: Vec<&str> = Vec::new();
+    for (name, _) in execution.told.iter().flat_map(|details| &details.fields) {
+        if names.len() < FIELDS_MAX && !names.contains(&name.as_str()) {
+            names.push(name);
+        }
+    }
+    let mut out = format!("{BOM}{}", row(["time", "host", "event", "clock"], &names));
+    for_each_event(execution, |at, host, clock| {
+        let EventDetails { when, fields, .. } = &execution.told[at as usize];
+        let field = |name: &&str| fields.iter().find(|it| it.0 == *name).map_or("", |it| &it.1);
+        let more: Vec<&str> = names.iter().map(field).collect();
+        out.push_str(&row([when, host, &text(execution, at), clock], &more));
+        out.len()
+    })?;
+    Ok(out)
+}
+
+/// Returns an event's text and announcements as a single line.
+fn text(execution: &Execution, at: u32) -> String {
+    let record = execution.trace.record(at);
+    // Leave out marks, which are the notes that have a `fact`. They are derived again when the
+    // export is read.
+    let notes = record.notes.iter().filter(|note| note.fact.is_empty()).map(|it| it.text.as_str());
+    let texts: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
+    let ends = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
+    texts.join(" ").trim().replace(ends, " ")
+}
+
+/// Returns the range of host indexes under which an event is exported. A global event is written
+/// once for every host, and the loss of a message is not written at all.
+fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
+    let sender = record.message.map(|id| trace.letters[id as usize].name.from);
+    match record.node.or(sender) {
+        _ if record.kind == RecordKind::Lost => 0..0,
+        Some(node) => node.index()..node.index() + 1,
+        None => 0..trace.cast.len(),
+    }
+}
+
+/// Computes the vector clocks, and calls `emit` with each event's number, host name and clock (as
+/// JSON). `emit` returns the length of the output so far, so that the export can stop with an error
+/// at `LENGTH_MAX`.
+fn for_each_event(
+    execution: &Execution,
+    mut emit: impl FnMut(u32, &str, &str) -> usize,
+) -> Result<(), String> {
+    let trace = &execution.trace;
+    let (nodes, messages) = (trace.cast.len(), trace.letters.len());
+    if nodes > HOSTS_MAX || nodes * messages > LENGTH_MAX {
+        return Err(format!(
+            "A log of {nodes} hosts and {messages} messages is too large for vector clocks. Save it \
+             as JSON."
+        ));
+    }
+    let hosts = hosts(trace);
+    let names: Vec<String> =
+        hosts.iter().map(|host| Value::from(host.as_str()).to_string()).collect();
+    let mut clocks: Vec<Vec<u32>> = vec![vec![0; hosts.len()]; hosts.len()];
+    // `sent_with` has the sender's clock for each message, and `arrived` has the messages that
+    // arrive at each event.
+    let mut sent_with: Vec<Vec<u32>> = vec![Vec::new(); trace.letters.len()];
+    let mut arrived: Vec<Vec<u32>> = vec![Vec::new(); trace.records.len()];
+    for (id, message) in (0..).zip(&trace.letters) {
+        if let Ending::Arrived(event) = message.ending {
+            arrived[event as usize].push(id);
+        }
+    }
+    for (at, record) in (0..).zip(&trace.records) {
+        // Skip the start event unless it sends messages, because an imported log's start is
+        // synthetic.
+        let is_written = at > 0 || !record.sent.is_empty();
+        for host in event_hosts(trace, record).filter(|_| is_written) {
+            for message in &arrived[at as usize] {
+                for (own, theirs) in clocks[host].iter_mut().zip(&sent_with[*message as usize]) {
+                    *own = (*own).max(*theirs);
+                }
+            }
+            clocks[host][host] += 1;
+            let known = names.iter().zip(&clocks[host]).filter(|(_, count)| **count > 0);
+            let entries: Vec<String> =
+                known.map(|(host, count)| format!("{host}:{count}")).collect();
+            if emit(at, &hosts[host], &format!("{{{}}}", entries.join(","))) > LENGTH_MAX {
+                return Err(
+                    "This log would be too large with vector clocks. Save it as JSON.".into()
+                );
+            }
+        }
+        for id in &record.sent {
+            let message = &trace.letters[*id as usize];
+            let original = message.copy_of.map(|original| sent_with[original as usize].clone());
+            let known = original.filter(|clock| !clock.is_empty());
+            sent_with[*id as usize] =
+                known.unwrap_or_else(|| clocks[message.name.from.index()].clone());
+        }
+    }
+    Ok(())
+}
+
+/// Returns a unique host name without whitespace for each node.
+fn hosts(trace: &Trace) -> Vec<String> {
+    let mut hosts: Vec<String> = Vec::with_capacity(trace.cast.len());
+    for actor in &trace.cast {
+        let mut host = actor.name.replace(|c: char| c.is_whitespace() || c.is_control(), "_");
+        while host.is_empty() || hosts.contains(&host) {
+            host.push('_');
+        }
+        hosts.push(host);
+    }
+    hosts
+}

@@ -1,0 +1,99 @@
+//! Chooses the host column of a log that has been parsed into a table. If no column is suitable,
+//! the file's name serves as the host. Each host becomes a lane in the diagram.
+
+use super::columns::{Meaning, SENDERS, leaf, rank};
+use super::direction::is_in;
+use super::entry::{excerpt, is_blank};
+use super::notes::Notes;
+use super::table::Table;
+use crate::sim::sorted::sort_by;
+
+/// The name of the synthetic column that holds the file's name, for use as the host.
+pub(super) const FILE_HOST: &str = "file name";
+pub(super) const HOST_IS_FILE: &str =
+    "Events that name no host are drawn on a lane named after their file.";
+/// Names of JSON objects whose fields describe the machine or process that wrote the record. A host
+/// field inside one of them is trusted.
+const WRITERS: &str = "kubernetes k8s docker container resource host service node process agent \
+    stream labels tags source event";
+/// Names of JSON objects whose fields usually describe another machine. A host field inside one of
+/// them is not trusted.
+const PEERS: &str = "attr peer remote client upstream";
+/// Number of rows that are sampled to tell whether a column is mostly empty.
+const SAMPLE: usize = 200;
+
+/// The file that a table comes from.
+#[derive(Copy, Clone)]
+pub(super) enum Origin<'n> {
+    /// A text that does not come from a named file.
+    Text,
+    OnlyFile(&'n str),
+    OneOfSeveral(&'n str),
+}
+
+impl<'n> Origin<'n> {
+    /// Returns the lane name for this file: its path without the extension.
+    pub(super) fn lane(self) -> Option<&'n str> {
+        let (Origin::OnlyFile(name) | Origin::OneOfSeveral(name)) = self else { return None };
+        let start = name.rfind(['/', '\\']).map_or(0, |at| at + 1);
+        // Keep the folder, because files such as `n1/app.log` and `n2/app.log` differ only in that.
+        Some(name.rfind('.').filter(|dot| *dot > start).map_or(name, |dot| &name[..dot]))
+    }
+}
+
+/// Chooses the host column in two cases where column names are not enough.
+///
+/// In the first case, the column with the most host-like name cannot be trusted. The next trusted
+/// column replaces it, or the file's name if there is none.
+///
+/// In the second case, the table is one of several files and has no host-like column. The file's
+/// name is used.
+///
+/// No choice is made if the host column is already set, or if the text does not come from a file.
+/// Even then, a host column called `FILE_HOST` gets its cells filled in here.
+pub(super) fn choose(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) {
+    if table.host.is_none() && !matches!(origin, Origin::Text) {
+        table.host = fallback_column(table, origin, notes);
+    }
+    if let Some(at) = table.host.filter(|at| table.names[*at] == FILE_HOST) {
+        let lane = origin.lane().unwrap_or("server");
+        table.rows.iter_mut().for_each(|row| row.cells.push((at, lane.to_string())));
+        notes.general(HOST_IS_FILE);
+    }
+}
+
+fn fallback_column(table: &mut Table, origin: Origin<'_>, notes: &mut Notes) -> Option<usize> {
+    let ranks = table.names.iter().enumerate().filter_map(|(at, name)| Some((rank(name)?, at)));
+    let hosts = ranks.filter(|((meaning, _), _)| *meaning == Meaning::Host);
+    let mut ranked: Vec<_> = hosts.map(|((_, rank), at)| (rank, at)).collect();
+    sort_by(&mut ranked, Ord::cmp);
+    let Some((_, best)) = ranked.first().copied() else {
+        return matches!(origin, Origin::OneOfSeveral(_)).then(|| table.column(FILE_HOST))?;
+    };
+    let (name, why) = (excerpt(&table.names[best]), reason_to_distrust(table, best, origin)?);
+    notes.general(format!("“{name}” is not used as the host, because {why}."));
+    let is_trusted = |at: &usize| {
+        !SENDERS[..3].contains(&leaf(&table.names[*at]).as_str())
+            && reason_to_distrust(table, *at, origin).is_none()
+    };
+    let other = ranked.into_iter().map(|(_, at)| at).find(is_trusted);
+    other.or_else(|| table.column(FILE_HOST))
+}
+
+/// Returns a reason to doubt that `column` holds the host, despite its name. Returns `None` if the
+/// column can be trusted.
+fn reason_to_distrust(table: &Table, column: usize, origin: Origin<'_>) -> Option<&'static str> {
+    let is_alone = !matches!(origin, Origin::OneOfSeveral(_));
+    let path = table.names[column].trim_end_matches(".name");
+    let parents = || path.rsplit('.').skip(1).map(|it| it.trim_start_matches(['_', '@']));
+    let is_attribute = path.contains('.') && !parents().any(|it| is_in(it, WRITERS));
+    if parents().any(|it| is_in(it, PEERS)) || (is_attribute && !is_alone) {
+        return Some("a nested field may name another machine");
+    }
+    let rows = table.rows.iter().step_by(table.rows.len().div_ceil(SAMPLE).max(1) | 1);
+    let is_sparse = 2 * rows.clone().filter(|row| is_blank(row.cell(column))).count() > rows.len();
+    // A mostly empty column is suspect, because a logger may add a host field to a few records for
+    // other purposes. The exception is a single file that is a table with a header, because its
+    // author chose the columns deliberately.
+    (is_sparse && !(is_alone && table.has_header)).then_some("most events lack it")
+}

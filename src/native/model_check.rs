@@ -1,0 +1,159 @@
+//! Implements `--check`, which runs a pattern's bounded model checks from the command line. It can
+//! explore more states than a check in the browser.
+
+use super::threads::{cores, in_given_order};
+use crate::check::parallel::{run_on_threads, run_with_spare};
+use crate::lesson::{
+    AnyLesson, Check, CheckResult, Checked, Counterexample, Expected, format_number, sort_by_key,
+};
+use crate::patterns::kit::words::pluralize;
+use std::cmp::Reverse;
+use std::io::{self, Write};
+use std::num::NonZeroUsize;
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+
+/// Maximum number of distinct states to explore. They take about 1 GB.
+const STATES_MAX: u32 = 5_000_000;
+/// Maximum number of threads.
+const THREADS_MAX: usize = 64;
+
+/// The name that selects all of a pattern's checks.
+pub const ALL: &str = "all";
+
+/// Returns the default number of threads: one per core.
+pub fn default_threads() -> NonZeroUsize {
+    NonZeroUsize::new(cores().min(THREADS_MAX)).unwrap_or(NonZeroUsize::MIN)
+}
+
+/// Parses the value of `--threads`.
+pub fn parse_threads(text: &str) -> Result<NonZeroUsize, String> {
+    let threads = text.parse().ok().filter(|it: &NonZeroUsize| it.get() <= THREADS_MAX);
+    threads.ok_or_else(|| format!("--threads needs a number from 1 to {THREADS_MAX}"))
+}
+
+/// Runs the check called `name`, or all of the pattern's checks, and prints the result.
+pub fn run_check(
+    lesson: &dyn AnyLesson,
+    name: &str,
+    threads: NonZeroUsize,
+    out: &mut impl Write,
+) -> io::Result<()> {
+    if name == ALL {
+        return run_all_checks(&[lesson], threads, out);
+    }
+    let check = find(lesson, name).ok_or_else(|| io::Error::other(unknown_check(lesson, name)))?;
+    write!(out, "{}", report(lesson, &check, run_on_threads(lesson, &check, STATES_MAX, threads)))
+}
+
+/// Runs all checks of these patterns. If there are several patterns, each result is prefixed with
+/// its pattern's name.
+///
+/// Each thread runs one check at a time. When no check is left to start, idle cores help with those
+/// that are still running.
+pub fn run_all_checks(
+    lessons: &[&dyn AnyLesson],
+    threads: NonZeroUsize,
+    out: &mut impl Write,
+) -> io::Result<()> {
+    let all = lessons.iter().flat_map(|it| it.checks().iter().map(|check| (*it, check)));
+    let mut checks: Vec<(usize, (&dyn AnyLesson, &Check))> = all.enumerate().collect();
+    sort_by_key(&mut checks, |(_, (_, check))| longest_first(check));
+    let unfinished = AtomicUsize::new(checks.len());
+    let spare = AtomicUsize::new(threads.get().saturating_sub(checks.len()));
+    let work = |(lesson, check): (&dyn AnyLesson, &Check)| {
+        let checked = match threads.get() {
+            1 => run_on_threads(lesson, check, STATES_MAX, threads),
+            _ => run_with_spare(lesson, check, STATES_MAX, &spare),
+        };
+        if unfinished.fetch_sub(1, Relaxed) <= threads.get() {
+            spare.fetch_add(1, Relaxed);
+        }
+        match lessons {
+            [_] => report(lesson, check, checked),
+            _ => format!("{}: {}", lesson.about().name, report(lesson, check, checked)),
+        }
+    };
+    let mut between = "";
+    in_given_order(checks.into_iter(), threads.get(), work, |text| {
+        write!(out, "{}{text}", std::mem::replace(&mut between, "\n"))
+    })
+}
+
+/// Sort key that starts the slowest checks first, so that cores do not idle while a late check
+/// finishes.
+///
+/// Checks that expect a violation come first. Their number of states is unknown, but it grows with
+/// the length of the counterexample. They are therefore sorted by that length. The other checks
+/// follow, sorted by their expected number of states.
+fn longest_first(check: &Check) -> Reverse<(bool, u64)> {
+    Reverse(match check.expected {
+        Expected::Breaks(moves) => (true, moves as u64),
+        Expected::Holds(states) => (false, states.into()),
+    })
+}
+
+/// Returns a multi-line report on a finished check.
+fn report(lesson: &dyn AnyLesson, check: &Check, checked: Checked) -> String {
+    let states = format_number(Some(f64::from(checked.states)));
+    let mut lines = vec![check.title.to_string()];
+    lines.extend(lesson.asked(check).into_iter().map(|asked| format!("  {asked}")));
+    if let given @ 1.. = check.bounds.opening.len() {
+        lines.push(format!(
+            "  The search starts after {} fixed in advance.",
+            pluralize(given as u64, "move")
+        ));
+    }
+    match checked.found.expect("the check has finished") {
+        CheckResult::Holds => {
+            let depth = pluralize(checked.depth, "move");
+            lines.push(format!("Holds in all {states} states, up to {depth} deep."));
+        }
+        CheckResult::TooMany => {
+            lines.push(format!("Held in {states} states, but the search is incomplete."))
+        }
+        CheckResult::Broken(shown) => {
+            let Counterexample { why, moves, run } = *shown;
+            let (guarantee, count) =
+                (lesson.title_of(check.property), pluralize(moves.len() as u64, "move"));
+            lines.push(format!("“{guarantee}” breaks after a minimum of {count}: {why}."));
+            let moves = (1..).zip(moves);
+            lines.extend(
+                moves.map(|(number, description): (u32, String)| {
+                    format!("{number:>4}  {description}")
+                }),
+            );
+            let run = run.map(|(link, at)| format!("The run, broken at event {at}: {link}"));
+            lines.extend(run);
+        }
+    }
+    lines.push(String::new());
+    lines.join("\n")
+}
+
+/// Finds one of the pattern's checks by its 1-based number, or a rule's check by the id of the
+/// rule's pseudocode line.
+fn find(lesson: &dyn AnyLesson, name: &str) -> Option<Check> {
+    let declared = name.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+    let declared = declared.and_then(|at| lesson.checks().get(at)).copied();
+    declared.or_else(|| rules(lesson).into_iter().find(|(line, _)| *line == name).map(|(_, it)| it))
+}
+
+fn rules(lesson: &dyn AnyLesson) -> Vec<(&'static str, Check)> {
+    let algorithm = lesson.algorithm(&lesson.params().resolve(&[]).0);
+    let rules = algorithm.lines().filter_map(|line| line.rule);
+    rules.filter_map(|rule| Some((rule.line, rule.check?))).collect()
+}
+
+fn unknown_check(lesson: &dyn AnyLesson, name: &str) -> String {
+    let declared = (1..).zip(lesson.checks());
+    let declared: Vec<String> =
+        declared.map(|(number, check)| format!("  {number}  {}", check.title)).collect();
+    let rules: Vec<&str> = rules(lesson).into_iter().map(|(line, _)| line).collect();
+    format!(
+        "--check needs a number or the name of a rule, not “{name}”; {ALL} stands for every \
+         check. This pattern declares:\n{}\n\
+         Rules whose shortest broken run can be found: {}",
+        declared.join("\n"),
+        rules.join(", ")
+    )
+}

@@ -1,0 +1,140 @@
+//! Chooses the replica for a sub-query, and fails over to the next one. The query engine fails over
+//! if a replica times out, or rejects the sub-query because its data is too old.
+//!
+//! If a replica is merely slow, the engine can hedge: it sends the sub-query to a second replica
+//! too, without giving up on the first.
+
+use super::algorithm::Line;
+use super::engine::{Attempt, Engine, Stage};
+use super::message::{Message, Note, SubId, Timer, Why};
+use super::{Federation, Hedge};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{Context, NodeId, Span};
+
+/// Minimum number of latency samples for estimating the 95th percentile.
+const MIN_SAMPLES: usize = 8;
+
+impl Federation {
+    /// Returns the nodes of a source in the order in which the engine tries them for query
+    /// `number`. The replicas take turns at being tried first, from one query to the next. The
+    /// primary comes last, to keep load off it.
+    fn replica_order(&self, source: u8, number: u32) -> Vec<NodeId> {
+        let replicas = self.replicas - 1;
+        let turn =
+            |at: u16| 1 + (at + (number.saturating_sub(1) % 60_000) as u16) % replicas.max(1);
+        let all = (0..replicas).map(turn).chain([0]);
+        all.map(|replica| self.replica(source, replica)).collect()
+    }
+
+    /// Sends sub-query `at` of query `number` to the next replica that has not been tried. If there
+    /// is none and no attempt is outstanding, marks the sub-query as missing.
+    pub(super) fn send_next(
+        &self,
+        node: &mut Engine,
+        number: u32,
+        at: u8,
+        why: Why,
+        io: &mut Context<'_, Self>,
+    ) {
+        let hedge_after = {
+            let Some(running) = node.running.get(&number) else { return };
+            self.hedge_delay(node, running.sub_queries[at as usize].query.source)
+        };
+        let Some(running) = node.running.get_mut(&number) else { return };
+        let bound = running.bound;
+        let sub = &mut running.sub_queries[at as usize];
+        let source = sub.query.source;
+        let replica_order = self.replica_order(source, number);
+        let is_eligible =
+            |to: &NodeId| sub.query.replicas.contains(&u32::from(self.replica_of(*to)));
+        let asked = |to: &NodeId| sub.attempts.iter().any(|attempt| attempt.to == *to);
+        let mut untried = replica_order.into_iter().filter(|to| is_eligible(to) && !asked(to));
+        let next = untried.next().filter(|_| match why {
+            Why::First => io.line(Line::SendQuery),
+            Why::Hedged => io.line(Line::AskOneMore),
+            Why::Rejected | Why::TimedOut => io.line(Line::NextReplica),
+        });
+        let Some(to) = next else {
+            if sub.attempts.iter().all(|attempt| attempt.is_closed) {
+                let id = SubId { query: number, sub_query: at, attempt: 1 };
+                io.line(Line::IsMissing);
+                io.note(Note::Missing { id, source });
+                sub.stage = Stage::Missing;
+            }
+            return;
+        };
+        let has_more = untried.next().is_some();
+        let attempt = sub.attempts.len() as u8 + 1;
+        let id = SubId { query: number, sub_query: at, attempt };
+        sub.stage = Stage::Sent;
+        sub.attempts.push(Attempt { to, sent: io.stopwatch(), is_closed: false });
+        let query = sub.query.clone();
+        io.note(Note::Sent { id, source, to, why });
+        io.send(to, Message::Query { id, query, bound });
+        io.arm(Timer::Timeout(id), self.timeout);
+        if self.hedge == Hedge::P95 && has_more && hedge_after < self.timeout {
+            io.arm(Timer::Hedge(id), hedge_after);
+        }
+    }
+
+    /// Returns how long to wait before sending a hedged request: the 95th percentile of the
+    /// source's recent latencies.
+    ///
+    /// Until there are enough samples, it uses three times the mean service time plus four network
+    /// delays. The factor of three approximates the 95th percentile of exponential service times.
+    fn hedge_delay(&self, node: &Engine, source: u8) -> Span {
+        match node.latencies.get(&source) {
+            Some(latencies) if latencies.len() >= MIN_SAMPLES => {
+                let mut latencies = latencies.clone();
+                sort_by_key(&mut latencies, |time| *time);
+                let at = (latencies.len() * 95).div_ceil(100) - 1;
+                Span(u64::from(latencies[at]))
+            }
+            _ => Span(self.work.0 * 3 + self.delay.0 * 4),
+        }
+    }
+
+    /// Abandons an attempt and tries the next replica. If no replica is left, the sub-query keeps
+    /// waiting as long as another attempt is outstanding, which can happen with hedged requests.
+    fn give_up(&self, node: &mut Engine, id: SubId, why: Why, io: &mut Context<'_, Self>) {
+        let Some(running) = node.running.get_mut(&id.query) else { return };
+        let Some(sub) = running.sub_queries.get_mut(id.sub_query as usize) else { return };
+        let Some(attempt) = sub.attempts.get_mut(id.attempt_index()) else { return };
+        if attempt.is_closed || sub.stage != Stage::Sent {
+            return;
+        }
+        io.line(Line::NoRows);
+        attempt.is_closed = true;
+        io.disarm(Timer::Hedge(id));
+        self.send_next(node, id.query, id.sub_query, why, io);
+        self.advance(node, id.query, io);
+    }
+
+    pub(super) fn on_timeout(&self, node: &mut Engine, id: SubId, io: &mut Context<'_, Self>) {
+        self.give_up(node, id, Why::TimedOut, io);
+    }
+
+    pub(super) fn on_rejection(
+        &self,
+        node: &mut Engine,
+        id: SubId,
+        from: NodeId,
+        io: &mut Context<'_, Self>,
+    ) {
+        let sub =
+            node.running.get(&id.query).and_then(|it| it.sub_queries.get(id.sub_query as usize));
+        let attempt = sub.and_then(|it| it.attempts.get(id.attempt_index()));
+        if attempt.is_some_and(|attempt| attempt.to == from) {
+            io.disarm(Timer::Timeout(id));
+            self.give_up(node, id, Why::Rejected, io);
+        }
+    }
+
+    pub(super) fn send_hedge(&self, node: &mut Engine, id: SubId, io: &mut Context<'_, Self>) {
+        let sub =
+            node.running.get(&id.query).and_then(|it| it.sub_queries.get(id.sub_query as usize));
+        if sub.is_some_and(|sub| sub.stage == Stage::Sent) {
+            self.send_next(node, id.query, id.sub_query, Why::Hedged, io);
+        }
+    }
+}

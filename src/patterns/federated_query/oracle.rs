@@ -1,0 +1,89 @@
+//! Checks a federated query's result against a single database, which serves as the test oracle.
+//! That database holds each source's data in the version that the query engine read. The query is
+//! evaluated again there, and the two results are compared.
+
+use super::Federation;
+use super::answer::Answer;
+use super::data;
+use super::history::History;
+use super::message::Tick;
+use super::plan_cache::{concatenated, evaluate};
+use super::relation::{Relation, Snapshot, Tables};
+use super::split::Request;
+use super::tables::total;
+use super::text::broken;
+use std::rc::Rc;
+
+impl Federation {
+    /// Returns the query's tables as a single database would hold them. `versions(source)` gives
+    /// the price updates to apply to a source. If `absent(source, table)` is true, that source's
+    /// rows of that table are left out.
+    fn central_snapshot(
+        &self,
+        versions: impl Fn(u8) -> Vec<Tick>,
+        absent: impl Fn(u8, &str) -> bool,
+    ) -> Snapshot {
+        let query = &self.split.plan.query;
+        let mut all = Snapshot::new();
+        for name in query.tables() {
+            let mut parts = Vec::new();
+            for source in (0..self.data.sources.len() as u8).filter(|it| !absent(*it, &name)) {
+                let tables = self.tables(source, &versions(source), query);
+                parts.extend(tables.table(&name).cloned());
+            }
+            all.set(&name, concatenated(data::schema(&name), &parts));
+        }
+        all
+    }
+
+    /// Checks that a result has the rows that a single database would return. That database holds
+    /// the versions that the engine read. It leaves out the rows of sub-queries that got no answer.
+    pub(super) fn check_result(&self, answer: &Answer, history: &History) -> Result<(), String> {
+        let version = |source: u8| {
+            let read = answer.reads.iter().rev().find(|read| read.source == source);
+            history.version(source, read.map_or(1, |read| read.version))
+        };
+        let central = self.central_snapshot(version, |source, table| {
+            self.is_table_missing(answer, source, table)
+        });
+        let expected = match evaluate(&self.split.plan.query, &central) {
+            Ok(rows) => rows,
+            Err(error) => return Err(broken::no_evaluation(&error)),
+        };
+        if expected.sorted().rows() == answer.rows.sorted().rows() {
+            return Ok(());
+        }
+        let count = |rows: &Relation| (rows.rows().len() as u64, total(rows));
+        let (got, wanted) = (count(&answer.rows), count(&expected));
+        Err(match got == wanted {
+            true => first_difference(answer.number, &answer.rows, &expected),
+            false => broken::equal(answer.number, got, wanted),
+        })
+    }
+
+    /// Returns whether the sub-query that reads `table` at `source` got no reply with rows.
+    fn is_table_missing(&self, answer: &Answer, source: u8, table: &str) -> bool {
+        let part = |at: &u8| &self.split.parts[*at as usize].query;
+        let reads = |it: &Rc<Request>| it.tables.iter().any(|name| **name == *table);
+        answer.absent.iter().map(part).any(|it| it.source == source && reads(it))
+    }
+
+    /// Returns the total, in cents, that a result would have with the latest prices.
+    pub(super) fn current_total(&self, answer: &Answer, history: &History) -> Option<i64> {
+        let latest = |source: u8| history.version(source, u32::MAX);
+        let central = self
+            .central_snapshot(latest, |source, table| self.is_table_missing(answer, source, table));
+        evaluate(&self.split.plan.query, &central).ok().as_ref().and_then(total)
+    }
+}
+
+/// Describes the first value that differs from the expected rows, with its row and the expected
+/// value.
+fn first_difference(number: u32, got: &Relation, expected: &Relation) -> String {
+    let (got, expected) = (got.sorted(), expected.sorted());
+    let mut pairs = got.rows().iter().zip(expected.rows());
+    let Some((a, b)) = pairs.find(|(a, b)| a != b) else { return broken::rows(number) };
+    let at = a.iter().zip(b.iter()).position(|(a, b)| a != b).unwrap_or_default();
+    let column = got.schema().columns().get(at).filter(|_| at > 0 && a[0] == b[0]);
+    broken::value(number, column.map(|column| (column.bare(), &a[0])), &a[at], &b[at])
+}

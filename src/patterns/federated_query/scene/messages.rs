@@ -1,0 +1,123 @@
+//! Draws the messages, and the paths (tracks) that they follow between nodes. Also draws labels for
+//! the outcomes of sub-queries, such as a timeout. These labels stay until the next query.
+
+use super::shapes::plain;
+use super::timeline::{Attempt, Outcome};
+use super::{SceneContext, format};
+use crate::draw::{Anchor, CapsuleContent, Color, Item, Progress, Scene, Shape, Sign, things};
+use crate::patterns::federated_query::cast::{ENGINE, MANAGER};
+use crate::patterns::federated_query::engine::COPY_EVERY;
+use crate::patterns::federated_query::message::{Message, Note, Why};
+use crate::patterns::federated_query::text;
+use crate::sim::{NodeId, Span};
+
+pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    let (lesson, layout) = (ctx.lesson, &ctx.layout);
+    let requests = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
+    // Adds the track from `from` to `to`. It is always drawn if `to` is the `usual` receiver. Any
+    // other track is drawn only if it is cut, carries a message, or was used by the current query.
+    let mut add = |from: NodeId, to: NodeId, usual: Option<NodeId>| {
+        let key = format!("track-{}-{}", from.0, to.0);
+        let mut ends = ctx.flights.iter().map(|(_, sent)| [sent.from, sent.to]);
+        let is_busy = ends.any(|ends| ends == [from, to] || ends == [to, from]);
+        let request = requests.iter().rfind(|it| from == ENGINE && it.to == to);
+        if ctx.shot.is_cut(from, to) {
+            scene.add_cut(&key, &layout.track(lesson, from, to));
+        } else if request.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows) {
+            scene.add(layout.track(lesson, from, to).used(key, Color::Answer));
+        } else if usual == Some(to) || is_busy || request.is_some() {
+            scene.add(layout.track(lesson, from, to).idle(key));
+        }
+    };
+    add(MANAGER, ENGINE, Some(ENGINE));
+    for source in lesson.all_sources() {
+        let node = |number| lesson.replica(source, number);
+        for number in 0..lesson.replicas {
+            add(ENGINE, node(number), Some(node(number.max(1).min(lesson.replicas - 1))));
+        }
+        if lesson.is_feed(source) && lesson.is_sellable() {
+            add(MANAGER, node(0), None);
+        }
+    }
+    for source in lesson.all_sources().filter(|_| !layout.is_narrow()) {
+        for number in 1..lesson.replicas {
+            let (key, arrow) = (format!("arrow-{source}-{number}"), layout.arrow(source, number));
+            if ctx.shot.is_cut(lesson.replica(source, 0), lesson.replica(source, number)) {
+                scene.add_cut(&key, &arrow);
+            } else {
+                let head = Shape::path(arrow.at(1.0), "M7-4l-6 4 6 4").stroke(Color::Edge, 1.5);
+                let mut item = arrow.idle(key);
+                item.shapes = vec![arrow.trail(1.0, Color::Edge).stroke(Color::Edge, 1.5), head];
+                scene.add(item);
+            }
+        }
+    }
+}
+
+/// Adds labels for rejections, timeouts and successful retries, newest first. Then adds the
+/// countdown until the central database next copies the tables. Skips any label that would overlap
+/// another item.
+pub(super) fn add_outcomes(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    let requests = ctx.timeline.as_ref().map_or(&[][..], |timeline| &timeline.attempts);
+    let outcomes = requests.iter().rev().filter_map(|request| outcome(ctx, request));
+    for item in outcomes.chain(next_copy(ctx)) {
+        let covers =
+            |it: &Item| it.key == item.key || (!it.is_backdrop && it.bounds.overlaps(item.bounds));
+        if scene.room.area().contains(item.bounds) && !scene.items.iter().any(covers) {
+            scene.add(item);
+        }
+    }
+}
+
+fn outcome(ctx: &SceneContext<'_>, request: &Attempt) -> Option<Item> {
+    let (label, color, icon) = match (request.outcome, request.why) {
+        (Outcome::TooOld, _) => ("too old", Color::Bad, Sign::Cross),
+        (Outcome::TimedOut, _) => ("no reply", Color::Bad, Sign::Cross),
+        (Outcome::Rows, Why::Rejected) => ("fresh", Color::Answer, Sign::Check),
+        _ => return None,
+    };
+    let to = request.to;
+    if ctx.flights.iter().any(|(it, sent)| sent.from == ENGINE && sent.to == to && !it.is_reply) {
+        return None;
+    }
+    let center = ctx.layout.label_position(ctx.lesson.source_of(to), ctx.lesson.replica_of(to));
+    Some(things::chip(&format!("outcome-{}", to.0), center, label, color, Some(icon)))
+}
+
+/// Returns a label with the time until the central database loads its next copy.
+fn next_copy(ctx: &SceneContext<'_>) -> Option<Item> {
+    let engine = ctx.engine().filter(|it| ctx.is_central() && !it.running.contains_key(&0))?;
+    let mut notes = ctx.shot.notes().iter().rev().filter(|_| !engine.copies.is_empty());
+    let (event, _, note) = notes.find(|(.., note)| match note {
+        Note::Sent { id, why: Why::First, .. } => id.query == 0,
+        _ => matches!(note, Note::CopyLimitReached),
+    })?;
+    let waited = ctx.shot.now().since(ctx.shot.trace.record(*event).time);
+    let left = COPY_EVERY.0.checked_sub(waited.0).filter(|_| *note != Note::CopyLimitReached)?;
+    let label = format!("next copy in {}", format::seconds(Span(left)));
+    let lane = ctx.layout.label_position(ctx.lesson.last_feed(), ctx.lesson.replicas.min(2) - 1);
+    let center = lane.offset(0.0, ctx.layout.pick([-16.0, -14.0, 8.0]));
+    Some(Item::of_text("next-copy", plain(center, &label, Anchor::Middle, Color::Soft)))
+}
+
+pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
+    for (flight, sent) in &ctx.flights {
+        let track = ctx.layout.track(ctx.lesson, sent.from, sent.to);
+        let (label, short) = text::capsule(ctx.lesson, sent.message);
+        let cargo = CapsuleContent::new(format::reworded(&label), format::reworded(&short));
+        match sent.message {
+            Message::Sold { .. } => scene.send(*flight, track, cargo),
+            // Do not draw an update on a cut connection if it would cover the cross on the arrow.
+            // The cross already shows that the update is lost.
+            Message::Replicate { .. }
+                if ctx.shot.is_cut(sent.from, sent.to)
+                    && (flight.progress == Progress::Lost || !ctx.layout.is_stacked()) => {}
+            Message::Replicate { .. } => scene.deliver(*flight, track, cargo.colored(Color::Soft)),
+            Message::TooOld { .. } => scene.deliver(*flight, track, cargo.colored(Color::Bad)),
+            Message::Answer(answer) if !answer.missing.is_empty() => {
+                scene.deliver(*flight, track, cargo.colored(Color::Warn));
+            }
+            _ => scene.deliver(*flight, track, cargo),
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! Reconstructs the timeline of the query that the scene shows. The query is split into
+//! sub-queries, and each sub-query may take several attempts. The timeline records when each
+//! attempt started, when it ended, and with what outcome.
+
+use crate::lesson::Shot;
+use crate::patterns::federated_query::Federation;
+use crate::patterns::federated_query::answer::Answer;
+use crate::patterns::federated_query::cast::ENGINE;
+use crate::patterns::federated_query::engine::SubQueryRun;
+use crate::patterns::federated_query::message::{Note, SubId, Why};
+use crate::sim::{NodeId, Span, Status};
+
+/// The state of an attempt.
+#[derive(Copy, Clone, Debug, PartialEq, Eq)]
+pub(super) enum Outcome {
+    Running,
+    Rows,
+    TooOld,
+    TimedOut,
+    /// Another attempt of the same sub-query returned its rows first.
+    Overtaken,
+}
+
+/// One attempt of a sub-query. Times are relative to the start of the query.
+#[derive(Copy, Clone)]
+pub(super) struct Attempt {
+    pub(super) id: SubId,
+    pub(super) to: NodeId,
+    pub(super) why: Why,
+    pub(super) start: Span,
+    /// The end time, or the current time while the attempt is running.
+    pub(super) end: Span,
+    pub(super) outcome: Outcome,
+    /// Whether the receiver has rejected the attempt. The engine may not know that yet.
+    is_rejected: bool,
+}
+
+/// The timeline of a query that is running or finished.
+pub(super) struct Timeline<'s> {
+    pub(super) sub_queries: &'s [SubQueryRun],
+    pub(super) answer: Option<&'s Answer>,
+    pub(super) attempts: Vec<Attempt>,
+    /// Time from the query's start until now, or until its result.
+    pub(super) elapsed: Span,
+}
+
+impl<'s> Timeline<'s> {
+    /// Returns the oldest running query, or else the one that finished last.
+    pub(super) fn of(shot: &Shot<'s, Federation>) -> Option<Timeline<'s>> {
+        let is_alive = shot.status(ENGINE) != Status::Down;
+        let engine = shot.world.node(ENGINE).engine().filter(|_| is_alive)?;
+        let (number, running, answer) = match engine.running.iter().find(|(it, _)| **it > 0) {
+            Some((number, running)) => (*number, running, None),
+            None => {
+                engine.last.as_ref().map(|it| (it.answer.number, &it.running, Some(&*it.answer)))?
+            }
+        };
+        let notes = shot.notes();
+        let is_start =
+            |note: &Note| matches!(note, Note::Planned { number: it, .. } if *it == number);
+        let notes = &notes[notes.iter().rposition(|(.., note)| is_start(note))?..];
+        let begun = shot.trace.record(notes[0].0).time;
+        let elapsed = shot.now().since(begun);
+        let mut timeline =
+            Timeline { sub_queries: &running.sub_queries, answer, attempts: Vec::new(), elapsed };
+        for (event, _, note) in notes {
+            let time = shot.trace.record(*event).time.since(begun);
+            match note {
+                Note::Answered { answer } if answer.number == number => {
+                    timeline.elapsed = time;
+                    break;
+                }
+                Note::Sent { id, .. }
+                | Note::RowsReceived { id, .. }
+                | Note::TooOld { id, .. }
+                | Note::Missing { id, .. }
+                    if id.query == number =>
+                {
+                    timeline.apply(*id, note, time);
+                }
+                _ => {}
+            }
+        }
+        Some(timeline)
+    }
+
+    fn apply(&mut self, id: SubId, note: &Note, time: Span) {
+        let mut has_closed_one = false;
+        for request in self.attempts.iter_mut().filter(|it| it.id.sub_query == id.sub_query) {
+            let outcome = match note {
+                Note::TooOld { .. } => {
+                    request.is_rejected |= request.id == id;
+                    continue;
+                }
+                Note::RowsReceived { .. } if request.id == id => Outcome::Rows,
+                _ if request.outcome != Outcome::Running => continue,
+                Note::RowsReceived { .. } => Outcome::Overtaken,
+                Note::Missing { .. } if request.is_rejected => Outcome::TooOld,
+                Note::Missing { .. } => Outcome::TimedOut,
+                _ if has_closed_one => continue,
+                Note::Sent { why: Why::Rejected, .. } if request.is_rejected => Outcome::TooOld,
+                Note::Sent { why: Why::TimedOut, .. } => Outcome::TimedOut,
+                _ => continue,
+            };
+            (request.outcome, request.end, has_closed_one) = (outcome, time, true);
+        }
+        if let Note::Sent { to, why, .. } = *note {
+            let (end, outcome) = (self.elapsed, Outcome::Running);
+            self.attempts.push(Attempt {
+                id,
+                to,
+                why,
+                start: time,
+                end,
+                outcome,
+                is_rejected: false,
+            });
+        }
+    }
+
+    /// Returns whether the query has had no retry, hedged request, rejection or timeout.
+    pub(super) fn is_first_try(&self) -> bool {
+        let is_fine = |it: &Attempt| matches!(it.outcome, Outcome::Running | Outcome::Rows);
+        self.attempts.iter().all(|it| it.why == Why::First && is_fine(it))
+    }
+
+    /// Returns the sum of the latencies of all attempts.
+    pub(super) fn total(&self) -> Span {
+        Span(self.attempts.iter().map(|it| it.latency().0).sum())
+    }
+}
+
+impl Attempt {
+    pub(super) fn latency(&self) -> Span {
+        Span(self.end.0.saturating_sub(self.start.0))
+    }
+}

@@ -1,0 +1,129 @@
+//! Implements the app server, which routes each request for a shopping cart to the storage node
+//! that owns the cart. It finds the owner in its own copy of the map from carts to nodes. That copy
+//! may be stale.
+
+use super::algorithm::Line;
+use super::message::{Command, Message, Note, Origin, Request, Timer};
+use super::placement::{Key, Map};
+use super::{Io, Sharding};
+use crate::sim::{Input, SortedMap, Span};
+
+const TIMEOUT: Span = Span::seconds(2);
+/// How long the `traffic` setting keeps generating requests.
+const TRAFFIC_SECONDS: u32 = 2;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct App {
+    pub(super) map: Map,
+    /// The id of the latest request. It is on disk, so that a late reply never matches a new one.
+    pub(super) last_request_id: u32,
+    /// Number of requests to view a cart that the `traffic` setting has generated so far.
+    pub(super) traffic_generated: u32,
+    /// The unanswered requests, in memory.
+    pub(super) open: SortedMap<u32, Request>,
+}
+
+impl App {
+    pub(super) fn new(map: Map) -> App {
+        App { map, last_request_id: 0, traffic_generated: 0, open: SortedMap::new() }
+    }
+
+    pub(super) fn restarted(&self) -> App {
+        App { open: SortedMap::new(), ..*self }
+    }
+
+    pub(super) fn step(&mut self, store: &Sharding, input: Input<Sharding>, io: &mut Io<'_>) {
+        match input {
+            Input::Boot => self.schedule_traffic(store, io),
+            Input::Command(Command::View(key)) => {
+                self.send_request(store, key, None, Origin::Shopper, io)
+            }
+            Input::Command(Command::Add(key, item)) => {
+                self.send_request(store, key, Some(item), Origin::Shopper, io);
+            }
+            Input::Timer(Timer::Traffic) => {
+                let key = store.traffic_key(self.traffic_generated);
+                self.traffic_generated += 1;
+                self.schedule_traffic(store, io);
+                self.send_request(store, key, None, Origin::Traffic, io);
+            }
+            Input::Timer(Timer::GiveUp(id)) => {
+                io.line(Line::GiveUp);
+                if let Some(request) = self.open.remove(&id) {
+                    io.note(Note::GaveUp(request));
+                }
+            }
+            Input::Message { from, message: Message::Cart { request, items } } => {
+                io.line(Line::OnCart);
+                if self.open.remove(&request.id).is_some() {
+                    io.disarm(Timer::GiveUp(request.id));
+                    io.note(Note::Answered { request, by: from, items });
+                }
+            }
+            Input::Message { message: Message::Moved { request, map }, .. } => {
+                self.update_map(map, io);
+                if self.open.contains_key(&request.id) {
+                    io.line(Line::RouteAgain);
+                    let owner = store.hashing.owner(self.map.nodes, request.key);
+                    io.send(owner, Message::Ask { request, version: self.map.version });
+                }
+            }
+            Input::Message { message: Message::NewMap(map), .. } => self.update_map(map, io),
+            _ => {}
+        }
+    }
+
+    fn send_request(
+        &mut self,
+        store: &Sharding,
+        key: Key,
+        item: Option<String>,
+        origin: Origin,
+        io: &mut Io<'_>,
+    ) {
+        io.line(Line::OnRequest);
+        io.line(Line::Owner);
+        io.line(Line::Route);
+        self.last_request_id += 1;
+        let request = Request { id: self.last_request_id, key, item, origin };
+        let to = store.hashing.owner(self.map.nodes, key);
+        self.open.insert(request.id, request.clone());
+        io.arm(Timer::GiveUp(request.id), TIMEOUT);
+        io.note(Note::Asked { request: request.clone(), to });
+        io.send(to, Message::Ask { request, version: self.map.version });
+    }
+
+    fn update_map(&mut self, map: Map, io: &mut Io<'_>) {
+        io.line(Line::OnMoved);
+        if map.version > self.map.version {
+            io.line(Line::UpdateMap);
+            self.map = map;
+            io.note(Note::Learned(map));
+        }
+    }
+
+    fn schedule_traffic(&self, store: &Sharding, io: &mut Io<'_>) {
+        if self.traffic_generated < store.traffic_total() {
+            io.arm(Timer::Traffic, Span(1_000_000 / u64::from(store.settings.traffic)));
+        }
+    }
+}
+
+impl Sharding {
+    /// Returns the total number of requests to view a cart that the `traffic` setting generates.
+    pub(super) fn traffic_total(&self) -> u32 {
+        TRAFFIC_SECONDS * self.settings.traffic
+    }
+
+    /// Returns the cart that the generated request number `index` asks for. Requests for the hot
+    /// cart are spread evenly among the generated requests. The other requests visit all carts in
+    /// turn.
+    pub(super) fn traffic_key(&self, index: u32) -> Key {
+        let hot_among = |views: u32| views * self.settings.hot / 100;
+        if hot_among(index + 1) > hot_among(index) {
+            return self.hashing.hot;
+        }
+        let carts = &self.hashing.carts;
+        carts[(index - hot_among(index)) as usize % carts.len()]
+    }
+}

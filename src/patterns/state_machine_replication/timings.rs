@@ -1,0 +1,116 @@
+//! Records how long elections and commits take. A run's metrics are computed from these timings.
+
+use super::message::Note;
+use super::rules::Round;
+use crate::sim::sorted::SortedMap;
+use crate::sim::{Span, Time};
+
+#[doc(hidden)]
+pub use super::compat::renamed::timings::*;
+
+/// Election and commit timings of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Timings {
+    /// Start of the current leaderless period, if any.
+    leaderless_since: Option<Time>,
+    /// The first term in which a node campaigned during that period.
+    first_campaign_term: Option<u32>,
+    /// Duration of each completed leaderless period, and the outcome of its first election.
+    pub vacancies: Vec<(Span, ElectionOutcome)>,
+    /// Time at which a leader appended each uncommitted entry, by index.
+    appended_at: SortedMap<u32, Time>,
+    /// Total commit latency, and the number of entries that it covers.
+    pub commits: (Span, u32),
+    /// Number of times that a candidate timed out without winning.
+    pub split_votes: u32,
+}
+
+/// Outcome of the first election in a leaderless period.
+#[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
+pub enum ElectionOutcome {
+    /// A candidate won it.
+    Won,
+    /// The vote was split, so a later election was needed.
+    Split,
+}
+
+/// A run starts without a leader.
+impl Default for Timings {
+    fn default() -> Timings {
+        Timings {
+            leaderless_since: Some(Time(0)),
+            first_campaign_term: None,
+            vacancies: Vec::new(),
+            appended_at: SortedMap::new(),
+            commits: (Span(0), 0),
+            split_votes: 0,
+        }
+    }
+}
+
+impl Timings {
+    pub(super) fn record(&mut self, note: &Note) {
+        match note {
+            Note::Stands { term, round: Round::Real } if self.leaderless_since.is_some() => {
+                self.first_campaign_term.get_or_insert(*term);
+            }
+            Note::SplitVote { .. } => self.split_votes += 1,
+            _ => {}
+        }
+    }
+
+    /// Records that a leader was elected for `term`.
+    pub(super) fn record_leader(&mut self, now: Time, term: u32) {
+        if let Some(since) = self.leaderless_since.take() {
+            let first = if self.first_campaign_term == Some(term) {
+                ElectionOutcome::Won
+            } else {
+                ElectionOutcome::Split
+            };
+            self.vacancies.push((now.since(since), first));
+        }
+        self.first_campaign_term = None;
+    }
+
+    /// Records that no leader remains.
+    pub(super) fn record_leader_lost(&mut self, now: Time) {
+        self.leaderless_since = Some(now);
+    }
+
+    /// Records that a leader appended an entry. It may replace an uncommitted entry at `index`.
+    pub(super) fn record_append(&mut self, now: Time, index: u32) {
+        self.appended_at.insert(index, now);
+    }
+
+    /// Records that the entry at `index` is committed.
+    pub(super) fn record_commit(&mut self, now: Time, index: u32) {
+        if let Some(since) = self.appended_at.remove(&index) {
+            let (total, count) = self.commits;
+            self.commits = (Span(total.0 + now.since(since).0), count + 1);
+        }
+    }
+
+    /// Returns the outcome of one election: the one that immediately follows the run's first loss
+    /// of a leader. If no leader was ever lost, returns the outcome of the initial election. `term`
+    /// is the highest term of any node.
+    ///
+    /// If there is no winner yet but `term` has passed the election's term, the election counts as
+    /// split. Returning `None` would drop such runs from the statistics and undercount split votes.
+    pub fn first_election(&self, term: u32) -> Option<ElectionOutcome> {
+        let open = match self.first_campaign_term {
+            Some(stood) if self.leaderless_since.is_some() && term > stood => {
+                Some(ElectionOutcome::Split)
+            }
+            _ => None,
+        };
+        match (self.vacancies.as_slice(), self.leaderless_since) {
+            ([_, (_, first), ..], _) | ([(_, first)], None) => Some(*first),
+            ([_] | [], _) => open,
+        }
+    }
+
+    /// Returns the start of the current leaderless period, if any.
+    pub fn vacant(&self) -> Option<Time> {
+        self.leaderless_since
+    }
+}

@@ -1,0 +1,85 @@
+//! Keeps released paths and names working after they have changed. The project does not use them.
+
+pub use super::abort_reasons as grounds;
+
+/// The former location of the setting types, which are now in `two_phase_commit` itself.
+#[deprecated(note = "now in `two_phase_commit` itself")]
+pub mod params {
+    pub use crate::patterns::two_phase_commit::{Mistake, Variant};
+}
+
+/// The former location of the experiments, which [`Lesson`] now provides.
+#[deprecated(note = "ask `Lesson::presets`")]
+pub mod presets {
+    use crate::lesson::Preset;
+
+    /// All experiments.
+    pub const ALL: &[Preset] = crate::patterns::two_phase_commit::PRESETS;
+}
+
+/// The former name of `guarantees`, kept for compatibility with the first release.
+#[deprecated(note = "now called `guarantees`")]
+pub mod properties {
+    pub use crate::patterns::two_phase_commit::guarantees::{
+        AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, PROGRESS, STABILITY, TERMINATION,
+        UNANIMITY, total_money as audited,
+    };
+}
+
+/// The former location of the items now in `nodes`, `coordinator`, `participant` and `termination`.
+#[deprecated(note = "now in `nodes`, `coordinator`, `participant` and `termination`")]
+pub mod protocol {
+    pub use crate::patterns::two_phase_commit::TwoPhaseCommit;
+    pub use crate::patterns::two_phase_commit::coordinator::{
+        Coordinator as Desk, Phase, Transaction as Deal,
+    };
+    pub use crate::patterns::two_phase_commit::message::Why;
+    pub use crate::patterns::two_phase_commit::nodes::{Boot, COORDINATOR, Node};
+    pub use crate::patterns::two_phase_commit::participant::{
+        Bank, PrepareRequest as Waiting, PreparedTx as Hold, Since, Stage,
+    };
+    pub use crate::patterns::two_phase_commit::termination::Tally;
+}
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}
+
+/// The released names of renamed items, by the module that re-exports them.
+pub(super) mod renamed {
+    pub mod abort_reasons {
+        pub use crate::patterns::two_phase_commit::abort_reasons::{
+            ReasonFlaw as Lack, UnjustifiedAbort as Groundless,
+        };
+    }
+
+    pub mod coordinator {
+        pub use crate::patterns::two_phase_commit::coordinator::{
+            Coordinator as Desk, Transaction as Deal,
+        };
+    }
+
+    pub mod guarantees {
+        pub use crate::patterns::two_phase_commit::guarantees::total_money as audited;
+    }
+
+    pub mod history {
+        pub use crate::patterns::two_phase_commit::history::{
+            DirtyRead as Seen, Reversal as Changed, TimeInState as Stay, TxHistory as Deed,
+        };
+    }
+
+    pub mod participant {
+        pub use crate::patterns::two_phase_commit::participant::{
+            PrepareRequest as Waiting, PreparedTx as Hold,
+        };
+    }
+
+    pub mod record {
+        pub use crate::patterns::two_phase_commit::record::WriteMode as Writing;
+    }
+
+    pub mod replicas {
+        pub use crate::patterns::two_phase_commit::replicas::Proposer as Lead;
+    }
+}

@@ -1,0 +1,51 @@
+//! Keeps released paths and names working after they have changed. The project does not use them.
+
+/// The former name of `guarantees`, kept for compatibility with the first release.
+#[deprecated(note = "now called `guarantees`")]
+pub mod properties {
+    pub use crate::patterns::vector_clock::guarantees::{
+        CAUSAL, COMPLETE, CONVERGED, EXACT, GROWS, LAWS, MET, NO_MORE, OWNER, SAME,
+    };
+}
+
+/// The former location of items that are now in `vector_clock` itself.
+#[deprecated(note = "now in `vector_clock` itself")]
+pub mod params {
+    pub use crate::patterns::vector_clock::{Delivery, Disk, Merge, Mistake, Topology};
+
+    /// The user names. The first user wrote the post.
+    pub const USERS: &[&str] = crate::patterns::vector_clock::USERS;
+}
+
+/// The former name of `server`.
+#[deprecated(note = "now called `server`")]
+pub mod protocol {
+    pub use crate::patterns::vector_clock::VectorClocks;
+    pub use crate::patterns::vector_clock::server::{Round, Server};
+}
+
+/// The former location of the experiments, which [`Lesson`] now provides.
+#[deprecated(note = "ask `Lesson::presets`")]
+pub mod presets {
+    use crate::lesson::Preset;
+
+    /// All experiments.
+    pub const ALL: &[Preset] = crate::patterns::vector_clock::PRESETS;
+}
+
+/// An empty module, kept so that imports of it compile.
+#[deprecated(note = "it never exported anything; remove the import")]
+pub mod inspect {}
+
+/// The released names of renamed items, by the module that re-exports them.
+pub(super) mod renamed {
+    pub mod feed {
+        pub use crate::patterns::vector_clock::feed::VersionOrder as Found;
+    }
+
+    pub mod message {
+        pub use crate::patterns::vector_clock::message::{
+            CountedClick as Counted, MergeAction as Merges,
+        };
+    }
+}

@@ -1,0 +1,60 @@
+//! Builds the `CapsuleContent` of each message, which is the label and the vector entries that it shows as
+//! it travels between two nodes.
+
+use super::labels::amount;
+use super::{SceneContext, color};
+use crate::draw::{CapsuleContent, Color, Room};
+use crate::patterns::version_vector::message::Message;
+use crate::patterns::version_vector::record::Tag;
+use crate::patterns::version_vector::text::message_name;
+use crate::patterns::version_vector::version::{Value, Vector, signed};
+use crate::sim::NodeId;
+
+pub(super) fn cargo(ctx: &SceneContext<'_>, from: NodeId, message: &Message) -> CapsuleContent {
+    let name = message_name(message);
+    let stock = |value: Option<&Value>, versions: usize| {
+        value.map_or_else(|| format!("{versions} siblings"), |it| amount(it.stock, 48.0))
+    };
+    match message {
+        Message::Sync { record, .. } | Message::Back { record, .. } => {
+            let versions = record.versions();
+            let value = ctx.lesson.value(from, &versions).filter(|_| versions.len() < 2);
+            let figure = stock(value.as_ref(), versions.len());
+            // Prefix a single-digit stock with "stock". On its own it would look like one more
+            // entry of the vector.
+            let is_digit = value.is_some_and(|it| it.stock.unsigned_abs() < 10);
+            let short = if is_digit { format!("stock {figure}") } else { figure.clone() };
+            let has_room = ctx.layout.room == Room::Wide && ctx.layout.is_large();
+            let is_named = has_room && !is_digit && matches!(message, Message::Sync { .. });
+            let label = if is_named { format!("{name} {figure}") } else { short.clone() };
+            match record.newness() {
+                Some(Tag::Vector(vector)) => {
+                    with_vector(CapsuleContent::new(label, short), &vector)
+                }
+                Some(time) => CapsuleContent::new(format!("{label}, {time}"), short),
+                None => CapsuleContent::new(label, short),
+            }
+        }
+        Message::Have { .. } => CapsuleContent::default().colored(Color::Soft),
+        Message::Look { .. } | Message::Booked { .. } => CapsuleContent::new(name, name),
+        Message::Stock { versions, value, context, .. } => {
+            let short = stock(value.as_ref(), versions.len());
+            with_vector(CapsuleContent::new(format!("{name} {short}"), short), context)
+        }
+        Message::Book { delta, context, .. } => {
+            let cargo = CapsuleContent::new(format!("{name} {}", signed(*delta)), signed(*delta));
+            match context {
+                Some(context) => with_vector(cargo, context),
+                None => CapsuleContent { label: format!("{}, no vector", cargo.label), ..cargo },
+            }
+        }
+    }
+}
+
+fn with_vector(cargo: CapsuleContent, vector: &Vector) -> CapsuleContent {
+    let entries = (0..).map(NodeId).zip(vector.entries());
+    CapsuleContent {
+        cells: entries.map(|(id, count)| (count.to_string(), color(id))).collect(),
+        ..cargo
+    }
+}

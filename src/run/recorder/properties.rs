@@ -1,0 +1,129 @@
+//! Evaluates a pattern's properties (its guarantees) after each event and at the end of a run.
+
+use crate::lesson::Lesson;
+use crate::lesson::phrase::find;
+use crate::lesson::story::Moment;
+use crate::run::trace::{PropertyStatus, Verdict};
+use crate::sim::protocol::{Property, Scope, When};
+use crate::sim::simulation::End;
+use crate::sim::world::World;
+use std::cell::Cell;
+
+/// The properties of a pattern, each with its verdict so far.
+pub(super) struct PropertyMonitor<'l, L: Lesson> {
+    lesson: &'l L,
+    properties: Vec<Property<L>>,
+    pub(super) verdicts: Vec<Verdict>,
+    /// Whether a violation has been left unreported, because a message in flight might still
+    /// restore the property. Losing that message would make the violation final. So once this flag
+    /// is set, properties are also checked after events that change no node, such as a loss.
+    has_deferred: Cell<bool>,
+}
+
+impl<'l, L: Lesson> PropertyMonitor<'l, L> {
+    /// Creates a monitor with the initial verdict of every property.
+    pub(super) fn new(lesson: &'l L) -> Self {
+        let properties = lesson.properties();
+        let verdicts =
+            properties.iter().map(|property| initial_verdict(lesson, property)).collect();
+        PropertyMonitor { lesson, properties, verdicts, has_deferred: Cell::new(false) }
+    }
+
+    /// Returns the index and new status of each property whose status changes with this event.
+    pub(super) fn evaluate(&self, moment: &Moment<'_, L>) -> Vec<(usize, PropertyStatus)> {
+        let index = moment.step.index;
+        if !moment.step.may_have_changed_world() && !self.has_deferred.get() {
+            return Vec::new();
+        }
+        let history_changed = index == 0 || moment.notes().next().is_some();
+        let mut all = Vec::new();
+        for (at, (property, verdict)) in self.properties.iter().zip(&self.verdicts).enumerate() {
+            let is_affected = property.scope == Scope::World || history_changed;
+            let is_undecided = match property.when {
+                When::Always => verdict.standing == PropertyStatus::Held,
+                When::Sometimes => verdict.standing == PropertyStatus::NeverReached,
+                When::Finally => false,
+            };
+            if !is_affected || !is_undecided {
+                continue;
+            }
+            match ((property.holds)(self.lesson, moment.world), property.when) {
+                (Err(_), When::Always) if may_be_restored(moment, property.name) => {
+                    self.has_deferred.set(true);
+                }
+                (Err(why), When::Always) => all.push((at, PropertyStatus::Broken(index, why))),
+                (Ok(()), When::Sometimes) => all.push((at, PropertyStatus::Reached(index))),
+                _ => {}
+            }
+        }
+        all
+    }
+
+    /// Sets the status of a property. `world` is the state after the deciding event.
+    pub(super) fn set(&mut self, property: usize, standing: PropertyStatus, world: &World<L>) {
+        let is_broken = matches!(standing, PropertyStatus::Broken(..));
+        self.verdicts[property].standing = standing;
+        if is_broken {
+            apply_exemption(self.lesson, world, &mut self.verdicts[property]);
+        }
+    }
+
+    /// Evaluates the properties that can only be decided when the run ends. `last` is the last
+    /// event.
+    pub(super) fn close(&mut self, world: &World<L>, end: End, last: u32) {
+        for (property, verdict) in self.properties.iter().zip(&mut self.verdicts) {
+            if property.when == When::Finally && matches!(end, End::Quiet | End::Settled) {
+                verdict.standing = match (property.holds)(self.lesson, world) {
+                    Ok(()) => PropertyStatus::Held,
+                    Err(why) => PropertyStatus::Broken(last, why),
+                };
+            }
+            if !matches!(verdict.standing, PropertyStatus::Broken(..))
+                || property.when == When::Finally
+            {
+                apply_exemption(self.lesson, world, verdict);
+            }
+            if let (PropertyStatus::Held, Err(why)) =
+                (&verdict.standing, (property.judged)(self.lesson, world))
+            {
+                verdict.standing = PropertyStatus::Unjudged(why);
+            }
+        }
+    }
+}
+
+/// Whether a message in flight may still restore `property`.
+fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, property: &'static str) -> bool {
+    let mut in_flight = moment.flights.iter().filter(|flight| flight.journey.is_in_flight());
+    in_flight.any(|flight| {
+        moment.protocol.may_restore(moment.world, property, flight.name.to, &flight.message)
+    })
+}
+
+/// Marks a property as not promised if the pattern says that it does not apply to this run.
+fn apply_exemption<L: Lesson>(lesson: &L, world: &World<L>, verdict: &mut Verdict) {
+    if verdict.promised.is_ok()
+        && let Some(why) = lesson.excuse(world, verdict.name)
+    {
+        verdict.promised = Err(why);
+    }
+}
+
+/// Returns the verdict of a property before the first event.
+fn initial_verdict<L: Lesson>(lesson: &L, property: &Property<L>) -> Verdict {
+    let (when, standing) = match property.when {
+        When::Always => ("always", PropertyStatus::Held),
+        When::Sometimes => ("sometimes", PropertyStatus::NeverReached),
+        When::Finally => {
+            ("finally", PropertyStatus::Unjudged("the run did not fall quiet".to_string()))
+        }
+    };
+    let (name, phrases) = (property.name, L::phrases());
+    let (id, exported) = phrases.export(name);
+    let (title, about) = match find(name, phrases.guarantees) {
+        Some(phrase) => (phrase.title, phrase.text),
+        None => (name, property.about),
+    };
+    let promised = (property.promised)(lesson);
+    Verdict { name, id, exported, title, about, when, promised, standing }
+}

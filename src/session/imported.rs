@@ -1,0 +1,86 @@
+//! Opens a session for a run that was imported from a log. Actions that only change the view work
+//! as they do for a simulated run.
+
+use super::pace::Pace;
+use super::{Action, Declarations, Session};
+use crate::lesson::{About, Params, Study, Values};
+use crate::link::Link;
+use crate::run::Trace;
+use crate::run::imported::NAME;
+use crate::sim::sorted::SortedMap;
+use std::rc::Rc;
+
+/// Placeholder metadata, since an imported log has no pattern.
+const ABOUT: About = About {
+    name: NAME,
+    title: "Your own log",
+    scenario: "",
+    idea: "",
+    omitted: "",
+    trade_offs: &[],
+    sources: &[],
+};
+
+impl Session {
+    /// Opens an imported run at its first event, with the whole run revealed.
+    pub fn of_log(trace: Rc<Trace>) -> Session {
+        let link = Link::of(NAME);
+        let declared = Declarations {
+            about: ABOUT,
+            params: Params::new(Vec::new()),
+            presets: &[],
+            study: Study::default(),
+            commands: Vec::new(),
+            values: Values::default(),
+        };
+        Session {
+            storyboard: None,
+            chapter: None,
+            left_chapter: None,
+            left_part: None,
+            experiment: None,
+            pending_parts: 0,
+            declared: Rc::new(declared),
+            cursor: trace.last().min(1),
+            previous_cursor: trace.last(),
+            seen: trace.last(),
+            playing: false,
+            speed: 100,
+            selected: None,
+            hovered: None,
+            guesses: SortedMap::new(),
+            shared: None,
+            previous: None,
+            ghost: false,
+            compared: None,
+            beside: None,
+            cut: None,
+            // A log has no story, so start in free play. `story` holds the link at which the user
+            // left the story, so `Some` means free play.
+            story: Some(Rc::new(link.clone())),
+            exercise: None,
+            refused: None,
+            authorship: super::Authorship::Opened,
+            notes: Vec::new(),
+            answered: Vec::new(),
+            complaints: Vec::new(),
+            pace: Pace::of(&trace),
+            trace,
+            link,
+        }
+    }
+}
+
+impl Action {
+    /// Whether the action only changes the view, and neither plays nor changes the run.
+    pub fn only_looks(&self) -> bool {
+        use Action::{
+            Compare, CompareHere, Cut, End, Escape, Go, Home, Hover, Next, Select, SelectHere,
+            Step, ToggleClocks, ToggleCut,
+        };
+        let navigates =
+            matches!(self, Go(_) | Step(_) | Home | End | Select(_) | Hover(_) | Next(_));
+        let compares = matches!(self, Compare(_) | CompareHere | SelectHere | Escape);
+        navigates || compares || matches!(self, Cut(_) | ToggleCut | ToggleClocks)
+    }
+}

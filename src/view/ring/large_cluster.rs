@@ -1,0 +1,133 @@
+//! Draws the extra labels and the central card for a large cluster in the ring view. Such a cluster
+//! is called a crowd.
+//!
+//! A crowd's nodes are drawn as discs that are too small for text, so only a few get a name label.
+//! These include the node of the current event, and the selected and hovered nodes.
+//!
+//! The center of the ring shows the card of the selected node, or else of the current event's node.
+//! A line leads from the card toward that node's disc.
+
+use super::cards;
+use super::layout::{CARD_HEIGHT, CARD_WIDTHS, Form, Ring};
+use super::{Stage, border};
+use crate::lesson::Card;
+use crate::sim::sorted::SortedSet;
+use crate::sim::time::NodeId;
+use crate::sim::world::Status;
+use crate::view::diagram::tags::{BoundingBox, Placer};
+use crate::view::labels::{self, Face, text_width};
+use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
+
+/// A ring with more discs than this is a crowd.
+const LABELED_DISCS_MAX: usize = 24;
+const NAME_SIZE: f64 = 13.0;
+
+impl Stage<'_> {
+    /// Whether the ring is a crowd: so many discs that they are too small for labels.
+    pub fn crowded(&self) -> bool {
+        self.ring.form == Form::Disc && self.ring.centers.len() > LABELED_DISCS_MAX
+    }
+
+    /// Returns the node in focus: the selected one, or else the node of the current event.
+    pub fn focus(&self) -> Option<NodeId> {
+        match self.options.selected {
+            Some(Target::Node(node)) => Some(node),
+            _ => self.trace.record(self.cursor).node,
+        }
+    }
+
+    /// Returns the nodes of a crowd that get a name label: the current event's node, the selected,
+    /// compared and hovered nodes, and the nodes of a selected or hovered event or message.
+    fn named_nodes(&self) -> Vec<NodeId> {
+        let mut named_nodes: Vec<NodeId> =
+            self.focus().into_iter().chain(self.options.compared).collect();
+        named_nodes.extend(self.trace.record(self.cursor).node);
+        for target in [self.options.selected, self.options.hovered].into_iter().flatten() {
+            match target {
+                Target::Node(node) => named_nodes.push(node),
+                Target::Event(at) => named_nodes.extend(self.trace.record(at).node),
+                Target::Letter(id) => {
+                    let letter = self.trace.letters.get(id as usize);
+                    named_nodes
+                        .extend(letter.into_iter().flat_map(|it| [it.name.from, it.name.to]));
+                }
+            }
+        }
+        named_nodes.retain(|node| node.index() < self.ring.centers.len());
+        named_nodes
+    }
+}
+
+/// Groups one layer of the stage into a single shape.
+pub fn layer(shapes: Vec<Shape>) -> Shape {
+    Shape::Group(Group { class: "part".into(), shapes, ..Group::default() })
+}
+
+/// Draws the card of a crowd's focused node in the center of the ring. `card` holds two versions of
+/// it: after the current event, and before it. Returns `None` if the card would cover a disc.
+pub fn focused(
+    stage: &Stage<'_>,
+    node: NodeId,
+    card: (&Card, &Card),
+    status: Status,
+) -> Option<Shape> {
+    let row = cards::row(stage.trace);
+    let (wide, high) = (CARD_WIDTHS.1, row.map_or(CARD_HEIGHT, |row| row.card(CARD_WIDTHS.1).y));
+    let ring = Ring { form: Form::Card, width: wide, height: high, ..stage.ring.clone() };
+    let room = BoundingBox::around(ring.middle, wide + stage.ring.width, high + stage.ring.width);
+    let covers = |center: &Point| BoundingBox::around(*center, 1.0, 1.0).overlaps(&room);
+    if ring.centers.iter().any(covers) {
+        return None;
+    }
+    let since = labels::stopped_at(stage.trace, node, stage.cursor).unwrap_or_default();
+    let here = stage.ring.middle.toward(ring.centers[node.index()], 1.0);
+    let inner = Stage { ring, row, line: Vec::new(), ..*stage };
+    let mut shapes = vec![border(&inner.ring, 0.0, "node-box")];
+    shapes.extend(cards::card(&inner, node, card, status, since));
+    let mut class = format!("node focused {}", labels::tone_class(card.0.tone));
+    match status {
+        Status::Up => {}
+        Status::Paused => class.push_str(" paused"),
+        Status::Down => class.push_str(" down"),
+    }
+    let middle = inner.ring.middle;
+    let group = Group { at: middle, class: class.into(), shapes, ..Group::default() };
+    Some(Shape::Group(Group {
+        class: "focus".into(),
+        shapes: vec![Shape::line(middle, here, "focus-line"), Shape::Group(group)],
+        ..Group::default()
+    }))
+}
+
+/// Draws the name labels beside the highlighted nodes of a crowd.
+pub fn names(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    if !stage.crowded() {
+        return shapes;
+    }
+    let mut done = SortedSet::new();
+    for node in stage.named_nodes() {
+        if !done.insert(node) {
+            continue;
+        }
+        let (center, r) = (stage.ring.centers[node.index()], stage.ring.width / 2.0 + 4.0);
+        let name = stage.trace.name(node);
+        let width = text_width(name, NAME_SIZE, Face::Sans);
+        let at = |out: f64| {
+            let middle = stage.ring.middle;
+            let inward = middle.x - center.x;
+            let x = center.x + out * inward.signum() * (r + width / 2.0);
+            let y = if inward.abs() > stage.ring.middle.x * 0.5 {
+                center.y
+            } else {
+                center.y + out * (middle.y - center.y).signum() * (r + 8.0)
+            };
+            Point::new(x.clamp(width / 2.0, stage.options.width - width / 2.0), y)
+        };
+        let spaces = [1.0, 1.6, 2.4].map(|out| BoundingBox::around(at(out), width, 14.0));
+        let space = spaces[placer.place(spaces).unwrap_or(0)];
+        let text = Point::new((space.left + space.right) / 2.0, space.bottom - 3.0);
+        shapes.push(Shape::text(text, Anchor::Middle, name, "near-name"));
+    }
+    shapes
+}

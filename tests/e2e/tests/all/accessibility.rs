@@ -1,0 +1,201 @@
+//! Accessibility: automated rules, visible focus and target sizes.
+
+use e2e::{ColorScheme, Key, Page};
+
+use crate::panels;
+
+/// The page states to check.
+const STATES: [(&str, &str); 7] = [
+    ("home", "#/"),
+    ("the start", "#/quorum"),
+    ("a question", "#/quorum?at=12"),
+    ("the middle", "#/quorum?at=14"),
+    ("a node selected", "#/quorum?at=14&select=B"),
+    ("a message selected", "#/quorum?at=14&select=A-B.1"),
+    ("a wish that cannot be", "#/quorum?n=77&flavour=mint&at=40"),
+];
+const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
+const TABS: [&str; 4] = ["story", "code", "diagram", "more"];
+const DESKTOP: (u32, u32) = (1440, 900);
+const PHONE: (u32, u32) = (390, 844);
+
+/// Runs `check` on every state and tab, with all sections expanded. `check` returns the problems.
+#[track_caller]
+fn check_every_state(size: (u32, u32), scheme: ColorScheme, check: impl Fn(&Page) -> Vec<String>) {
+    let page = Page::open_sized("#/", size.0, size.1);
+    page.set_color_scheme(scheme);
+    let mut problems = Vec::new();
+    for (moment, link) in STATES {
+        page.visit(link);
+        page.wait_for("h1");
+        let pattern = link.contains("quorum");
+        if pattern {
+            page.wait_for("[data-test=stage] .node");
+        }
+        let views: Vec<&str> = match (pattern, size == PHONE) {
+            (false, _) => vec!["all"],
+            (true, false) => ["all"].into_iter().chain(PANELS).collect(),
+            (true, true) => TABS.into_iter().chain(PANELS).collect(),
+        };
+        for view in views {
+            if TABS.contains(&view) {
+                page.click(&format!("[data-test=tab-{view}]"));
+            } else if PANELS.contains(&view) {
+                panels::open(&page, view);
+            }
+            compare(&page);
+            // A node's forms would cover other content, which would then count as hidden. They stay
+            // closed here and have their own test.
+            page.exec(
+                "for (const one of document.querySelectorAll('details'))
+                    one.open = one.checkVisibility() && !one.closest('.picked, .progress')",
+            );
+            let found = check(&page).into_iter();
+            problems.extend(found.map(|what| format!("{moment}, {view}, {scheme:?}: {what}")));
+        }
+    }
+    assert!(problems.is_empty(), "{} things are wrong:\n{}", problems.len(), problems.join("\n"));
+}
+
+/// Opens the full comparison, if it is offered.
+fn compare(page: &Page) {
+    if page.exec("return document.querySelector('[data-test=variants-run]')?.checkVisibility()")
+        == true
+    {
+        page.click("[data-test=variants-run]");
+        page.wait_for("[data-test=variants-run][aria-expanded=true]");
+        page.exec("document.querySelector('[data-test=variants-same]')?.click()");
+    }
+}
+
+#[test]
+fn axe_finds_nothing_on_a_desktop() {
+    check_every_state(DESKTOP, ColorScheme::Light, Page::axe);
+}
+
+#[test]
+fn axe_finds_nothing_on_a_desktop_in_dark_mode() {
+    check_every_state(DESKTOP, ColorScheme::Dark, Page::axe);
+}
+
+#[test]
+fn axe_finds_nothing_on_a_phone() {
+    check_every_state(PHONE, ColorScheme::Light, Page::axe);
+}
+
+#[test]
+fn axe_finds_nothing_on_a_phone_in_dark_mode() {
+    check_every_state(PHONE, ColorScheme::Dark, Page::axe);
+}
+
+/// A script that lists the controls that are smaller than WCAG 2.2 requires, except for inline
+/// links.
+const SMALL: &str = "
+    const all = document.querySelectorAll(
+        'a[href], button, input, select, textarea, summary, [tabindex=\"0\"]');
+    const inText = (one) => one.matches('.inline.mono, p > a, li > a')
+        && getComputedStyle(one).display.startsWith('inline')
+        && one.parentElement.textContent.trim() !== one.textContent.trim();
+    return [...all].filter((one) => one.checkVisibility() && !inText(one)).flatMap((one) => {
+        const { width, height } = one.getBoundingClientRect();
+        const name = one.dataset.test ?? one.getAttribute('class') ?? one.tagName;
+        return width < 24 || height < 24 ? [`${name} is ${width} by ${height}`] : [];
+    });";
+
+fn small_targets(page: &Page) -> Vec<String> {
+    let found = page.exec(SMALL);
+    found.as_array().into_iter().flatten().map(ToString::to_string).collect()
+}
+
+#[test]
+fn everything_is_large_enough_to_hit() {
+    check_every_state(DESKTOP, ColorScheme::Light, small_targets);
+    check_every_state(PHONE, ColorScheme::Light, small_targets);
+}
+
+#[test]
+fn the_forms_of_a_node_are_large_enough_to_hit() {
+    for size in [DESKTOP, PHONE] {
+        let page = Page::open_sized("#/quorum?at=14&select=B", size.0, size.1);
+        page.wait_for("[data-test=stage] .node");
+        page.exec("document.querySelectorAll('.picked details').forEach((one) => one.open = true)");
+        page.wait_for(".picked .forms button");
+        assert_eq!(small_targets(&page), Vec::<String>::new(), "{size:?}");
+    }
+}
+
+/// A script that records the expected tab stops in order, with each one's style when unfocused.
+const RECORD_TAB_STOPS: &str = "
+    const look = (one) => [one, ...one.querySelectorAll(':scope > *')].map((part) => {
+        const { outline, boxShadow, borderColor, stroke, strokeWidth } = getComputedStyle(part);
+        return [outline, boxShadow, borderColor, stroke, strokeWidth].join();
+    }).join(' / ');
+    const all = document.querySelectorAll(
+        'a[href], button, input, select, textarea, summary, [tabindex=\"0\"]');
+    const tops = [...all].filter((one) => one.checkVisibility() && !one.disabled);
+    document.activeElement.blur();
+    const plain = new Map(tops.map((one) => [one, look(one)]));
+    window.tour = { tops, look, plain };
+    return tops.length";
+
+/// A script that returns the focused element's index in the tab order (-1 for a scroll container),
+/// and whether the focus is visible.
+const FOCUSED: &str = "
+    const { tops, look, plain } = window.tour, one = document.activeElement;
+    const name = one.dataset.test ?? one.getAttribute('class') ?? one.tagName;
+    return [tops.indexOf(one), look(one) !== plain.get(one), name]";
+
+#[track_caller]
+fn check_tab_order(link: &str, last_to_come: &str) {
+    let page = Page::open(link);
+    page.wait_for(last_to_come);
+    page.exec("for (const one of document.querySelectorAll('details')) one.open = true");
+    let stops = page.exec(RECORD_TAB_STOPS).as_i64().expect("a number");
+    let (mut next, mut unseen) = (0, Vec::new());
+    for _ in 0..stops + 10 {
+        page.press(Key::Tab);
+        let here = page.exec(FOCUSED);
+        if here[0] == -1 {
+            continue;
+        }
+        assert_eq!(here[0], next, "after stop {} of {stops} comes {}", next - 1, here[2]);
+        if here[1] == false {
+            unseen.push(here[2].to_string());
+        }
+        next += 1;
+        if next == stops {
+            assert!(unseen.is_empty(), "the focus is not seen on {unseen:?}");
+            return;
+        }
+    }
+    panic!("the tab key ends at stop {next} of {stops}");
+}
+
+#[test]
+fn the_tab_key_goes_through_home_in_order_and_is_seen() {
+    check_tab_order("#/", "header .brand");
+}
+
+#[test]
+fn the_tab_key_goes_through_a_pattern_in_order_and_is_seen() {
+    check_tab_order("#/quorum?at=12&select=B", "[data-test=selected]");
+}
+
+/// The first tab stop is a visible skip link past the story.
+#[test]
+fn the_first_stop_leads_past_the_story_to_the_stage() {
+    for size in [DESKTOP, PHONE] {
+        let page = Page::open_sized("#/quorum?at=14", size.0, size.1);
+        page.wait_for("[data-test=stage] .node");
+        assert!(page.rect("[data-test=skip]").1 < 0.0, "it is out of the way");
+        page.press(Key::Tab);
+        page.wait_until("the way", "document.activeElement.dataset.test == 'skip'");
+        let (x, y, width, height) = page.rect("[data-test=skip]");
+        assert!(x >= 0.0 && y >= 0.0 && x + width <= f64::from(size.0) && height >= 24.0);
+        page.press(Key::Enter);
+        page.wait_until("the stage", "document.activeElement.dataset.test == 'stage'");
+        page.press(Key::Tab);
+        page.wait_until("a node", "document.activeElement.matches('[data-test=stage] .node')");
+        assert_eq!(page.link(), "#/quorum?at=14");
+    }
+}

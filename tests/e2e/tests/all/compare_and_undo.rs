@@ -1,0 +1,223 @@
+//! Tests three features: comparing a setting's values under the same seed, running many seeds
+//! without the story, and undo.
+
+use e2e::{Key, Page};
+
+use crate::panels;
+
+/// Opens the page at desktop size.
+fn open(link: &str) -> Page {
+    let page = Page::open(link);
+    page.wait_for("[data-test=stage] .node");
+    page
+}
+
+/// Returns the cells of the comparison's row with this label.
+fn table_row(page: &Page, label: &str) -> Vec<String> {
+    let script = format!(
+        "const rows = [...document.querySelectorAll('[data-test=variants-table] tr')];
+         const row = rows.find((row) => row.cells[0].textContent == {label:?});
+         return [...row?.cells ?? []].slice(1).map((cell) => cell.textContent)"
+    );
+    let cells = page.exec(&script);
+    let text = |cell: &serde_json::Value| cell.as_str().unwrap_or_default().to_owned();
+    cells.as_array().into_iter().flatten().map(text).collect()
+}
+
+fn wait_for_comparison(page: &Page) {
+    page.wait_for("[data-test=variants-table][aria-busy=false] [data-test=variants-same]");
+}
+
+#[test]
+fn the_values_of_a_setting_are_compared_and_one_is_opened() {
+    let page = open("#/quorum?at=26");
+    panels::open(&page, "measure");
+    assert_eq!(page.count("[data-test=variants-table]"), 0, "nothing is run unasked");
+    page.click("[data-test=variants-run]");
+    wait_for_comparison(&page);
+    page.wait_count("[data-test=variant]", 5);
+    let first = table_row(&page, "Write latency, ms");
+    assert_eq!(first.len(), 5);
+    page.wait_text("[data-test=variant].here", "this run");
+    let constant = page.text("[data-test=variants-same]");
+    page.click("[data-test=variants-same]");
+    let same = table_row(&page, "Reads answered");
+    assert_eq!(same.len(), 1, "{constant}: one cell for all");
+    // The value in a column matches the value that the column's own run reports.
+    page.click("[data-test=variant]:nth-child(5) a");
+    page.wait_until("the address", "location.hash.startsWith('#/quorum?w=4')");
+    page.wait_text("[data-test=variant].here", "4");
+    wait_for_comparison(&page);
+    assert_eq!(table_row(&page, "Write latency, ms"), first, "the same runs");
+    page.click("[data-test=last]");
+    panels::open(&page, "inspect");
+    page.wait_text("[data-test=costs]", &first[3]);
+    panels::open(&page, "measure");
+    page.back();
+    page.wait_until("the way back", "!location.hash.includes('w=')");
+    page.wait_text("[data-test=variant].here", "3");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn the_comparison_follows_the_experiment_and_the_choice() {
+    let page = open("#/quorum?at=26");
+    panels::open(&page, "measure");
+    page.exec(
+        "const select = document.querySelector('[data-test=variants-param]');
+         select.value = 'n'; select.dispatchEvent(new Event('change', { bubbles: true }))",
+    );
+    wait_for_comparison(&page);
+    page.wait_count("[data-test=variant]", 9);
+    page.wait_text("[data-test=variants-remarks]", "R read quorum is 2");
+    let before = table_row(&page, "messages sent");
+    page.exec("location.hash = '#/quorum?at=26&do=1ms.crash.A'");
+    page.wait_until(
+        "other figures",
+        &format!(
+            "![...document.querySelectorAll('[data-test=variants-table] tr')].some((row) =>
+                row.cells[0].textContent == 'messages sent'
+                && row.cells[1].textContent == {:?} && row.cells[5].textContent == {:?})",
+            before[0], before[4]
+        ),
+    );
+    page.click("[data-test=variants-large]");
+    page.wait_for("[data-test=variants-window][open] [data-test=variants-table]");
+    let (x, _, width, _) = page.rect("[data-test=variants-window]");
+    assert!(x >= 0.0 && x + width <= 1440.0 && width > 600.0);
+    page.press(Key::Escape);
+    page.wait_gone("[data-test=variants-window][open]");
+    page.click("[data-test=variants-run]");
+    page.wait_gone("[data-test=variants-table]");
+    page.assert_no_console_errors();
+}
+
+/// All values of a parameter are visible at once, both in the narrow column and on a phone.
+#[test]
+fn nothing_of_the_comparison_is_cut_off() {
+    let page = Page::open_sized("#/quorum?at=26", 390, 844);
+    page.click("[data-test=tab-more]");
+    panels::open(&page, "measure");
+    page.click("[data-test=variants-run]");
+    wait_for_comparison(&page);
+    let fits = "const box = document.querySelector('[data-test=variants-table]');
+        return [document.documentElement.scrollWidth <= innerWidth,
+            box.scrollWidth <= box.clientWidth]";
+    assert_eq!(page.exec(fits), serde_json::json!([true, true]));
+    page.set_viewport(1440, 900);
+    assert_eq!(page.exec(fits), serde_json::json!([true, true]));
+}
+
+#[test]
+fn an_open_question_is_not_answered_by_the_comparison() {
+    let page = open("#/quorum?at=12");
+    panels::open(&page, "measure");
+    page.click("[data-test=variants-run]");
+    page.wait_text("[data-test=variants]", "when the open question is answered");
+    assert_eq!(page.count("[data-test=variants-table]"), 0);
+    page.click("[data-test=option]");
+    page.wait_for("[data-test=variants-table]");
+}
+
+#[test]
+fn many_runs_are_measured_without_the_story_and_say_so() {
+    let page = open("#/quorum?do=12ms.crash.B");
+    panels::open(&page, "measure");
+    page.click("[data-test=many-run]");
+    page.wait_text("[data-test=many-what]", "this experiment as it is");
+    page.exec(
+        "const select = document.querySelector('[data-test=many-under]');
+         select.value = 'bare'; select.dispatchEvent(new Event('change', { bubbles: true }))",
+    );
+    page.wait_gone("[data-test=many-what]");
+    page.click("[data-test=many-run]");
+    page.wait_text("[data-test=many-what]", "without the story");
+    page.wait_text("[data-test=many-table]", "±");
+    let link = page.attr("[data-test=many-what] a", "href");
+    assert_eq!(link.as_deref(), Some("#/quorum?workload=probe"));
+    page.visit("#/quorum?workload=probe");
+    panels::open(&page, "measure");
+    page.wait_for("[data-test=many-run]");
+    assert_eq!(page.count("[data-test=many-under]"), 0, "it is without the story already");
+}
+
+/// Waits until Undo and Redo are enabled or disabled as given.
+#[track_caller]
+fn wait_undo_redo(page: &Page, (undo, redo): (bool, bool)) {
+    for (name, is_enabled) in [("undo", undo), ("redo", redo)] {
+        let state = if is_enabled { "enabled" } else { "disabled" };
+        page.wait_count(&format!("[data-test={name}]:{state}"), 1);
+    }
+}
+
+#[test]
+fn what_was_changed_is_undone_and_redone() {
+    let page = Page::open("#/");
+    page.click("[data-test=entry-quorum]");
+    page.wait_for("[data-test=stage] .node");
+    let start = page.link();
+    wait_undo_redo(&page, (false, false)); // this pattern has no earlier change to undo
+    panels::open(&page, "settings");
+    page.click("[data-test=crash]");
+    page.wait_until("a crash", "location.hash.includes('crash.A')");
+    wait_undo_redo(&page, (true, false));
+    page.click("[data-test=mode-experiments]");
+    page.click("[data-test=preset]");
+    page.wait_until("a preset", "!location.hash.includes('crash.A')");
+    let preset = page.link();
+    wait_undo_redo(&page, (true, false)); // following a link counts as a change
+    page.click("[data-test=undo]");
+    page.wait_until("the crash again", "location.hash.includes('crash.A')");
+    wait_undo_redo(&page, (true, true));
+    page.press_with(Key::Control, 'z');
+    page.wait_until("the start", &format!("location.hash == {start:?}"));
+    wait_undo_redo(&page, (false, true));
+    page.press_with(Key::Control, 'z');
+    page.click("[data-test=redo]");
+    page.wait_until("the crash", "location.hash.includes('crash.A')");
+    page.click("[data-test=redo]");
+    page.wait_until("the preset", &format!("location.hash == {preset:?}"));
+    wait_undo_redo(&page, (true, false));
+    page.reload();
+    page.wait_for("[data-test=stage] .node");
+    wait_undo_redo(&page, (true, false)); // the undo history survives a reload
+    page.click("[data-test=brand]");
+    page.wait_for("[data-test=catalog]");
+    page.back();
+    page.wait_for("[data-test=stage] .node");
+    wait_undo_redo(&page, (true, false)); // visiting the home page is not a change
+    page.assert_no_console_errors();
+}
+
+/// In a text field, undo applies to the field. An embedded frame does not touch its host's history.
+#[test]
+fn fields_and_frames_keep_their_own_history() {
+    let page = open("#/quorum");
+    panels::open(&page, "settings");
+    page.click("[data-test=crash]");
+    page.wait_until("a crash", "location.hash.includes('crash.A')");
+    page.exec("document.querySelector('input.text').focus()");
+    page.press_with(Key::Control, 'z');
+    page.press(Key::Escape);
+    assert!(page.link().contains("crash.A"));
+    page.visit("#/quorum?embed=1");
+    page.wait_for("[data-test=stage] .node");
+    assert_eq!(page.count("[data-test=undo]"), 0);
+}
+
+#[test]
+fn the_plan_says_what_the_answer_is_and_shows_its_rows() {
+    let page = open("#/federated-query");
+    page.wait_for("[data-test=algorithm] .line");
+    panels::open(&page, "tree");
+    page.wait_for("[data-test=tree]");
+    assert_eq!(page.count("[data-test=tree-result]"), 0, "nothing is asked yet");
+    page.visit("#/federated-query?at=34");
+    panels::open(&page, "tree");
+    page.click("[data-test=tree-result]");
+    page.wait_text("[data-test=detail] thead", "symbol");
+    page.wait_count("[data-test=detail] tbody tr", 7);
+    page.click("[data-test=tree-result]");
+    page.wait_gone("[data-test=detail]");
+    page.assert_no_console_errors();
+}

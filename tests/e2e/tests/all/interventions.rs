@@ -1,0 +1,177 @@
+//! Tests interventions that the user makes in the scene and the diagram, on messages, nodes and
+//! connections.
+
+use e2e::Page;
+
+use crate::panels;
+
+const WRITE: &str = "#/quorum?skip=all&do=6ms.write.A.penicillin";
+
+/// Opens the page at desktop size.
+fn open(link: &str) -> Page {
+    let page = Page::open(link);
+    page.wait_for("[data-test=stage] .node");
+    page
+}
+
+#[test]
+fn an_arrow_is_dragged_along_its_lane() {
+    let page = open(&format!("{WRITE}&at=2"));
+    let head = "[data-test=diagram] .letter[data-target=l1] .grip";
+    let from = page.center(head);
+    let arrives = |page: &Page| {
+        let script = "const t = document.querySelector(\
+                      '[data-test=diagram] .letter[data-target=l1] title').textContent;\
+                      return parseFloat(t.split('arrives ')[1])";
+        page.exec(script).as_f64().unwrap_or_default()
+    };
+    let before = arrives(&page);
+    page.drag_from_to(from, (from.0 + 160.0, from.1));
+    page.wait_until("the address", "location.hash.includes('.delay.A-B.1.')");
+    panels::open(&page, "settings");
+    page.wait_text("[data-test=acts]", "is slow");
+    assert!(arrives(&page) > before + 1.0, "{} is not after {before}", arrives(&page));
+    let from = page.center(head);
+    page.drag_from_to(from, (from.0 - 60.0, from.1));
+    page.wait_until("one order", "location.hash.split('delay').length == 2");
+    page.back();
+    page.back();
+    page.wait_until("no order", "!location.hash.includes('delay')");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_message_is_held_from_the_diagram_too() {
+    let page = open(&format!("{WRITE}&at=2"));
+    page.exec(
+        "document.querySelector('[data-test=diagram] .letter[data-target=l2] .hit')\
+         .dispatchEvent(new MouseEvent('click', {bubbles: true}))",
+    );
+    page.wait_text("[data-test=selected]", "Write: Penicillin");
+    page.click("[data-test=selected] [data-test=letter-drop]");
+    page.wait_until("the address", "location.hash.includes('.drop.A-C.1')");
+    page.wait_for("[data-test=diagram] .letter.lost");
+    page.wait_text("[data-test=caption]", "is dropped");
+}
+
+#[test]
+fn a_message_that_has_arrived_is_dropped_when_it_is_sent() {
+    let page = open(&format!("{WRITE}&at=9&select=A-B.1"));
+    page.wait_text("[data-test=selected]", "When it is sent");
+    page.click("[data-test=selected] [data-test=letter-drop]");
+    page.wait_until("the address", "location.hash.includes('6ms.drop.A-B.1')");
+    page.wait_for("[data-test=differs]");
+    page.wait_for("[data-test=diagram] .differs");
+}
+
+#[test]
+fn a_line_across_the_stage_splits_the_network() {
+    let page = open(&format!("{WRITE}&at=2"));
+    let (x, y, width, height) = page.rect("[data-test=stage]");
+    // A vertical line left of the center, where A and B are.
+    let line = ((x + width * 0.425, y + 12.0), (x + width * 0.425, y + height - 14.0));
+    page.drag_from_to(line.0, line.1);
+    page.wait_text("[data-test=knife]", "|");
+    page.click("[data-test=knife-split]");
+    page.wait_until("the address", "location.hash.includes('.split.')");
+    page.wait_for("[data-test=stage] [data-key^=cut-]");
+    page.wait_text("[data-test=cuts]", "A, B | C, D, E");
+    page.wait_for("[data-test=diagram] .split");
+    page.back();
+    page.wait_gone("[data-test=stage] [data-key^=cut-]");
+    page.drag_from_to(line.0, line.1);
+    page.click("[data-test=knife-there]");
+    page.wait_until("the address", "location.hash.includes('.cut.')");
+    page.wait_text("[data-test=cuts]", "→");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_line_across_a_ring_of_cards_cuts_its_connections() {
+    // With seven warehouses, a narrow stage shows the ring of cards instead of the scene.
+    let page = Page::open_sized("#/version-vector?warehouses=7&at=2", 560, 900);
+    page.wait_for("[data-test=stage] .drawing .node");
+    let (x, y, width, height) = page.rect("[data-test=stage]");
+    let line = ((x + width * 0.42, y + 12.0), (x + width * 0.42, y + height - 14.0));
+    page.drag_from_to(line.0, line.1);
+    page.click("[data-test=knife-split]");
+    page.wait_for("[data-test=stage] .link.cut");
+    page.back();
+    page.wait_gone("[data-test=stage] .link.cut");
+    page.drag_from_to(line.0, line.1);
+    page.click("[data-test=knife-there]");
+    page.wait_for("[data-test=stage] .link.cut.one-way");
+}
+
+#[test]
+fn a_node_gets_a_command_and_a_clock_offset_from_its_menu() {
+    let page = open("#/quorum?skip=all&at=0");
+    page.click("[data-test=stage] .node[data-target=n2]");
+    page.click("[data-test=selected] [data-test=more] summary");
+    page.click("[data-test=selected] [data-test=command-write] button");
+    page.wait_until("the address", "location.hash.includes('.write.C.')");
+    page.wait_for("[data-test=stage] .letter");
+    page.exec("document.querySelector('[data-test=clock-typed] input').value = '+5ms'");
+    page.click("[data-test=selected] [data-test=clock-typed] button");
+    page.wait_until("the address", "location.hash.includes('.clock.C.5ms,100%')");
+    panels::open(&page, "settings");
+    page.wait_text("[data-test=acts]", "clock");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_disk_is_set_where_writes_are_forced() {
+    let page = open("#/two-phase-commit?at=0");
+    page.click("[data-test=stage] .node[data-target=n1]");
+    page.click("[data-test=selected] [data-test=more] summary");
+    page.click("[data-test=selected] [data-test=disk] button");
+    page.wait_until("the address", "location.hash.includes('.disk.N1.500ms')");
+    panels::open(&page, "settings");
+    page.wait_text("[data-test=acts]", "disk changes speed");
+    page.wait_for("[data-test=diagram] .lane-disk");
+    page.click("[data-test=selected] [data-test=disk-normal]");
+    page.wait_until("the address", "location.hash.includes('.disk.N1.normal')");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn an_intervention_is_changed_in_the_past() {
+    let page = open("#/quorum?do=2ms.pause.B~9ms.resume.B&at=20");
+    panels::open(&page, "settings");
+    let time = page.text(".where .clock");
+    page.click(".act.own [data-test=edit-act]");
+    page.wait_for("[data-test=act-editor]");
+    page.exec("document.querySelector('.act-editor, [data-test=act-editor] .what').value = ''");
+    page.type_keys("[data-test=act-editor] .what", "pause.C");
+    page.click("[data-test=act-save]");
+    page.wait_until("the address", "location.hash.includes('2ms.pause.C')");
+    page.wait_text("[data-test=differs]", "differs from the one before");
+    page.wait_for("[data-test=diagram] .differs");
+    let now = milliseconds(&page.text(".where .clock"));
+    assert!(now <= milliseconds(&time), "the moment is kept");
+    page.click("[data-test=forward]");
+    assert!(milliseconds(&page.text(".where .clock")) > milliseconds(&time));
+    page.click("[data-test=ghost]");
+    page.wait_for("[data-test=diagram] .ghost");
+    page.back();
+    page.wait_until("the pause of B", "location.hash.includes('2ms.pause.B')");
+    page.assert_no_console_errors();
+}
+
+fn milliseconds(time: &str) -> f64 {
+    let number = time.trim_end_matches("ms").trim();
+    number.parse().unwrap_or_else(|_| panic!("no time in milliseconds: {time}"))
+}
+
+#[test]
+fn a_mistyped_intervention_is_fixed_in_the_list() {
+    let page = open("#/quorum?do=12ms.crash.Z");
+    panels::open(&page, "settings");
+    page.wait_text("[data-test=acts]", "Not understood");
+    page.click(".act.own [data-test=edit-act]");
+    page.exec("document.querySelector('[data-test=act-editor] .what').value = 'crash.B'");
+    page.click("[data-test=act-save]");
+    page.wait_until("the address", "location.hash.includes('12ms.crash.B')");
+    page.wait_gone("[data-test=complaints]");
+    page.wait_text("[data-test=acts]", "Clinic B crashes");
+}

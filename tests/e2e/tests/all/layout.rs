@@ -1,0 +1,214 @@
+//! Tests the layout at every screen size, when zoomed, in print and with reduced motion. The tests
+//! compare bounding boxes, not pixels.
+
+use e2e::Page;
+
+use crate::panels;
+use serde_json::{Value, json};
+
+/// A script that returns one line per misplaced element.
+const FIND_PROBLEMS: &str = include_str!("layout.js");
+const SIZES: [(u32, u32); 5] = [(1440, 900), (1024, 768), (768, 1024), (390, 844), (360, 640)];
+const LINKS: [&str; 6] = [
+    "#/quorum",
+    "#/quorum?at=12",
+    "#/quorum?seed=1&at=4",
+    "#/quorum?at=14&select=B",
+    "#/quorum?at=14&select=A-B.1",
+    "#/quorum?n=77&flavour=mint&do=12ms.crash.Z&at=9",
+];
+const TABS: [(&str, &str); 4] =
+    [("story", "column"), ("code", "base"), ("diagram", "diagram"), ("more", "opened")];
+const PANELS: [&str; 4] = ["settings", "guarantees", "inspect", "measure"];
+/// The width below which the columns become tabs.
+const NARROW: u32 = 960;
+
+/// Returns the current layout problems, each prefixed with `label`.
+fn layout_problems(page: &Page, is_paper: bool, label: &str) -> Vec<String> {
+    let found = page.exec(&format!("return (function () {{ {FIND_PROBLEMS} }})({is_paper})"));
+    let lines = found.as_array().expect("layout.js returns a list");
+    lines.iter().map(|line| format!("{label}: {}", line.as_str().unwrap_or_default())).collect()
+}
+
+#[track_caller]
+fn assert_no_problems(problems: &[String]) {
+    assert!(problems.is_empty(), "{} things are wrong:\n{}", problems.len(), problems.join("\n"));
+}
+
+/// Checks the layout of a pattern's page, tab by tab if it has tabs.
+fn check_tabs(page: &Page, label: &str) -> Vec<String> {
+    page.wait_for("[data-test=stage] .node");
+    // On a phone, a chapter's text and its Next button replace the caption and the player.
+    let is_compact =
+        page.exec("return !document.querySelector('.transport').checkVisibility()") == true;
+    let parts =
+        if is_compact { ["beat-next", "stage", "story"] } else { ["play", "stage", "caption"] };
+    for part in parts {
+        let inside = "top >= 0 && bottom <= innerHeight && bottom - top > 10";
+        page.wait_until(
+            &format!("`{part}` on the screen at {label}"),
+            &format!(
+                "(({{ top, bottom }}) => {inside})\
+                 (document.querySelector('[data-test={part}]').getBoundingClientRect())"
+            ),
+        );
+    }
+    let mut found = Vec::new();
+    for (name, class) in TABS {
+        let tab = format!("[data-test=tab-{name}]");
+        let offered = format!("return document.querySelector('{tab}').checkVisibility()");
+        if page.exec(&offered) == true {
+            page.click(&tab);
+            let shown = format!("document.querySelector('.{class}').offsetHeight > 60");
+            page.wait_until(&format!("the room {name} at {label}"), &shown);
+        }
+        found.extend(layout_problems(page, false, &format!("{label}, {name}")));
+    }
+    for panel in PANELS {
+        panels::open(page, panel);
+        found.extend(layout_problems(page, false, &format!("{label}, {panel}")));
+    }
+    found
+}
+
+#[test]
+fn nothing_overlaps_is_cut_or_scrolls_sideways_on_any_screen() {
+    let page = Page::open("#/");
+    let mut found = Vec::new();
+    for (width, height) in SIZES {
+        page.set_viewport(width, height);
+        page.visit("#/");
+        page.wait_for("[data-test=start]");
+        found.extend(layout_problems(&page, true, &format!("home at {width}×{height}")));
+        for link in LINKS {
+            page.visit(link);
+            found.extend(check_tabs(&page, &format!("{link} at {width}×{height}")));
+            let tabs = page.exec("return document.querySelector('.tabs').checkVisibility()");
+            assert_eq!(tabs, width < NARROW, "tabs at {width}×{height}");
+        }
+    }
+    assert_no_problems(&found);
+}
+
+/// WCAG 1.4.4: a 1440 by 900 window at 200% zoom has half as many CSS pixels in each dimension.
+#[test]
+fn nothing_is_lost_at_twice_the_size() {
+    let page = Page::open("#/quorum?at=14");
+    page.set_zoomed_viewport(720, 450, 2.0);
+    let mut found = check_tabs(&page, "200 %");
+    page.click("[data-test=forward]");
+    page.wait_text("[data-test=position]", "15 /");
+    page.visit("#/");
+    page.wait_for("[data-test=start]");
+    found.extend(layout_problems(&page, true, "home at 200 %"));
+    assert_no_problems(&found);
+}
+
+#[test]
+fn the_story_and_both_drawings_come_out_on_paper() {
+    let page = Page::open("#/quorum?at=14");
+    page.click("[data-test=theme]");
+    page.click("[data-test=theme]");
+    page.wait_for("[data-test=diagram] .lane");
+    let lanes = "return document.querySelector('[data-test=diagram] svg').getAttribute('height')";
+    let on_screen = page.exec(lanes);
+    page.emulate_print();
+    // The width of a desktop, and of an A4 sheet with margins.
+    for width in [1440, 718] {
+        page.set_viewport(width, 1000);
+        for part in ["stage", "caption", "diagram", "printed", "card"] {
+            page.wait_until(
+                &format!("`{part}` on paper"),
+                &format!("document.querySelector('[data-test={part}]').offsetHeight > 10"),
+            );
+        }
+        let hidden = "['.transport', '.tabs', '.tools', '.share', '.menu']
+            .every((css) => !document.querySelector(css).checkVisibility())";
+        page.wait_until("no controls on paper", hidden);
+        let cut = "return [...document.querySelectorAll('.lab, .lab *:not(svg *, .hidden)')]
+            .filter((one) => getComputedStyle(one).overflowY !== 'visible'
+                && one.checkVisibility() && one.scrollHeight > one.clientHeight + 1)
+            .map((one) => one.getAttribute('class'))";
+        assert_eq!(page.exec(cut), json!([]), "what scrolls on the screen is whole on paper");
+        assert_no_problems(&layout_problems(&page, true, &format!("paper {width} wide")));
+        let tops = "return ['stage', 'caption', 'diagram', 'printed', 'guarantees']
+            .map((part) => document.querySelector(`[data-test=${part}]`))
+            .map((part) => part.getBoundingClientRect().y)";
+        let tops = page.exec(tops);
+        let tops: Vec<f64> =
+            tops.as_array().into_iter().flatten().filter_map(|y| y.as_f64()).collect();
+        assert!(tops.len() == 5 && tops.is_sorted(), "what is seen, told, measured: {tops:?}");
+        assert_eq!(page.exec(lanes), on_screen, "lanes are as far apart as on the screen");
+        let ink = "return getComputedStyle(document.body).colorScheme";
+        assert_ne!(page.exec(ink), "dark", "paper is white");
+    }
+}
+
+/// Steps forward with the animation clock frozen, then advances the clock past the end of the step.
+/// Returns the positions of all animated elements before and after advancing it.
+fn step(page: &Page) -> [Value; 2] {
+    let positions = "const frame = () => new Promise(requestAnimationFrame);
+        return frame().then(frame).then(() =>
+            [...document.querySelectorAll('[data-motion], .scene .letter > .halo')]
+                .map((one) => ['transform', 'x', 'y'].map((name) => one.getAttribute(name))))";
+    page.wait_for("[data-test=stage] .letter");
+    let before = page.text("[data-test=position]");
+    page.exec(
+        "const request = requestAnimationFrame.bind(window);
+         window.frameTime = 0;
+         window.requestAnimationFrame = (draw) => request(() => draw(frameTime))",
+    );
+    page.click("[data-test=forward]");
+    assert_ne!(page.text("[data-test=position]"), before);
+    [page.exec(positions), page.exec(&format!("window.frameTime = 900; {positions}"))]
+}
+
+#[test]
+fn with_reduced_motion_a_step_is_not_animated() {
+    for link in ["#/quorum?at=14", "#/state-machine-replication?at=20"] {
+        let page = Page::open(link);
+        let [first, last] = step(&page);
+        assert_ne!(first, last, "as a rule a step is seen: {link}");
+        page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
+        page.visit(link);
+        let [first, last] = step(&page);
+        assert_eq!(first, last, "{link}");
+        assert_ne!(last, json!([]), "{link}");
+        let others = page.exec("return document.getAnimations().length");
+        assert_eq!(others, 0, "nothing else is animated: {link}");
+    }
+}
+
+/// In a frame of a common size, the stage shows cards, the diagram shows every lane, and nothing is
+/// clipped.
+#[test]
+fn frames_of_usual_sizes_show_cards_and_every_lane() {
+    let page = Page::open("#/");
+    for (width, height) in [(800, 600), (640, 480), (720, 500), (1000, 700)] {
+        page.set_viewport(width, height);
+        page.visit("#/quorum?at=14&embed=1");
+        let label = format!("{width}×{height}");
+        let cards =
+            "document.querySelectorAll('[data-test=stage] .node [data-key=chart]').length == 5";
+        page.wait_until(&format!("cards at {label}"), cards);
+        let room = "return (({ scrollHeight, clientHeight }) => [scrollHeight, clientHeight])
+            (document.querySelector('[data-test=diagram] .room'))";
+        let room = page.exec(room);
+        assert_eq!(room[0], room[1], "the diagram is whole at {label}");
+        let (_, top, _, high) = page.rect("[data-test=diagram] .room");
+        let (_, drawn_top, _, drawn) = page.rect("[data-test=diagram] .drawing");
+        let free = top + high - drawn_top - drawn;
+        assert!(free < 40.0 || width == 1000, "{free} px are unused at {label}");
+        assert_no_problems(&layout_problems(&page, false, &label));
+    }
+}
+
+/// The list of keyboard shortcuts is reachable on the smallest screen.
+#[test]
+fn help_is_reached_on_the_smallest_screen() {
+    let page = Page::open_sized("#/quorum", 360, 640);
+    page.click("[data-test=help]");
+    page.wait_for("[data-test=keys][open]");
+    let (x, _, width, _) = page.rect("[data-test=keys]");
+    assert!(x >= 0.0 && x + width <= 360.0);
+}

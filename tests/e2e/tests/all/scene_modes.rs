@@ -1,0 +1,95 @@
+//! Tests scenes outside the story: in experiments, the projector view, embedded frames and the
+//! Measure panel.
+
+use e2e::{Key, Page};
+
+use crate::{PLAYING, panels};
+
+#[test]
+fn three_experiments_are_suggested_and_one_opens_at_its_setup_and_states_its_result() {
+    let page = Page::open("#/state-machine-replication");
+    page.click("[data-test=mode-experiments]");
+    page.wait_count("[data-test=suggested] a", 3);
+    let visible = "return [...document.querySelectorAll('[data-test=preset]')]
+        .filter((link) => link.checkVisibility()).length";
+    assert_eq!(page.exec(visible), 3, "the others are folded");
+    page.visit("#/raft?do=660ms.crash.C&at=setup");
+    page.press(Key::Right);
+    page.wait_text("[data-test=caption]", "Node C crashes");
+    page.click("[data-test=mode-experiments]");
+    let title = page.text("[data-test=suggested] a");
+    page.click("[data-test=suggested] a");
+    page.wait_text("[data-test=what-if] h2", &title);
+    assert_eq!(page.count("[data-test=experiment-result]"), 0);
+    page.press('f');
+    page.wait_text("[data-test=talk-title]", &title);
+    page.press(Key::End);
+    page.wait_for("[data-test=experiment-result]");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_clicker_leads_through_a_talk_and_space_does_what_the_button_says() {
+    let page = Page::open_sized("#/quorum", 1280, 720);
+    page.wait_for("[data-test=stage] .node");
+    page.press('f');
+    page.wait_for("[data-test=lecture] .scene .node");
+    page.press(Key::PageUp);
+    page.wait_text(".telling h2", "A dangerous answer");
+    page.press(Key::PageDown);
+    page.wait_text(".telling h2", "Wait for three of five");
+    // Both presses come before the next frame, so the second one finds the run playing.
+    let twice = "for (const _ of [1, 2]) document.body.dispatchEvent(
+        new KeyboardEvent('keydown', { key: ' ', bubbles: true, cancelable: true }))";
+    page.exec(twice);
+    page.wait_text(".telling h2", "The write goes to every clinic");
+    page.press(Key::PageUp);
+    page.wait_text(".telling h2", "Wait for three of five");
+    page.assert_no_console_errors();
+}
+
+#[test]
+fn a_changed_chapter_offers_the_way_back() {
+    let page = Page::open("#/quorum?at=10");
+    page.click("[data-test=key-r-1]");
+    page.click("[data-test=back-to-chapter]");
+    page.wait_text(".chapters [aria-current]", "2 The pattern");
+}
+
+#[test]
+fn an_embedded_exercise_shows_its_task() {
+    let page = Page::open_sized("#/raft?exercise=majority", 1440, 900);
+    let task = page.text("[data-test=task]");
+    page.set_viewport(700, 500);
+    for part in ["1", "code"] {
+        page.visit(&format!("#/raft?exercise=majority&embed={part}"));
+        page.wait_text("[data-test=task]", &task);
+        page.wait_for(".scene .node");
+    }
+}
+
+#[test]
+fn the_measure_panel_replaces_the_scene_and_a_proof_names_its_settings() {
+    let page = Page::open("#/quorum");
+    let (left, _, width, _) = page.rect("[data-test=stage]");
+    panels::open(&page, "measure");
+    let (panel_left, _, panel_width, _) = page.rect("[data-test=measure-panel]");
+    assert!((panel_left - left).abs() < 2.0 && (panel_width - width).abs() < 2.0);
+    page.click("[data-test=check-run]");
+    page.wait_text("[data-test=proved]", "It covers only these settings: N");
+    page.click("[data-test=panel-measure]");
+    page.wait_during("playing", PLAYING, || page.click("[data-test=beat-next]"));
+}
+
+#[test]
+fn a_role_of_the_whole_algorithm_is_one_click_away() {
+    let page = Page::open_sized("#/two-phase-commit", 1366, 650);
+    page.click("[data-test=free-play]");
+    page.click("[data-test=role]:last-child");
+    page.wait_until(
+        "the last role at the top of the listing",
+        "(() => { const top = (one) => one.getBoundingClientRect().top;
+             const role = [...document.querySelectorAll('.listing .role')].pop();
+             return Math.abs(top(role) - top(role.parentElement)) < 12 })()",
+    );
+}

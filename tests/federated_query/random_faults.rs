@@ -1,0 +1,86 @@
+//! Tests the pattern with random queries, strategies and faults. Every answer must equal the
+//! centralized answer on the versions that were read, and must report any missing data.
+
+use crate::random::Rng;
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::trace::PropertyStatus;
+
+const RUNS: u64 = 1_200;
+
+/// The parameters that select the query and its strategy, with their values.
+const CHOICES: [(&str, &[&str]); 14] = [
+    ("query", &["holdings", "sectors", "limits", "movers", "largest", "crowded"]),
+    ("sector", &["all", "energy", "travel"]),
+    ("risk", &["bold", "balanced", "cautious"]),
+    ("freshness", &["off", "1s", "3s"]),
+    ("moment", &["latest", "latest", "common"]),
+    ("execution", &["parallel", "sequential"]),
+    ("pushdown", &["on", "off"]),
+    ("join", &["cheapest", "bind", "hash"]),
+    ("cache", &["off", "5s"]),
+    ("hedge", &["off", "p95"]),
+    ("sources", &["2", "3", "4", "5", "8"]),
+    ("replicas", &["1", "2", "3"]),
+    ("catalog", &["fresh", "stale"]),
+    ("service", &["constant", "exponential", "tail"]),
+];
+
+fn random_link(draw: &mut Rng) -> Link {
+    let chosen = CHOICES.iter().map(|(name, words)| format!("{name}={}", draw.choose(words)));
+    let chosen: Vec<String> = chosen.collect();
+    let (rows, seed) = (10 + draw.below(60), draw.below(1_000_000));
+    Link::parse(&format!("#/federated-query?{}&rows={rows}&seed={seed}", chosen.join("&")))
+}
+
+/// Adds up to five random interventions, mostly faults.
+fn with_faults(fault_free: &Link, cast: &[String], draw: &mut Rng) -> Link {
+    let mut link = fault_free.clone();
+    for _ in 0..1 + draw.below(5) {
+        let (ms, who) = (draw.below(10_000), draw.choose(&cast[2..]));
+        let act = match draw.below(8) {
+            0..=2 => format!("crash.{who}"),
+            3 => format!("restart.{who}"),
+            4 => format!("pause.{who}"),
+            5 => format!("resume.{who}"),
+            6 => format!("cut.E-{who}"),
+            _ => "ask.M".to_string(),
+        };
+        link.acts.push(format!("{ms}ms.{act}"));
+    }
+    link
+}
+
+fn check(link: &Link, trace: &Trace) {
+    assert_eq!(trace.complaints, [], "{link}");
+    for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
+        let broken = matches!(verdict.standing, PropertyStatus::Broken(..));
+        assert!(!broken, "{link}\n{}: {:?}", verdict.name, verdict.standing);
+    }
+}
+
+#[test]
+fn every_answer_equals_the_centralized_answer() {
+    let all = catalog();
+    let lesson = all.get("federated-query").expect("the pattern");
+    let mut draw = Rng(2_026);
+    let (mut answers, mut partial, mut failovers) = (0.0, 0.0, 0.0);
+    for _ in 0..RUNS {
+        let fault_free = random_link(&mut draw);
+        let cast: Vec<String> =
+            lesson.run_within(&fault_free, 1).cast.into_iter().map(|actor| actor.code).collect();
+        let link = with_faults(&fault_free, &cast, &mut draw);
+        let trace = lesson.run(&link);
+        check(&link, &trace);
+        let figure = |name: &str| {
+            let found = trace.metrics.iter().find(|metric| metric.name == name);
+            found.and_then(|metric| metric.value).unwrap_or(0.0)
+        };
+        answers += figure("answered");
+        partial += figure("partial");
+        failovers += figure("failed_over");
+    }
+    let seen = (answers, partial, failovers);
+    assert!(answers > 2_000.0 && partial > 200.0 && failovers > 500.0, "{seen:?} tell too little");
+}

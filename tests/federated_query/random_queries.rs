@@ -1,0 +1,25 @@
+//! Tests that SQLite returns the same rows as our engine for random queries on random tables.
+
+use crate::random::{PlanGenerator, Rng, tables};
+use crate::sqlite::{assert_agrees, database};
+
+#[test]
+fn sqlite_gives_the_same_rows() {
+    let (mut rows, mut answers) = (0, 0);
+    for seed in 0..200 {
+        let mut draw = Rng(seed);
+        let tables = tables(&mut draw, 14);
+        let database = database(&tables);
+        for _ in 0..10 {
+            let size = 1 + draw.below(8);
+            let mut plans = PlanGenerator { draw: &mut draw, named: 0 };
+            let query = plans.query(size);
+            let query = if plans.draw.one_in(3) { plans.ordered(query) } else { query };
+            let found =
+                assert_agrees(&database, &tables, &query.build().expect("a plan")).rows().len();
+            rows += found;
+            answers += usize::from(found > 0);
+        }
+    }
+    assert!(answers > 1_000 && rows > 10_000, "{answers} answers with {rows} rows");
+}

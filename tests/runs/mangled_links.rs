@@ -1,0 +1,242 @@
+//! Tests pasted and typed links: in every pattern, each mangled form of a link opens the same run.
+
+#[path = "../support/pasted.rs"]
+mod forms;
+
+use crate::support::{Rules, pick, random_link, seeded_rng, with_random_acts};
+use forms::{AROUND, Form, SHARED, WITHIN};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+use patternscope::run::digest::DigestMatch;
+use patternscope::session::{Action, Route, Session};
+use patternscope::sim::random::below;
+use std::process::Command;
+use std::rc::Rc;
+
+fn open(text: &str) -> Rc<Session> {
+    match Route::open(&catalog(), Link::parse(text)) {
+        Route::Lesson(session) => session,
+        Route::Home(_, why) => panic!("{text:?} leads home: {why:?}"),
+    }
+}
+
+/// Returns the URL of `link` with the digest of its run, as the page would copy it.
+fn shared(link: &str) -> String {
+    format!("https://example.org/lab/#{}", open(link).share().address())
+}
+
+fn complaints(session: &Session) -> Vec<String> {
+    session.complaints().map(ToString::to_string).collect()
+}
+
+#[test]
+fn every_form_of_a_shared_link_is_its_run() {
+    let address = shared(SHARED);
+    let own = open(&address);
+    assert_eq!((own.cursor, own.shared, complaints(&own)), (9, Some(DigestMatch::Yes), vec![]));
+    for (name, form) in AROUND.iter().chain(WITHIN) {
+        let text = form(&address);
+        let session = open(&text);
+        assert_eq!(session.trace.digest(), own.trace.digest(), "{name}: {text}");
+        assert_eq!(session.shared, Some(DigestMatch::Yes), "{name}: {text}");
+        assert_eq!((session.cursor, complaints(&session)), (9, vec![]), "{name}: {text}");
+        // After the first change, the link is written in its canonical form.
+        let next = session.update(&catalog(), Action::Go(3)).link.clone();
+        assert_eq!(Link { run: None, ..next }.address(), SHARED.replace("at=9", "at=3"), "{name}");
+    }
+}
+
+#[test]
+fn the_command_takes_what_was_pasted() {
+    let address = shared(SHARED);
+    let digest = |text: &str| {
+        let program = env!("CARGO_BIN_EXE_patternscope");
+        let output = Command::new(program).args(["--json", text]).output().expect("it runs");
+        let json: serde_json::Value = serde_json::from_slice(&output.stdout).expect("a document");
+        assert_eq!(json["complaints"], serde_json::json!([]), "{text}");
+        json["digest"].to_string()
+    };
+    let own = digest(&address);
+    for (name, form) in AROUND {
+        assert_eq!(digest(&form(&address)), own, "{name}");
+    }
+}
+
+/// The variants that leave user-typed words intact, and so apply to any link.
+const ANY: &[&str] = &[
+    "~ encoded",
+    "& as in HTML",
+    "a full stop",
+    "a bracket of the text",
+    "angle brackets",
+    "a curly quotation mark",
+    "in Markdown",
+    "in a sentence",
+    "in HTML",
+    "in brackets",
+    "broken at 76",
+    "broken at 76, in an answer",
+    "quoted-printable",
+    "# encoded",
+    "in a chat",
+    "sites append",
+    "# twice",
+];
+
+/// Random experiments of every pattern, each mangled once inside the address and once around it.
+#[test]
+fn random_links_survive_what_is_done_to_them() {
+    let forms = |all: &[Form]| -> Vec<Form> {
+        all.iter().filter(|(name, _)| ANY.contains(name)).copied().collect()
+    };
+    let (within, around) = (forms(WITHIN), forms(AROUND));
+    for lesson in catalog().iter() {
+        for number in 0..25 {
+            let mut rng = seeded_rng(0x9a57e, number);
+            let base = random_link(lesson, Rules::MaybeOff, &mut rng);
+            let trace = lesson.run_within(&base, 200);
+            let link = with_random_acts(lesson, &base, &trace, 6, &mut rng);
+            let link = Link { at: Some(below(&mut rng, 50).to_string()), ..link };
+            let run = |link: &Link| -> Trace { lesson.run_within(link, 200) };
+            let address = format!("https://example.org/lab/#{}", link.address());
+            let (one, other) = (*pick(&mut rng, &within), *pick(&mut rng, &around));
+            let text = other.1(&one.1(&address));
+            let read = catalog().meant(Link::parse(&text));
+            let forms = format!("{}, {}: {text}", one.0, other.0);
+            assert_eq!(read.pattern, link.pattern, "{forms}");
+            assert_eq!(run(&read).digest(), run(&link).digest(), "{forms}\n{link}\n{read}");
+            assert_eq!(run(&read).complaints, run(&link).complaints, "{forms}");
+        }
+    }
+}
+
+/// A generated link never ends in a character that could be mistaken for punctuation.
+#[test]
+fn links_that_we_write_end_safely() {
+    let mut escaped = 0;
+    for lesson in catalog().iter() {
+        // One digest in 32 ends with a symbol. This pattern's runs are short, so it gets more
+        // seeds.
+        let name = lesson.about().name;
+        for seed in 0..if name == "quorum" { 150 } else { 5 } {
+            let link = Link::parse(&format!("{name}?loss=5%&seed={seed}"));
+            let session = open(&link.to_string());
+            for text in [session.share().to_string(), session.link.address()] {
+                assert!(text.ends_with(|c: char| c.is_ascii_alphanumeric()), "{text}");
+                assert!(text.contains("loss=5%25&"), "{text}");
+                escaped += u32::from(text.ends_with("%5F") || text.ends_with("%2D"));
+            }
+            assert_eq!(open(&session.share().to_string()).shared, Some(DigestMatch::Yes));
+        }
+    }
+    assert!(escaped > 0, "no digest ended with a sign");
+}
+
+/// Common aliases and their canonical forms.
+#[test]
+fn common_aliases_are_understood() {
+    for (text, is) in [
+        ("Quorum?N=3", "quorum?n=3"),
+        ("quorums", "quorum"),
+        ("QUORUM/", "quorum"),
+        ("raft?nodes=3", "state-machine-replication?nodes=3"),
+        ("2pc", "two-phase-commit"),
+        ("two phase commit", "two-phase-commit"),
+        ("Two+Phase+Commit", "two-phase-commit"),
+        ("3PC", "two-phase-commit?protocol=three-phase"),
+        ("swim", "failure-detector?detector=swim"),
+        ("swim?members=5", "failure-detector?detector=swim&members=5"),
+        ("phi", "failure-detector"),
+        ("vector clocks", "vector-clock"),
+        ("crdt", "vector-clock"),
+        ("quorum?read-repair=no", "quorum?read_repair=off"),
+        ("quorum?Read Repair=FALSE", "quorum?read_repair=off"),
+        ("quorum?write_back=yes", "quorum?write_back=on"),
+        ("quorum?write_back=1", "quorum?write_back=on"),
+        ("quorum?handoff=none&mistake=off", "quorum?handoff=off&mistake=none"),
+        ("quorum?timeout=0,5s&delay=12 MS", "quorum?timeout=500ms&delay=12ms"),
+        ("quorum?loss=５％", "quorum?loss=5%25"),
+        ("quorum&n=3&r=1", "quorum?n=3&r=1"),
+        ("quorum n=3 r=1", "quorum?n=3&r=1"),
+        ("see quorum?n=3&r=1", "quorum?n=3&r=1"),
+        (
+            "quorum?skip=ALL&do=1ms.clock.A.−1.5s,120%",
+            "quorum?do=1ms.clock.A.-1.5s,120%25&skip=all",
+        ),
+        ("quorum?skip=1,2&do=1ms.cut.a→b 5ms.heal", "quorum?do=1ms.cut.A-B~5ms.heal&skip=1~2"),
+        ("quorum?select=clinic b&at=event 4", "quorum?at=4&select=B"),
+    ] {
+        let (session, exact) = (open(text), open(is));
+        assert_eq!(complaints(&session), Vec::<String>::new(), "{text}");
+        assert_eq!(session.trace.digest(), exact.trace.digest(), "{text}");
+        let written = session.update(&catalog(), Action::Go(session.cursor)).link.address();
+        assert_eq!(written, format!("/{is}"), "{text}");
+    }
+}
+
+/// An uncertain interpretation is reported, and a typo gets a suggestion.
+#[test]
+fn guesses_are_reported_and_typos_get_a_suggestion() {
+    for (text, expected) in [
+        ("quorum?replicas=3", "replicas=3: read as n=3"),
+        ("quorum?timeout=100", "timeout=100: read as 100ms"),
+        ("quorum?timeout=5", "timeout=5: read as 5ms, not as 5s"),
+        ("quorum?conflict=lww", "conflict=lww: read as last-writer-wins"),
+        ("quorum?seed=1,000", "seed=1,000: read as 1000, not as 1"),
+        ("quorum?do=12ms.kill.E", "12ms.kill.E: “kill” is read as crash"),
+        ("quorum?n=3&N=4", "N=4: n=3 sets the same parameter"),
+        ("quorum?read_repiar=on", "no such parameter (did you mean read_repair?)"),
+        ("quorum?handoff=slopy", "(did you mean sloppy?); off is used"),
+        ("quorum?do=12ms.crahs.E", "“crahs” (did you mean crash?)"),
+        ("quorum?do=12ms.wirte.A.x", "“wirte” (did you mean write?)"),
+        ("quorum?do=12ms.crash.Clinik E", "(did you mean Clinic E?)"),
+    ] {
+        let reported = complaints(&open(text));
+        assert!(reported.len() == 1 && reported[0].contains(expected), "{text}: {reported:?}");
+    }
+    for (text, near) in
+        [("quroum?n=3", "quorum"), ("ratf", "raft"), ("vektor-clock", "vector-clock")]
+    {
+        match Route::open(&catalog(), Link::parse(text)) {
+            Route::Home(link, Some(why)) => {
+                assert!(why.why.contains(&format!("did you mean {near}?")), "{text}: {why}");
+                assert_eq!(link.to_string(), format!("/{text}"), "nothing typed is lost");
+            }
+            _ => panic!("{text} is a guess"),
+        }
+    }
+}
+
+/// Free text in a canonical link is never reinterpreted.
+#[test]
+fn free_text_is_never_reinterpreted() {
+    for word in ["Rh+", "PENICILLIN", "a; b", "50% & more", "x~y", "“quoted”", "a  b", "(x)", "5\""]
+    {
+        let act = format!("6ms.write.A.{word}");
+        let link = Link { acts: vec![act], ..Link::of("quorum") };
+        for text in [link.to_string(), link.address()] {
+            assert_eq!(Link::parse(&text), link, "{text}");
+            let trace = open(&text).trace.clone();
+            let is_shown = trace.records.iter().any(|record| record.text.contains(word));
+            assert!(is_shown && trace.complaints.is_empty(), "{text}");
+        }
+    }
+}
+
+/// A truncated digest is compared as a prefix, and confirms only what that prefix covers.
+#[test]
+fn a_digest_may_arrive_in_part() {
+    let link = open("quorum?seed=7").share();
+    let run = link.run.clone().expect("a shared link has one");
+    let is = |text: &str| open(&format!("quorum?seed=7&run={text}")).shared;
+    for end in 0..run.len() {
+        let enough = end >= run.find('-').expect("it has one") + 5;
+        let expected = if enough { DigestMatch::Yes } else { DigestMatch::Unreadable };
+        assert_eq!(is(&run[..end]), Some(expected), "{}", &run[..end]);
+    }
+    assert_eq!(is(&format!("{run}Thanks")), Some(DigestMatch::Yes));
+    assert_eq!(is(&run.to_uppercase()), Some(DigestMatch::Yes));
+    let other = open(&format!("quorum?seed=8&run={}", &run[..run.len() - 9])).shared;
+    assert!(matches!(other, Some(DigestMatch::Differs(..))), "{other:?}");
+}

@@ -1,0 +1,124 @@
+//! Checks the stories of the monitor and of SWIM against their traces.
+
+use super::queries::{announced, arrivals, bar, end_if_positive, metric_value, sent, stretch};
+use super::{DEFAULTS, Fact, Suite, check_story};
+use patternscope::run::Trace;
+use patternscope::run::trace::{Bar, StretchKind};
+use patternscope::sim::{NodeId, Status};
+
+const MONITOR: &[Fact] = &[
+    ("first-heartbeat", |trace| heartbeats(trace).next().map(|(at, ..)| at)),
+    // A connection whose delay has not grown does not count as slower.
+    ("slows", |trace| bar(trace, |words| words.ends_with(" connection"))),
+    ("alert", |trace| announced(trace, "alerts").next()),
+    ("late", |trace| announced(trace, "heard-late").next()),
+    ("crash", |trace| end_if_positive(trace, "failures")),
+    ("suspected", |trace| announced(trace, "suspects").next()),
+    ("failover", |trace| bar(trace, |words| words.ends_with("on standby"))),
+    ("start", |trace| {
+        let mut starts = arrivals(trace).filter(|(_, letter)| letter.label == "START");
+        starts.find(|(at, _)| !trace.record(*at).notes.is_empty()).map(|(at, _)| at)
+    }),
+    ("instance", new_instance),
+    ("restored", fully_recovered),
+];
+
+const MEMBERS: &[Fact] = &[
+    ("probe", |trace| announced(trace, "pings").next()),
+    ("member-crash", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
+    ("ask-others", |trace| announced(trace, "asks-others").next()),
+    ("suspect", |trace| announced(trace, "suspects").next()),
+    ("second", |trace| announced(trace, "suspects-too").next()),
+    ("dead", |trace| announced(trace, "declares-dead").next()),
+    ("all-know", crash_known_to_all),
+    ("new-instance", |trace| announced(trace, "new-instance").next()),
+    ("joins", |trace| sent(trace, |letter| letter.label.starts_with("WELCOME"))),
+    ("pause", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Paused(_)))),
+    ("refutes", |trace| announced(trace, "refutes").next()),
+    ("false-death", |trace| end_if_positive(trace, "false_deaths")),
+    ("was-paused", |trace| announced(trace, "was-paused").next()),
+];
+
+/// Returns the heartbeats that arrived outside the monitor's GC pauses: the arrival event, the
+/// sender and the send event.
+fn heartbeats(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, u32)> {
+    let monitor = trace.node("M");
+    let all = arrivals(trace).filter(|(_, message)| message.label.starts_with('♥'));
+    all.filter_map(move |(at, message)| {
+        let asleep = |bar: &Bar| {
+            Some(bar.node) == monitor
+                && bar.what.words == "collects garbage"
+                && bar.from < at
+                && bar.to.is_none_or(|to| at < to)
+        };
+        (!trace.bars.iter().any(asleep)).then_some((at, message.name.from, message.sent_by))
+    })
+}
+
+/// Returns the event at which a heartbeat from a restarted process arrived.
+fn new_instance(trace: &Trace) -> Option<u32> {
+    let began = |at: u32, service| {
+        let record = trace.record(at);
+        record.node == Some(service) && record.notes.iter().any(|note| note.fact == "runs")
+    };
+    let mut all = heartbeats(trace);
+    let found = all.find(|(_, service, sent)| (0..=*sent).any(|at| began(at, *service)));
+    found.map(|(at, ..)| at)
+}
+
+/// Returns the last event if a service crashed or was suspected, and everything has recovered.
+fn fully_recovered(trace: &Trace) -> Option<u32> {
+    let up = trace.stage().statuses(trace.last()).iter().all(|status| *status == Status::Up);
+    let is_link_condition = |bar: &Bar| bar.what.words.ends_with(" connection");
+    let is_settled = trace.bars.iter().all(|bar| bar.to.is_some() || is_link_condition(bar));
+    // No replacement may be pending either.
+    let cards = trace.stage().cards(trace.last());
+    let mut rows = cards.iter().flat_map(|card| &card.rows);
+    let is_settled = is_settled && !rows.any(|row| row.name.starts_with("orders for "));
+    let troubled =
+        metric_value(trace, "failures") > 0.0 || announced(trace, "suspects").next().is_some();
+    (troubled && up && is_settled).then_some(trace.last())
+}
+
+/// Returns an event at which all members know of the first crash, provided that the crashed member
+/// stayed down.
+fn crash_known_to_all(trace: &Trace) -> Option<u32> {
+    let back = |kind: &StretchKind| matches!(kind, StretchKind::Down(_));
+    let back = trace.stretches.iter().any(|one| back(&one.kind) && one.to.is_some());
+    end_if_positive(trace, "known").filter(|_| !back)
+}
+
+#[test]
+fn the_monitor_denies_nothing_that_happened() {
+    check_story(&Suite {
+        pattern: "failure-detector",
+        facts: MONITOR,
+        adjust: |link, _| {
+            // The slow and jittery conditions have no effect without longer delays.
+            let link = link.with_param("slow", Some("700ms")).with_param("jitter", Some("400ms"));
+            link.with_param("detector", None)
+        },
+        extra_links: &[
+            "slow=700ms&jitter=400ms&workload=empty",
+            "slow=700ms&jitter=400ms&workload=probe",
+            // The monitor receives nothing.
+            "slow=700ms&jitter=400ms&do=0.crash.M",
+            "slow=700ms&jitter=400ms&workload=empty&do=0.crash.M",
+            "slow=700ms&jitter=400ms&workload=probe&do=0.crash.M",
+        ],
+        ..DEFAULTS
+    });
+}
+
+#[test]
+fn members_deny_nothing_that_happened() {
+    check_story(&Suite {
+        pattern: "failure-detector",
+        facts: MEMBERS,
+        adjust: |link, number| {
+            let members = (3 + number % 6).to_string();
+            link.with_param("detector", Some("swim")).with_param("members", Some(&members))
+        },
+        ..DEFAULTS
+    });
+}

@@ -1,0 +1,129 @@
+//! Checks the federated query story against the queries, sub-queries and results in the trace.
+
+use super::queries::{announced, end_if_positive, first_violation, metric_value, sent, stretch};
+use super::{DEFAULTS, Fact, Suite, check_story};
+use patternscope::run::Trace;
+use patternscope::run::trace::{Ending, StretchKind};
+use patternscope::sim::{NodeId, Time};
+
+/// Number of queries in the probe workload. It is fixed here because a trace does not record it.
+const ASKS: &str = "5";
+
+const FACTS: &[Fact] = &[
+    ("query", |trace| announced(trace, "asks").next()),
+    ("split", |trace| {
+        let asks = |label: &str| label.split_once("QUERY ").map(|(_, id)| !id.starts_with("0."));
+        sent(trace, |letter| asks(&letter.label) == Some(true))
+    }),
+    ("from-copy", |trace| {
+        let asked = |number: &str| {
+            labeled(trace, "QUERY ").any(|(_, id)| id.starts_with(&format!("{number}.")))
+        };
+        let mut answers = labeled(trace, "ANSWER ");
+        let alone = answers.find(|(_, number)| !asked(number));
+        alone.map(|(at, _)| trace.letters[at as usize].sent_by)
+    }),
+    ("copied", |trace| end_if_positive(trace, "copied_bytes")),
+    ("result", |trace| end_if_positive(trace, "answered")),
+    ("all-results", |trace| {
+        let answered = metric_value(trace, "answered") as usize;
+        let asked = announced(trace, "asks").count();
+        let asks: usize = ASKS.parse().expect("a number");
+        (answered >= asks.max(asked)).then_some(trace.last())
+    }),
+    ("old-prices", answered_on_old_prices),
+    ("rule-off", |trace| first_violation(trace, |_| true)),
+];
+
+/// Returns the index of each message whose label contains `keyword`, with the query or sub-query
+/// number that follows the word.
+fn labeled<'t>(trace: &'t Trace, keyword: &'t str) -> impl Iterator<Item = (u32, &'t str)> {
+    (0..).zip(&trace.letters).filter_map(move |(at, message)| {
+        message.label.split_once(keyword).map(|(_, number)| (at, number.trim()))
+    })
+}
+
+fn arrived(trace: &Trace, message: u32) -> Option<Time> {
+    match trace.letters[message as usize].ending {
+        Ending::Arrived(event) => Some(trace.record(event).time),
+        _ => None,
+    }
+}
+
+/// Finds a result based on a replica that had missed a price jump. Only clear cases count: no other
+/// replica was asked, and the replica received no update while processing the sub-query.
+fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
+    // Message times do not determine ages when clocks are skewed.
+    if stretch(trace, |kind| matches!(kind, StretchKind::Skewed(_))).is_some() {
+        return None;
+    }
+    let jumps: Vec<(NodeId, Time)> = trace
+        .records
+        .iter()
+        .flat_map(|record| record.notes.iter().map(|note| (note, record.time)))
+        .filter(|(note, _)| note.flag.as_ref().is_some_and(|flag| flag.ends_with('%')))
+        .map(|(note, time)| (note.node, time))
+        .collect();
+    let heard = |copy: NodeId, original: NodeId| {
+        let up_to = labeled(trace, "UP TO ").map(|(at, _)| at);
+        up_to.filter(move |at| {
+            let name = trace.letters[*at as usize].name;
+            (name.from, name.to) == (original, copy)
+        })
+    };
+    let answers: Vec<(u32, &str)> = labeled(trace, "ANSWER ").collect();
+    answers.iter().find_map(|(answer, number)| {
+        let made = trace.letters[*answer as usize].sent;
+        let mut asked = labeled(trace, "QUERY ")
+            .filter(|(_, id)| id.split_once('.').is_some_and(|(ask, _)| ask == *number));
+        asked.find_map(|(query, id)| {
+            let copy = trace.letters[query as usize].name.to;
+            let began = arrived(trace, query)?;
+            let again = labeled(trace, "QUERY ").filter(|(_, other)| other.starts_with(id)).count();
+            let mut rows = (0..).zip(&trace.letters).filter(|(_, message)| {
+                let rows =
+                    message.label.contains("ROW") && message.label.ends_with(&format!(" {id}"));
+                message.name.from == copy && rows
+            });
+            let (rows, sent) = rows.next()?;
+            if again > 1 || arrived(trace, rows).is_none_or(|came| came > made) {
+                return None;
+            }
+            jumps.iter().find_map(|(original, jump)| {
+                let code = |id: NodeId| trace.cast[id.index()].code.clone();
+                let same = code(*original)[..2] == code(copy)[..2] && *original != copy;
+                let times: Vec<(Time, Time)> = heard(copy, *original)
+                    .filter_map(|at| Some((trace.letters[at as usize].sent, arrived(trace, at)?)))
+                    .collect();
+                let quiet = times.iter().all(|(_, came)| *came < began || *came > sent.sent);
+                let knows = times.iter().any(|(sent_at, came)| *came < began && sent_at >= jump);
+                (same && quiet && !knows && *jump < made && *jump < began)
+                    .then(|| trace.letters[*answer as usize].sent_by)
+            })
+        })
+    })
+}
+
+#[test]
+fn no_line_denies_what_happened_to_a_query() {
+    check_story(&Suite {
+        pattern: "federated-query",
+        facts: FACTS,
+        events: 3_000,
+        adjust: |link, _| link.with_param("asks", Some(ASKS)),
+        extra_links: &[
+            // The market moves after the result has arrived.
+            "latency=constant&skip=all&do=2s.ask.M~5s.tick.FB1.-8",
+            // The central copy cannot be made, so it is incomplete.
+            "centralised=on&latency=constant&skip=all&do=0.crash.FB1~0.crash.FB2~14s.ask.M",
+            // The client no longer waits for its query.
+            "latency=constant&skip=all&do=2s.ask.M~2.015s.crash.M~2.02s.restart.M",
+            // Fewer queries than were planned.
+            "workload=probe&asks=5&latency=constant&do=2.5s.crash.M~2.6s.restart.M",
+            "skip=all",
+            // The engine is down, so nothing can be copied to it.
+            "centralised=on&do=0.crash.E",
+        ],
+        ..DEFAULTS
+    });
+}

@@ -1,0 +1,139 @@
+//! Tests that a story never denies something that happened.
+//!
+//! A story is a list of parts, such as "the leader crashes". If a part does not occur in a run, the
+//! story denies it: it shows a sentence that explains the part's absence.
+//!
+//! Each such explanation has an oracle, a function that looks for the part's situation in the
+//! trace. The oracle reads events, messages, cards and verdicts, but not the story. The tests use
+//! random runs, including some with rules off. If the story denies a part, the oracle must find
+//! nothing. The oracle must also fire in some run where the part occurs, so that the test is not
+//! vacuous.
+
+mod failure_detector;
+mod federated_query;
+mod lease;
+mod quorum;
+mod queries;
+mod state_machine_replication;
+mod two_phase_commit;
+mod vector_clock;
+mod version_vector;
+
+use crate::support::nemesis::{settings, with_faults};
+use crate::support::{Rules, link, pick, random_link, seeded_rng, stories, with_random_acts};
+use patternscope::link::Link;
+use patternscope::patterns::catalog;
+use patternscope::run::Trace;
+
+/// The ID of a story part (or its title, if it has no ID), and an oracle that returns the first
+/// event at which the situation described by the part occurred.
+type Fact = (&'static str, fn(&Trace) -> Option<u32>);
+
+/// The oracles of one pattern, and the links to test them on.
+struct Suite {
+    pattern: &'static str,
+    facts: &'static [Fact],
+    /// Whether every explanation needs an oracle. If false, explanations without an oracle are
+    /// skipped.
+    needs_all_oracles: bool,
+    /// Event limit of one run.
+    events: u32,
+    /// Adjusts an experiment or random link before it runs. The second argument is the link's
+    /// number.
+    adjust: fn(Link, u64) -> Link,
+    /// Extra links for cases that random runs rarely reach. `adjust` is not applied to them.
+    extra_links: &'static [&'static str],
+}
+
+/// Defaults for a suite.
+const DEFAULTS: Suite = Suite {
+    pattern: "",
+    facts: &[],
+    needs_all_oracles: true,
+    events: 1_500,
+    adjust: |link, _| link,
+    extra_links: &[],
+};
+
+/// Number of random links after the unmodified experiments, just enough to cover every explanation.
+/// Half are experiments with another seed, and half have random parameters.
+const RANDOM: u64 = 20;
+/// Number of further links under the nemesis: partitions, pauses, quick restarts and long delays,
+/// mostly with several rules off. `NEMESIS_RUNS` overrides it.
+const NEMESIS_RUNS: u64 = 30;
+/// Maximum number of interventions per link.
+const ACTS: u64 = 12;
+
+/// The results for one suite so far.
+struct Tally {
+    /// For each fact: the number of runs whose story denied it, and the number in which both the
+    /// story and the oracle found it.
+    counts: Vec<(u32, u32)>,
+    errors: Vec<String>,
+}
+
+impl Tally {
+    fn compare(&mut self, suite: &Suite, link: &Link, trace: &Trace) {
+        for part in trace.beats.iter().filter(|part| !part.text.is_empty()) {
+            let Some(index) = suite.facts.iter().position(|(name, _)| *name == part.name) else {
+                if suite.needs_all_oracles && part.at.is_none() {
+                    self.errors.push(format!("no fact for “{}”: {}", part.title, part.text));
+                }
+                continue;
+            };
+            let (denied, seen) = &mut self.counts[index];
+            // One hit is enough to show that the oracle can fire.
+            if part.at.is_some() && *seen > 0 {
+                continue;
+            }
+            match (part.at, suite.facts[index].1(trace)) {
+                (None, Some(event)) => {
+                    let text = &trace.record(event).text;
+                    self.errors.push(format!("{}\n  event {event}: {text}\n  {link}", part.text));
+                }
+                (None, None) => *denied += 1,
+                (Some(_), fact) => *seen += u32::from(fact.is_some()),
+            }
+        }
+    }
+}
+
+/// Compares the explanations with the oracles in every link, with and without interventions.
+#[track_caller]
+fn check_story(suite: &Suite) {
+    let catalog = catalog();
+    let lesson = catalog.get(suite.pattern).expect("a pattern of this name");
+    let more = suite.extra_links.iter().map(|query| link(lesson, query));
+    let stories = (0..).zip(stories(lesson)).map(|(number, story)| (suite.adjust)(story, number));
+    let known: Vec<Link> = more.chain(stories).collect();
+    let mut found = Tally { counts: vec![(0, 0); suite.facts.len()], errors: Vec::new() };
+    for number in 0..known.len() as u64 + RANDOM {
+        let mut rng = seeded_rng(0xde27, number);
+        let base = match known.get(number as usize) {
+            Some(link) => link.clone(),
+            None if number % 2 == 0 => {
+                pick(&mut rng, &known).clone().with_param("seed", Some(&number.to_string()))
+            }
+            None => (suite.adjust)(random_link(lesson, Rules::MaybeOff, &mut rng), number),
+        };
+        let calm = lesson.run_within(&base, suite.events);
+        let link = with_random_acts(lesson, &base, &calm, ACTS, &mut rng);
+        found.compare(suite, &base, &calm);
+        found.compare(suite, &link, &lesson.run_within(&link, suite.events));
+    }
+    let runs = std::env::var("NEMESIS_RUNS").map(|runs| runs.parse().expect("a number of runs"));
+    for number in 0..runs.unwrap_or(NEMESIS_RUNS) {
+        let mut rng = seeded_rng(0xde28, number);
+        let base = (suite.adjust)(settings(lesson, Rules::MaybeOff, &mut rng), number);
+        let link = with_faults(lesson, &base, suite.events, &mut rng);
+        found.compare(suite, &link, &lesson.run_within(&link, suite.events));
+    }
+    let Tally { counts, errors: wrong } = found;
+    assert!(wrong.is_empty(), "{} lines: {}", wrong.len(), wrong[..wrong.len().min(12)].join("\n"));
+    let all = suite.facts.iter().zip(&counts);
+    let untested = all.filter(|(_, (denied, seen))| *denied == 0 || *seen == 0);
+    let untested: Vec<String> = untested
+        .map(|((title, _), (denied, seen))| format!("“{title}”: denied {denied}, seen {seen}"))
+        .collect();
+    assert!(untested.is_empty(), "these runs do not test:\n{}", untested.join("\n"));
+}

@@ -1,0 +1,276 @@
+//! Checks the story of two-phase commit against its logs, messages and votes.
+
+mod captions;
+
+use super::queries::{announced, arrivals, bar, of_kind, sent, stretch};
+use super::{DEFAULTS, Fact, Suite, check_story};
+use patternscope::lesson::Durability;
+use patternscope::run::Trace;
+use patternscope::run::trace::{Announcement, Message, StretchKind};
+use patternscope::sim::NodeId;
+use std::collections::{BTreeMap, BTreeSet};
+
+const C: NodeId = NodeId(0);
+
+const FACTS: &[Fact] = &[
+    ("order", |trace| announced(trace, "begins").next()),
+    ("debit", |trace| announced(trace, "debits").next()),
+    ("prepare", |trace| announced(trace, "prepares").next()),
+    ("yes", |trace| sent(trace, |message| message.label.starts_with("YES"))),
+    ("no", |trace| {
+        let rejected = announced(trace, "debit-rejected").next();
+        rejected.or(sent(trace, |message| message.label.starts_with("NO")))
+    }),
+    ("votes", every_yes),
+    ("commit-point", committed),
+    ("abort", |trace| announced(trace, "aborts").next()),
+    ("broken-rule", skipped_rule),
+    ("crash", |trace| stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
+    ("doubt", |trace| {
+        sent(trace, |message| message.label.starts_with("DECISION") && message.name.to == C)
+    }),
+    ("all-in-doubt", all_uncertain),
+    ("takes-over", |trace| announced(trace, "takes-over").next()),
+    ("waits", |trace| bar(trace, |words| words.ends_with("for the lock"))),
+    ("lock-free", lock_after_waiting),
+    ("restart", |trace| {
+        let mut all = trace.stretches.iter();
+        let back = |kind: &StretchKind| matches!(kind, StretchKind::Down(_));
+        all.find_map(|stretch| stretch.to.filter(|_| back(&stretch.kind)))
+    }),
+    ("carried-out", |trace| {
+        let all = ["commits", "aborts"].map(|fact| announced(trace, fact).next());
+        all.into_iter().flatten().min()
+    }),
+    ("end", transfer_ended),
+    ("step", |trace| announced(trace, "debits").next()),
+    ("pending", |trace| announced(trace, "pending").next()),
+    ("complete", |trace| announced(trace, "decides-commit").next()),
+    ("turn-back", |trace| announced(trace, "compensates").next()),
+    ("undone", |trace| announced(trace, "compensates").next()),
+];
+
+#[test]
+fn no_line_denies_what_happened_to_a_transfer() {
+    // A rule that no event reaches, a rejected debit, and a lost order.
+    let more = &[
+        "mistake=forget-prepared",
+        "protocol=none&amount=3000",
+        "do=1ms.crash.C",
+        "protocol=saga&amount=3000",
+    ];
+    check_story(&Suite {
+        pattern: "two-phase-commit",
+        facts: FACTS,
+        events: 300,
+        extra_links: more,
+        ..DEFAULTS
+    });
+}
+
+/// Extracts the transaction ID from a label or log record: "T1" from "YES T1" or "DECISION T1?".
+fn transaction(text: &str) -> &str {
+    let word = text.split(' ').find(|word| {
+        word.strip_prefix('T').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
+    });
+    word.unwrap_or_default().trim_end_matches(['?', ':', '.', ','])
+}
+
+/// Returns "T1" for a text about "Transfer 1" or "the transfer", and likewise for audits.
+fn subject<'t>(trace: &'t Trace, text: &str) -> &'t str {
+    let first = |fact: &str| {
+        let facts = trace.records.iter().flat_map(|record| &record.notes).map(|note| note.fact);
+        Some(facts.filter(|it| it.starts_with("begins")).position(|it| it == fact)? + 1)
+    };
+    let words: Vec<&str> = text.split(' ').map(|it| it.trim_end_matches([':', '.', ','])).collect();
+    let number = words.windows(2).find_map(|two| match two {
+        ["Transfer" | "Audit", number] => number.parse().ok(),
+        ["the" | "The", "transfer"] => first("begins"),
+        ["the" | "The", "audit"] => first("begins-audit"),
+        _ => None,
+    });
+    // If there is only one transfer, the text of a log record does not name it.
+    let number = number.or_else(|| first("begins").filter(|_| text.contains("PREPARED")));
+    let code = number.map(|number| format!("T{number}"));
+    let mut codes = trace.letters.iter().map(|message| transaction(&message.label));
+    codes.find(|it| Some(*it) == code.as_deref()).unwrap_or_default()
+}
+
+/// Returns the records in the log of `node` after event `at`, each with its durability.
+fn log(trace: &Trace, at: u32, node: NodeId) -> impl Iterator<Item = (String, Durability)> {
+    let card = trace.stage().card(at, node);
+    let row = card.rows.into_iter().find(|row| row.name == "log").expect("every node has a log");
+    row.cells.into_iter().map(|cell| (cell.value, cell.keep))
+}
+
+/// Whether the log record `entry` is on the disk of `node` after event `at`.
+fn on_disk(trace: &Trace, at: u32, node: NodeId, entry: &str) -> bool {
+    log(trace, at, node).any(|(value, keep)| keep == Durability::Durable && value == entry)
+}
+
+/// Returns the event at which the coordinator receives the last yes vote, unless the transaction
+/// was already settled.
+fn every_yes(trace: &Trace) -> Option<u32> {
+    let (mut asked, mut yes) = (BTreeMap::new(), BTreeMap::new());
+    for message in trace.letters.iter().filter(|message| message.label.starts_with("PREPARE")) {
+        let all: &mut BTreeSet<NodeId> = asked.entry(transaction(&message.label)).or_default();
+        all.insert(message.name.to);
+    }
+    let mut settled = BTreeSet::new();
+    let arrived: BTreeMap<u32, &Message> = arrivals(trace).collect();
+    for at in 0..=trace.last() {
+        let record = trace.record(at);
+        let crashes = |stretch: &patternscope::run::trace::Stretch| {
+            stretch.from == at && stretch.kind == StretchKind::Down(C)
+        };
+        let heard = arrived.get(&at).filter(|message| message.name.to == C);
+        if let Some(message) = heard {
+            let tx = transaction(&message.label);
+            if !message.label.starts_with("YES") {
+                settled.insert(tx);
+            } else if !settled.contains(tx) {
+                let all: &mut BTreeSet<NodeId> = yes.entry(tx).or_default();
+                all.insert(message.name.from);
+                if *all == asked[tx] {
+                    return Some(at);
+                }
+                // If the unanimity rule is off, some of the votes are enough.
+                if log(trace, at, C).any(|(entry, _)| entry.ends_with(&format!("COMMIT {tx}"))) {
+                    settled.insert(tx);
+                }
+            }
+        }
+        if record.text.contains("the time for votes") {
+            settled.insert(subject(trace, &record.text));
+        }
+        if trace.stretches.iter().any(crashes) {
+            settled.extend(asked.keys().copied());
+        }
+    }
+    None
+}
+
+/// Returns an event at which the coordinator has finished a transfer. Audits are ignored, because
+/// they have no `end` part.
+fn transfer_ended(trace: &Trace) -> Option<u32> {
+    let notes =
+        || (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
+    let reads = notes().filter(|(_, note)| note.text.contains(" is to read "));
+    let audits: BTreeSet<&str> = reads.map(|(_, note)| subject(trace, &note.text)).collect();
+    let last = (0..=trace.last()).rev().find(|at| trace.record(*at).node == Some(C));
+    let is_end = |(entry, _): (String, Durability)| {
+        entry.starts_with("END") && !audits.contains(transaction(&entry))
+    };
+    let ends = |(_, note): &(u32, &Announcement)| {
+        note.fact == "ends" && !audits.contains(subject(trace, &note.text))
+    };
+    let announcement = || notes().find(ends).map(|(at, _)| at);
+    last.filter(|at| log(trace, *at, C).any(is_end)).or_else(announcement)
+}
+
+/// With replicated coordinators, returns the first event after which a majority has a durable
+/// COMMIT for the same transaction, in any ballots.
+fn majority_has_commit(trace: &Trace) -> Option<u32> {
+    let mut keepers = of_kind(trace, "backup");
+    keepers.push(C);
+    let mut accepted: BTreeMap<NodeId, BTreeSet<String>> = BTreeMap::new();
+    (0..=trace.last()).find(|at| {
+        let Some(node) = trace.record(*at).node.filter(|node| keepers.contains(node)) else {
+            return false;
+        };
+        let durable = log(trace, *at, node).filter(|(_, keep)| *keep == Durability::Durable);
+        let commits =
+            durable.map(|(entry, _)| entry).filter(|it| it.starts_with("ACCEPTED COMMIT"));
+        accepted.insert(node, commits.collect());
+        let holders = |entry: &String| accepted.values().filter(|all| all.contains(entry)).count();
+        accepted[&node].iter().any(|entry| 2 * holders(entry) > keepers.len())
+    })
+}
+
+/// Whether no backup has taken over up to event `at`, so that every acceptance has ballot 0.
+fn has_one_ballot(trace: &Trace, at: u32) -> bool {
+    announced(trace, "takes-over").next().is_none_or(|first| first > at)
+}
+
+/// Returns the first event at which a node commits, or else the last event if the coordinator has a
+/// durable COMMIT by then. With replicated coordinators, a majority must have a durable COMMIT.
+fn committed(trace: &Trace) -> Option<u32> {
+    if !of_kind(trace, "backup").is_empty() {
+        return majority_has_commit(trace).filter(|at| has_one_ballot(trace, *at));
+    }
+    let announcement = ["decides-commit", "commits"].map(|fact| announced(trace, fact).next());
+    announcement.into_iter().flatten().min().or_else(|| {
+        let mut log = log(trace, trace.last(), C);
+        let is_it = |(entry, keep): (String, Durability)| {
+            keep == Durability::Durable && entry.starts_with("COMMIT")
+        };
+        log.any(is_it).then_some(trace.last())
+    })
+}
+
+/// Finds a vote or decision that was sent before it was durable, or an event that reaches a
+/// disabled line of the algorithm.
+fn skipped_rule(trace: &Trace) -> Option<u32> {
+    let early = |message: &Message, record: &str| {
+        let entry = format!("{record} {}", transaction(&message.label));
+        !on_disk(trace, message.sent_by, message.name.from, &entry)
+    };
+    let vote = sent(trace, |it| it.label.starts_with("YES") && early(it, "PREPARED"));
+    let decision = sent(trace, |it| {
+        it.label.starts_with("COMMIT") && it.name.from == C && early(it, "COMMIT")
+    });
+    let off = trace.records.iter().position(|record| record.lines.meets(trace.algorithm.off));
+    vote.or(decision).or(off.map(|at| at as u32))
+}
+
+/// Returns the event at which an in-doubt node learns that all the peers it asked are also in
+/// doubt.
+fn all_uncertain(trace: &Trace) -> Option<u32> {
+    // The peers that were asked and those that answered, keyed by asker and transaction.
+    type Asked = (BTreeSet<NodeId>, BTreeSet<NodeId>);
+    let mut open: BTreeMap<(NodeId, &str), Asked> = BTreeMap::new();
+    let arrived: BTreeMap<u32, &Message> = arrivals(trace).collect();
+    for at in 0..=trace.last() {
+        let record = trace.record(at);
+        let Some(node) = record.node else { continue };
+        if let Some(message) = arrived.get(&at)
+            && message.label.starts_with("UNCERTAIN")
+            && let Some((asked, heard)) = open.get_mut(&(node, transaction(&message.label)))
+        {
+            heard.insert(message.name.from);
+            if asked == heard {
+                return Some(at);
+            }
+        }
+        for note in record.notes.iter().filter(|note| note.text.starts_with("It ")) {
+            open.remove(&(node, subject(trace, &note.text)));
+        }
+        if record.text.contains("crashes") {
+            open.retain(|(who, _), _| *who != node);
+        }
+        let letters = record.sent.iter().map(|id| &trace.letters[*id as usize]);
+        for message in letters.filter(|it| it.label.starts_with("DECISION") && it.name.to != C) {
+            let entry = open.entry((node, transaction(&message.label))).or_default();
+            entry.0.insert(message.name.to);
+        }
+    }
+    None
+}
+
+/// Returns the event at which a node prepares a transfer that had waited for that node's lock.
+fn lock_after_waiting(trace: &Trace) -> Option<u32> {
+    let mut waited = BTreeSet::new();
+    for at in 0..=trace.last() {
+        let record = trace.record(at);
+        for note in &record.notes {
+            let entry = (note.node, subject(trace, &note.text));
+            if note.fact == "prepares" && waited.contains(&entry) {
+                return Some(at);
+            }
+            if note.fact == "waits-for-lock" {
+                waited.insert(entry);
+            }
+        }
+    }
+    None
+}

@@ -1,0 +1,104 @@
+//! Checks the story of vector clocks against the versions on the cards.
+
+use super::queries::{announced, arrivals, sent, stretch};
+use super::{DEFAULTS, Fact, Suite, check_story};
+use patternscope::run::Trace;
+use patternscope::run::trace::{Message, StretchKind};
+use patternscope::sim::NodeId;
+use std::collections::BTreeMap;
+
+/// The version vector on a card, without zero entries.
+type Version = BTreeMap<String, u64>;
+
+const FACTS: &[Fact] = &[
+    ("like", |trace| announced(trace, "likes").next()),
+    ("apart", diverged),
+    ("sends", |trace| sent(trace, is_state)),
+    ("merge", |trace| announced(trace, "finds-concurrent").next()),
+    ("newer", newer),
+    ("everywhere", all_heard),
+    ("comment", |trace| {
+        let written = ["comments", "replies"].map(|fact| announced(trace, fact).next());
+        written.into_iter().flatten().min()
+    }),
+    ("split", |trace| {
+        stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if !cut.is_empty()))
+    }),
+    ("restart", |trace| announced(trace, "restarts").next()),
+];
+
+#[test]
+fn a_story_of_vector_clocks_denies_only_what_did_not_happen() {
+    check_story(&Suite { pattern: "vector-clock", facts: FACTS, events: 300, ..DEFAULTS });
+}
+
+fn is_state(message: &Message) -> bool {
+    message.label.starts_with("STATE")
+}
+
+/// Returns every server's version vector after event `at`. The vector is empty if the server's disk
+/// is lost.
+fn versions(trace: &Trace, at: u32) -> Vec<Version> {
+    let one = |card: patternscope::lesson::Card| {
+        let row = card.rows.into_iter().find(|row| row.name == "version vector");
+        let cells = row.into_iter().flat_map(|row| row.cells);
+        let entry = |cell: patternscope::lesson::Cell| {
+            (cell.label, cell.value.parse().expect("an entry is a number"))
+        };
+        cells.map(entry).filter(|(_, count)| *count > 0).collect()
+    };
+    trace.stage().cards(at).into_iter().map(one).collect()
+}
+
+fn covers(one: &Version, other: &Version) -> bool {
+    other.iter().all(|(entry, count)| one.get(entry).copied().unwrap_or(0) >= *count)
+}
+
+/// Returns the first event at which a server with a nonempty version vector receives a newer one.
+fn newer(trace: &Trace) -> Option<u32> {
+    announced(trace, "finds-newer").find(|at| {
+        let who = trace.record(*at).node.unwrap_or(NodeId(0));
+        !versions(trace, at - 1)[who.index()].is_empty()
+    })
+}
+
+/// Returns the highest acknowledged count of each vector entry up to event `at`. A like or unlike
+/// increments an entry of the server that handles it.
+fn acknowledged(trace: &Trace, at: u32) -> Version {
+    let mut given = Version::new();
+    let counts = |event: &u32| {
+        let mut notes = trace.record(*event).notes.iter();
+        notes.any(|note| matches!(note.fact, "likes" | "unlikes"))
+    };
+    for event in (0..=at).filter(counts) {
+        let who = trace.record(event).node.expect("a server counts").index();
+        let (before, after) = (versions(trace, event - 1), versions(trace, event));
+        for (entry, count) in &after[who] {
+            if before[who].get(entry) != Some(count) {
+                let most = given.entry(entry.clone()).or_default();
+                *most = (*most).max(*count);
+            }
+        }
+    }
+    given
+}
+
+/// Returns the first like after which two servers have concurrent versions.
+fn diverged(trace: &Trace) -> Option<u32> {
+    announced(trace, "likes").find(|at| {
+        let all = versions(trace, *at);
+        all.iter().any(|a| all.iter().any(|b| !covers(a, b) && !covers(b, a)))
+    })
+}
+
+/// Finds an acknowledgment that arrives once all servers have seen every update.
+fn all_heard(trace: &Trace) -> Option<u32> {
+    let gossips = trace.letters.iter().any(|message| message.label == "ACK");
+    let says = |message: &Message| if gossips { message.label == "ACK" } else { is_state(message) };
+    let mut all = arrivals(trace).filter(|(_, message)| says(message)).take(60);
+    let found = all.find(|(at, _)| {
+        let given = acknowledged(trace, *at);
+        !given.is_empty() && versions(trace, *at).iter().all(|version| covers(version, &given))
+    });
+    found.map(|(at, _)| at)
+}

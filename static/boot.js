@@ -27,7 +27,7 @@
     const now = THEMES.indexOf(root.dataset.theme ?? 'system');
     const theme = THEMES[(now + 1) % THEMES.length];
     paint(theme);
-    button.title = `Colours: ${theme}`;
+    button.title = `Colors: ${theme}`;
     button.setAttribute('aria-label', button.title);
     try {
       localStorage.setItem('patternscope-theme', theme);

@@ -10,7 +10,7 @@ use yew::prelude::*;
 pub fn ThemeButton() -> Html {
     let root = window().document().and_then(|document| document.document_element());
     let theme = root.and_then(|root| root.get_attribute("data-theme"));
-    let label = format!("Colours: {}", theme.as_deref().unwrap_or("system"));
+    let label = format!("Colors: {}", theme.as_deref().unwrap_or("system"));
     // The style sheet shows the icon of the current theme.
     html! {
         <button class="button square theme" data-test="theme" aria-label={label.clone()}

@@ -10,7 +10,7 @@
 //!   &do=12ms.crash.E~40ms.restart.E    the interventions, separated by ~
 //!   &skip=2                            the lines of the story's script to skip
 //!   &at=17                             the state of the view: the cursor is at event 17
-//!   &run=24-kD93…                      the digest (a hash) of the run that was shared
+//!   &run=f24-kD93…                     the digest (a hash) of the run that was shared
 //! ```
 //!
 //! A link to an [`exercise`](crate::exercise) has further parts, such as `exercise=` and `goal=`. A

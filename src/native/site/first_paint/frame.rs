@@ -79,7 +79,7 @@ fn header(session: &Session) -> Markup {
             button.button.square.keys aria-label="Keyboard" data-live=(live_selector("help")) {
                 (icon("keyboard"))
             }
-            button.button.square.theme aria-label="Colours" data-live=(live_selector("theme")) {
+            button.button.square.theme aria-label="Colors" data-live=(live_selector("theme")) {
                 (icon("system")) (icon("sun")) (icon("moon"))
             }
         }

@@ -196,11 +196,11 @@ fn ms(us: u64) -> String {
     format!("{}.{}\u{a0}ms", us / 1_000, us % 1_000 / 100)
 }
 
-/// Formats a size: `1.2 KB`.
+/// Formats a size: `1.2 kB`.
 fn size(bytes: u64) -> String {
     match bytes {
         0..1_000 => format!("{bytes}\u{a0}B"),
-        _ => format!("{}.{}\u{a0}KB", bytes / 1_000, bytes % 1_000 / 100),
+        _ => format!("{}.{}\u{a0}kB", bytes / 1_000, bytes % 1_000 / 100),
     }
 }
 

@@ -168,7 +168,9 @@ pub mod broken {
             ReasonFlaw::AllInTime => {
                 "for want of votes, although all of them came in time".to_string()
             }
-            ReasonFlaw::NoCrash => "after a crash, although it had decided before".to_string(),
+            ReasonFlaw::NoCrash => {
+                "because of a crash, although it did not crash before deciding".to_string()
+            }
             ReasonFlaw::NotLogged => "by its log, although it had not decided that".to_string(),
             ReasonFlaw::HasCommitted(by) => {
                 format!("because {} says so, which has committed it", node(*by))

@@ -257,9 +257,7 @@ impl Survey {
 
     /// Returns the names of the parameters that can be varied under the current `values`.
     pub fn varying(params: &Params, values: &Values) -> Vec<&'static str> {
-        let chosen = |param: &&Param| values.get(param.name) != Value::Several(0);
-        let names = params.applying(values).filter(chosen).map(|param| param.name);
-        names.filter(|name| *name != "seed").collect()
+        super::variants::Variants::choices(params, values)
     }
 }
 

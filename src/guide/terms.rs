@@ -64,6 +64,39 @@ pub fn pieces(text: &str) -> Vec<Piece<'_>> {
     pieces
 }
 
+/// A piece of a text, with the punctuation that must stay on the same line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Punctuated<'t> {
+    /// The opening brackets and quotes directly before a term.
+    pub before: &'t str,
+    /// The term, or plain text without the punctuation that its neighbors took.
+    pub piece: Piece<'t>,
+    /// The punctuation directly after a term.
+    pub after: &'t str,
+}
+
+/// Splits `text` like [`pieces`], and attaches to each term the punctuation that touches it. A term
+/// is shown as a button, and browsers may break a line on either side of a button.
+pub fn punctuated(text: &str) -> Vec<Punctuated<'_>> {
+    const OPENING: [char; 3] = ['(', '“', '‘'];
+    const CLOSING: [char; 9] = [')', '”', '’', '.', ',', ':', ';', '!', '?'];
+    let bare = |piece| Punctuated { before: "", piece, after: "" };
+    let mut all: Vec<Punctuated<'_>> = pieces(text).into_iter().map(bare).collect();
+    // Plain pieces are never adjacent, so their neighbors are terms.
+    for at in 0..all.len() {
+        let Piece::Words(mut plain) = all[at].piece else { continue };
+        if at > 0 {
+            let length = plain.len() - plain.trim_start_matches(CLOSING).len();
+            (all[at - 1].after, plain) = plain.split_at(length);
+        }
+        if let Some(next) = all.get_mut(at + 1) {
+            (plain, next.before) = plain.split_at(plain.trim_end_matches(OPENING).len());
+        }
+        all[at].piece = Piece::Words(plain);
+    }
+    all
+}
+
 fn starts_word(text: &str, at: usize) -> bool {
     !text[..at].chars().next_back().is_some_and(|before| before.is_alphanumeric() || before == '-')
 }
@@ -104,5 +137,23 @@ mod tests {
         assert_eq!(pieces(text).iter().map(whole).collect::<String>(), text);
         assert_eq!(pieces(""), []);
         assert_eq!(pieces("→ 3, ÷ 4").len(), 1);
+    }
+
+    #[test]
+    fn a_term_takes_the_punctuation_that_touches_it() {
+        let flat = |it: &Punctuated<'static>| match it.piece {
+            Piece::Term(text, _) | Piece::Words(text) => [it.before, text, it.after],
+        };
+        let all = punctuated("…a right (“lease”), (and) a fencing token.");
+        assert_eq!(
+            all.iter().map(flat).collect::<Vec<_>>(),
+            [
+                ["", "…a right ", ""],
+                ["(“", "lease", "”),"],
+                ["", " (and) a ", ""],
+                ["", "fencing token", "."],
+                ["", "", ""],
+            ]
+        );
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::panel::{Highlight, Panel};
 use patternscope::draw::Color;
-use patternscope::guide::terms::{Piece, Term, pieces};
+use patternscope::guide::terms::{Piece, Punctuated, Term, punctuated};
 use patternscope::guide::write::UrlContext;
 use patternscope::lesson::storyboard::Word;
 use patternscope::view::Target;
@@ -23,19 +23,23 @@ pub fn Paragraph(Props { text, panel }: &Props) -> Html {
         let open = open.setter();
         use_effect_with(text.clone(), move |_| open.set(None));
     }
-    let piece = |piece: Piece| match piece {
+    let piece = |Punctuated { before, piece, after }: Punctuated| match piece {
         Piece::Words(words) => crate::text::prose(words),
         Piece::Term(words, term) => {
             let is_open = open.is_some_and(|open| open.name == term.name);
             let setter = open.setter();
             let onclick = move |_: MouseEvent| setter.set((!is_open).then_some(term));
             html! {
-                <button class="term" data-test="term" aria-expanded={is_open.to_string()} {onclick}>
-                    { words }</button>
+                <span class="unbroken">
+                    { before }
+                    <button class="term" data-test="term" aria-expanded={is_open.to_string()}
+                        {onclick}>{ words }</button>
+                    { after }
+                </span>
             }
         }
     };
-    let plain = |text: &str| html! { <>{ for pieces(text).into_iter().map(&piece) }</> };
+    let plain = |text: &str| html! { <>{ for punctuated(text).into_iter().map(&piece) }</> };
     let body = match panel.session.part().zip(panel.session.storyboard()) {
         Some((part, storyboard)) => {
             let marked = |(text, is_marked): (&str, bool)| {

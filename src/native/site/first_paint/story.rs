@@ -3,7 +3,7 @@
 
 use super::{icon, live_selector};
 use crate::draw::Color;
-use crate::guide::terms::{Piece, pieces};
+use crate::guide::terms::{Piece, Punctuated, punctuated};
 use crate::lesson::storyboard::{Part, Word};
 use crate::lesson::text::split_vectors;
 use crate::link::Link;
@@ -82,11 +82,15 @@ fn paragraph(session: &Session, part: &Part) -> Markup {
                 @if let Some(word) = word(text).filter(|_| is_marked) {
                     (colored(word))
                 } @else {
-                    @for piece in pieces(text) {
+                    @for Punctuated { before, piece, after } in punctuated(text) {
                         @match piece {
                             Piece::Words(words) => { (prose(words)) }
                             Piece::Term(words, _) => {
-                                button.term data-live=(live_selector("term")) { (words) }
+                                span.unbroken {
+                                    (before)
+                                    button.term data-live=(live_selector("term")) { (words) }
+                                    (after)
+                                }
                             }
                         }
                     }

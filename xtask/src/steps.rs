@@ -156,6 +156,11 @@ const FIREFOX_TESTS: [&str; 11] = [
     "workers::",
 ];
 
+/// Name filters for the tests that Firefox skips although they match, because they are slow there.
+/// The dark theme differs only in colors, so one browser is enough for its accessibility checks.
+const FIREFOX_SKIPS: [&str; 3] =
+    ["on_a_desktop_in_dark_mode", "on_a_phone_in_dark_mode", "every_chapter_without_a_jump"];
+
 fn e2e_tests(toolbox: &Toolbox, browser: &str) -> Result {
     let dist = toolbox.shell.root().join("dist");
     if !dist.join("index.html").is_file() {
@@ -165,11 +170,7 @@ fn e2e_tests(toolbox: &Toolbox, browser: &str) -> Result {
     command.env("E2E_DIST", &dist).env("E2E_BROWSER", browser);
     if browser == "firefox" {
         command.args(["--test", "all", "--"]).args(FIREFOX_TESTS);
-        // Skip the accessibility checks of the dark theme. axe-core is slow in Firefox, and that
-        // theme differs only in colors, which the Chromium run checks. Comparing the layouts of all
-        // chapters is also left to Chromium.
-        command.args(["--skip", "on_a_desktop_in_dark_mode", "--skip", "on_a_phone_in_dark_mode"]);
-        command.args(["--skip", "every_chapter_without_a_jump"]);
+        command.args(FIREFOX_SKIPS.iter().flat_map(|name| ["--skip", name]));
     }
     shell::run(&mut command)
 }
@@ -243,11 +244,30 @@ fn run_step(toolbox: &mut Toolbox, step: &Step, rows: &mut Vec<(String, Duration
 
 #[cfg(test)]
 mod tests {
-    use super::{STEPS, choose};
+    use super::{FIREFOX_SKIPS, FIREFOX_TESTS, STEPS, choose};
+    use std::fs;
 
     fn chosen(line: &str) -> Result<Vec<&'static str>, String> {
         let names: Vec<_> = line.split_whitespace().map(str::to_owned).collect();
         choose(&names).map(|steps| steps.iter().map(|step| step.name).collect())
+    }
+
+    /// Cargo accepts a filter that matches nothing, so renaming a test could silently drop it.
+    #[test]
+    fn every_firefox_filter_matches_a_test() {
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/e2e/tests/all");
+        let mut tests = Vec::new();
+        for file in fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
+            if file.extension().is_some_and(|extension| extension == "rs") {
+                let module = file.file_stem().unwrap().to_str().unwrap();
+                let source = fs::read_to_string(&file).unwrap();
+                let names = source.lines().filter_map(|line| line.strip_prefix("fn "));
+                tests.extend(names.map(|name| format!("{module}::{name}")));
+            }
+        }
+        for filter in FIREFOX_TESTS.iter().chain(&FIREFOX_SKIPS) {
+            assert!(tests.iter().any(|test| test.contains(filter)), "no test matches {filter}");
+        }
     }
 
     #[test]

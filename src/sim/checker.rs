@@ -112,8 +112,15 @@ impl<P: Protocol> Checker<P> {
     /// If a move of the opening is not enabled when its turn comes.
     fn play_opening(&self, start: State<P>) -> Vec<Start<Self>> {
         let any = u8::MAX;
-        let unbounded =
-            Checker { crashes: any, restarts: any, drops: any, timeouts: any, ..self.clone() };
+        let unbounded = Checker {
+            crashes: any,
+            crashes_each: any,
+            restarts: any,
+            drops: any,
+            duplicates: any,
+            timeouts: any,
+            ..self.clone()
+        };
         let mut all = vec![(Vec::new(), start)];
         for code in self.opening {
             let mut next = Vec::new();

@@ -43,6 +43,19 @@ fn proves(checker: &Checker<Quorum>, property: &str) -> u32 {
 }
 
 #[test]
+fn no_fault_of_an_opening_counts_against_the_bounds() {
+    for opening in [
+        &["command.A", "dup.A-B.WRITE"][..],
+        &["command.A", "drop.A-B.WRITE"],
+        &["command.A", "crash.B", "restart.B"],
+    ] {
+        let calm = checker("n=3&r=2&w=2", vec![write(A, "penicillin"), read(B)]);
+        let checker = Checker { opening, crashes_each: 0, ..calm };
+        assert!(proves(&checker, guarantees::FRESH) > 1, "{opening:?}");
+    }
+}
+
+#[test]
 fn overlapping_quorums_never_read_stale_with_loss_and_duplication() {
     let story = vec![write(A, "penicillin"), read(B)];
     for query in ["n=3&r=2&w=2&read_repair=off", "n=2&r=1&w=2", "n=2&r=2&w=1"] {

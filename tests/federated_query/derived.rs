@@ -1,4 +1,5 @@
-//! Compares derived operators with SQLite's native implementations of them.
+//! Compares the derived operators, such as FULL JOIN and EXISTS, with SQLite's native
+//! implementations. Our engine builds them from its basic operators.
 
 use crate::federated_plans::{assert_same_result, options};
 use crate::random::{Rng, tables};

@@ -109,7 +109,8 @@ fn an_answer_without_a_source_is_incomplete() {
                 for (down, whole) in [("FB1", false), ("", true)] {
                     let crash =
                         if down.is_empty() { String::new() } else { format!("1.9s.crash.{down}~") };
-                    // Parameters that do not apply to these values only cause a complaint.
+                    // A parameter that does not apply to these settings is harmless here: it only
+                    // causes a complaint about the link.
                     let replicas = if mistake == "double" { "1&cache=off" } else { "1" };
                     let link = format!(
                         "federated-query?mistake={mistake}&query={query}{more}&replicas={replicas}\

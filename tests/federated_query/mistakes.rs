@@ -1,4 +1,5 @@
-//! Tests that disabling a planner rule gives a wrong answer, and that the plan names the rule.
+//! Tests that disabling a planner rule gives a wrong answer, and that the plan's explanations
+//! report the disabled rule.
 
 use crate::federated_plans::describe_plan;
 use crate::random::{PlanGenerator, Rng, tables};

@@ -125,8 +125,8 @@ impl Federation {
         }
     }
 
-    /// Sends a sell order to the feed that node `at` belongs to. Of the holdings in the last result
-    /// that this feed has a price for, it sells the most valuable one.
+    /// Sends a sell order to the feed that node `at` belongs to. The order is for the most valuable
+    /// holding in the last result, among those priced by this feed.
     fn sell(&self, node: &mut Manager, at: NodeId, io: &mut Context<'_, Self>) {
         let source = self.source_of(at);
         let holding =

@@ -51,8 +51,8 @@ pub enum Message {
     /// Engine to source: run a sub-query.
     Query { id: SubId, query: Rc<Request>, bound: Bound },
     /// Source to engine: the rows that answer a sub-query. The source finished computing them at
-    /// time `done`. It read version `version` of its data. That version became current at `since`,
-    /// and is known to have still been current at `as_of`.
+    /// time `served_at`. It read version `version` of its data. That version became current at
+    /// `since`, and is known to have still been current at `as_of`.
     Rows {
         id: SubId,
         version: u32,
@@ -67,8 +67,8 @@ pub enum Message {
     Answer(Rc<Answer>),
     /// Primary to replica: all price updates up to `as_of`.
     Replicate { ticks: Rc<Vec<Tick>>, as_of: LocalTime },
-    /// Manager to a feed's primary, which acts as the stock exchange: a sell order. `seen` is the
-    /// expected price per share, in cents.
+    /// Manager to a feed's primary, which acts as the stock exchange: a sell order. `expected` is
+    /// the price per share that she expects, in cents.
     Sell { number: u32, symbol: Rc<str>, shares: i64, seen: i64 },
     /// Feed's primary to manager: the sell order was executed at `paid` cents per share.
     Sold { number: u32, paid: i64 },
@@ -126,15 +126,15 @@ pub enum Why {
 pub enum Note {
     /// The manager sends a query.
     Asked { op: OpId },
-    /// The engine has planned a query. It will query the sources in `asked` and skip those in
+    /// The engine has planned a query. It will query the sources in `queried` and skip those in
     /// `pruned`.
     Planned { number: u32, asked: Vec<u8>, pruned: Vec<u8> },
     /// The engine sends a sub-query to a replica.
     Sent { id: SubId, source: u8, to: NodeId, why: Why },
     /// The engine has received a sub-query's rows.
     RowsReceived { id: SubId, source: u8, from: NodeId, age: Span, rows: u64 },
-    /// The engine ignores a late reply. `had` is true if the sub-query already had its rows, and
-    /// false if the engine had given up on it.
+    /// The engine ignores a late reply. `had_rows` is true if the sub-query already had its rows,
+    /// and false if the engine had given up on it.
     Ignored { id: SubId, from: NodeId, had: bool },
     /// With `count-once` off, the engine also counts a second reply to a sub-query.
     CountedTwice { id: SubId, from: NodeId },
@@ -150,10 +150,11 @@ pub enum Note {
     TooOld { id: SubId, age: Span, bound: Bound },
     /// A primary has a new version of its prices.
     Ticked { source: u8, version: u32, jump: i32, at: LocalTime },
-    /// The manager places a sell order, expecting `seen` cents per share.
+    /// The manager places a sell order. `expected` is the price per share that she expects, in
+    /// cents.
     Sells { shares: i64, symbol: Rc<str>, seen: i64 },
-    /// The manager's sell order has been executed at `paid` cents per share. She expected `seen`,
-    /// the price in `answer`.
+    /// The manager's sell order has been executed at `paid` cents per share. `expected` is the
+    /// price that she saw in `answer`.
     Sold { shares: i64, symbol: Rc<str>, seen: i64, paid: i64, answer: Rc<Answer> },
     /// The manager has no result with a holding to sell.
     NothingToSell,

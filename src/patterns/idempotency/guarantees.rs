@@ -55,7 +55,7 @@ pub struct History {
     /// The first purchase that was charged twice.
     pub(super) charged_twice: Option<OpId>,
     pub(super) expired: SortedSet<Key>,
-    /// The purchases with a request that arrived after its key had expired.
+    /// The purchases for which a request arrived after its key had expired.
     late: SortedSet<OpId>,
 }
 

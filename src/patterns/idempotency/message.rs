@@ -102,9 +102,9 @@ impl Display for Message {
 pub enum Timer {
     /// The other customers (the crowd) start their purchases.
     Rush,
-    /// The purchase with this number has waited long enough for a reply.
+    /// The request for the purchase with this number has timed out.
     Timeout(u32),
-    /// The purchase with this number has slept long enough.
+    /// The backoff is over for the purchase with this number.
     Backoff(u32),
     /// The worker with this number has finished its charge.
     Work(u32),
@@ -112,7 +112,7 @@ pub enum Timer {
     SaveKey(u32),
     /// The outbox is sent again.
     Relay,
-    /// The key is old enough to be deleted.
+    /// The key has reached its TTL and is deleted.
     Expire(Key),
 }
 
@@ -140,7 +140,7 @@ impl Display for Pay {
     }
 }
 
-/// An observation that a node announces.
+/// An event that a node reports during a step.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     /// Ana starts a purchase.

@@ -135,8 +135,8 @@ impl Protocol for Idempotency {
     }
 
     /// A run continues for as long as resending the outbox can still ship a parcel or get an ACK.
-    /// If it can do neither, the service still resends a few more times, so that the learner sees
-    /// it trying.
+    /// Once that is impossible, the service resends a few more times, so that the learner sees it
+    /// trying.
     fn rests(&self, world: &World<Self>) -> Option<Span> {
         let outbox = &service(world).outbox;
         if outbox.is_empty() {

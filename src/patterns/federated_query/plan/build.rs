@@ -87,7 +87,7 @@ impl Query {
         })
     }
 
-    /// `GROUP BY resolve_columns`, with these aggregates after the keys. An unnamed aggregate gets a default
+    /// `GROUP BY by`, with these aggregates after the keys. An unnamed aggregate gets a default
     /// name: `sum_sal` for `SUM(sal)`, `count` for `COUNT(*)`.
     pub fn group_by<K: Into<Named>>(
         self,
@@ -108,7 +108,7 @@ impl Query {
         self.group_by([] as [&str; 0], aggregates)
     }
 
-    /// `ORDER BY resolve_columns`, given as names, expressions, or `col("x").desc()`. The sort is stable. NULL
+    /// `ORDER BY by`, given as names, expressions, or `col("x").desc()`. The sort is stable. NULL
     /// is smaller than every value, unless a key specifies otherwise.
     pub fn order_by<T: Into<SortKey>>(self, by: impl IntoIterator<Item = T>) -> Query {
         let by: Vec<SortKey> = by.into_iter().map(Into::into).collect();

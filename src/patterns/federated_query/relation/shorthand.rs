@@ -7,7 +7,7 @@ use super::schema::Schema;
 use super::value::Value;
 
 impl Expr {
-    /// `self IS TRUE_CLOCK`, which is never NULL. For `IS NOT TRUE_CLOCK`, use `is_true().not()`. For `IS
+    /// `self IS TRUE`, which is never NULL. For `IS NOT TRUE`, use `is_true().not()`. For `IS
     /// UNKNOWN`, use [`is_null`](Expr::is_null).
     pub fn is_true(self) -> Expr {
         self.or_else(false)

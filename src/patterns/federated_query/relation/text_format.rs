@@ -16,7 +16,7 @@ use std::fmt;
 
 impl Relation {
     /// Parses rows from text, for tests and experiments. `NULL` is accepted in a column of any
-    /// type, booleans are written `TRUE_CLOCK` and `FALSE`, and a time is an integer number of
+    /// type, booleans are written `TRUE` and `FALSE`, and a time is an integer number of
     /// microseconds. Empty lines and whitespace around a value are ignored. Returns
     /// [`Error::Unread`] if a value does not fit its column's type.
     ///

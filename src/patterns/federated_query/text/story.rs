@@ -201,7 +201,7 @@ pub fn queue(workers: u32, waiting: usize) -> String {
     )
 }
 
-/// Describes cache hits for these sources. If `by_data` is true, `age` counts from the data's
+/// Describes cache hits for these sources. If `is_data_age` is true, `age` counts from the data's
 /// timestamp. Otherwise it counts from when the rows arrived at the engine.
 pub fn cache(sources: &[String], age: Span, by_data: bool) -> String {
     let is = if sources.len() == 1 { "this source is" } else { "these sources are" };
@@ -245,8 +245,8 @@ pub fn hedges(source: &str, next: &str) -> String {
     format!("The sub-query to {source} takes longer than most, so {next} gets it as well.")
 }
 
-/// Describes a late reply from node `who`. `had` is true if the sub-query already had its rows, and
-/// false if the engine had given up on it.
+/// Describes a late reply from node `who`. `had_rows` is true if the sub-query already had its
+/// rows, and false if the engine had given up on it.
 pub fn late(who: &str, had: bool) -> String {
     let who = capitalize(who);
     match had {
@@ -418,8 +418,8 @@ pub fn jump(feed: &str, percent: i32) -> String {
 }
 
 /// Describes prices of `feed` that predate a price jump. `total` holds the result's total and the
-/// total at current prices, in cents. `says_so` is whether the result reports those prices as older
-/// than the freshness bound.
+/// total at current prices, in cents. `is_reported` is whether the result reports those prices as
+/// older than the freshness bound.
 pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, says_so: bool) -> String {
     let age = short(age);
     let mut text = format!("The prices from {feed} are {age} old, from before the sudden change.");
@@ -453,9 +453,9 @@ pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
 pub const NOTHING_TO_SELL: &str = "\
 The manager has no result that shows a price for shares of this feed, so nothing is sold.";
 
-/// Describes the proceeds of a sale. `seen` is the expected price per share and `paid` the actual
-/// one, in cents. `bound` is a freshness bound that would have prevented the sale at a stale price,
-/// if there is one.
+/// Describes the proceeds of a sale. `expected` and `paid` are the expected and the actual price
+/// per share, in cents. `bound` is a freshness bound that would have prevented the sale at a stale
+/// price, if there is one.
 pub fn pays(shares: i64, seen: i64, paid: i64, bound: Option<Span>) -> String {
     let loss = (seen - paid) * shares;
     let (seen, paid) = (money(seen), money(paid));

@@ -6,8 +6,8 @@
 //! link, which skips the story's own interventions and crashes node D at 1 ms.
 //!
 //! ```text
-//! const WORDS: Experiments = Experiments(EXPERIMENTS);
-//! const PRESETS: &[Preset] = &[WORDS.claim(1, "two-down", "skip=all&do=1ms.crash.D")];
+//! const EXPERIMENT: Experiments = Experiments(EXPERIMENTS);
+//! const PRESETS: &[Preset] = &[EXPERIMENT.claim(1, "two-down", "skip=all&do=1ms.crash.D")];
 //! ```
 
 use crate::lesson::phrase::{description_by_id, phrase_by_id};

@@ -442,9 +442,11 @@ impl Lease {
     }
 
     /// Handles a command to release the lease. The node first finishes its pending updates, so that
-    /// none of its writes reaches the store after the release. (A write can still outlast its lease
-    /// because of a pause, but not because of a voluntary release.) If the store never replies, the
+    /// none of its writes reaches the store after the release. If the store never replies, the
     /// lease simply expires, because the node has stopped renewing it.
+    ///
+    /// A write can still outlast its lease because of a pause, but not because of a voluntary
+    /// release.
     pub(super) fn request_release(&self, client: &mut Client, io: &mut Context<'_, Self>) {
         if self.valid_lease(client, io.stopwatch()).is_none() {
             io.note(Note::NothingToRelease);

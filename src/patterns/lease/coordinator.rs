@@ -440,7 +440,8 @@ impl Lease {
 }
 
 impl Coordinator {
-    /// Whether `request` is newer than every earlier request from this node. Also records it.
+    /// Records `request`, and returns whether it is newer than every earlier request from this
+    /// node.
     fn is_new(&mut self, from: NodeId, request: u32) -> bool {
         let seen = self.seen.entry(from).or_insert(0);
         let new = *seen < request;

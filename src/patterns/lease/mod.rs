@@ -112,7 +112,7 @@ settings! {
             default(|_| Value::Span(Span::ms(20))), when(leased);
         /// The events that happen without user input: the story's script, or a random crash.
         workload: Workload, group(Group::More), when(leased);
-        /// The latency of a forced write (fsync).
+        /// The latency of an fsync.
         force: Span, group(Group::More), range(|_| (0, 1_000_000)),
             default(|_| Value::Span(Span::ms(10))), when(durable);
     }

@@ -96,9 +96,9 @@ impl Lease {
 }
 
 impl Store {
-    /// Whether update `number` is newer than all that the store has applied from this node, and if
-    /// so, records it. This ensures that no update is applied twice, or after a later update from
-    /// the same node.
+    /// Records update `number` if it is newer than every update that the store has applied from
+    /// this node, and returns whether it was. This ensures that no update is applied twice, or
+    /// after a later update from the same node.
     fn is_new(&mut self, from: NodeId, number: u32) -> bool {
         let is_new = self.seen.get(&from).is_none_or(|seen| *seen < number);
         if is_new {

@@ -25,16 +25,16 @@
 //! let (lease, deadline) = (Span::seconds(15), Span::seconds(10));
 //! // The holder's clock runs at 80%. It asks at 10 s and is granted the lease 40 ms later.
 //! let (holder, coordinator) = (Clock::new(0, 800_000), Clock::default());
-//! let believed = Window::believed(holder.stopwatch(Time(10_000_000)), deadline);
-//! let kept = Window::kept(coordinator.stopwatch(Time(10_040_000)), lease);
-//! assert_eq!(believed.until(&holder), Time(22_500_000));
-//! assert_eq!(kept.until(&coordinator), Time(25_040_000));
+//! let used = Window::for_holder(holder.stopwatch(Time(10_000_000)), deadline);
+//! let reserved = Window::for_coordinator(coordinator.stopwatch(Time(10_040_000)), lease);
+//! assert_eq!(used.until(&holder), Time(22_500_000));
+//! assert_eq!(reserved.until(&coordinator), Time(25_040_000));
 //! assert!(drift_safe(lease, deadline, coordinator.rate_ppm(), holder.rate_ppm()));
 //! ```
 //!
-//! [`Table::grants`](super::coordinator::Table::grants) and
-//! [`Table::renews`](super::coordinator::Table::renews) decide a coordinator's replies, and
-//! [`admits`](super::store::admits) decides which writes the store accepts.
+//! [`LeaseRecord::grants`](super::coordinator::LeaseRecord::grants) and
+//! [`LeaseRecord::renews`](super::coordinator::LeaseRecord::renews) decide a coordinator's replies,
+//! and [`admits`](super::store::admits) decides which writes the store accepts.
 
 use crate::sim::time::TRUE_RATE_PPM;
 use crate::sim::{Clock, LocalTime, Span, Time};

@@ -113,10 +113,10 @@ impl Lease {
 /// `drift_percent` / 100 corresponds to 1 − 1/b.
 ///
 /// ```
-/// use patternscope::patterns::state_machine_replication::lease::lasts;
+/// use patternscope::patterns::state_machine_replication::lease::lease_duration;
 /// use patternscope::sim::Span;
 ///
-/// assert_eq!(lasts(Span::ms(150), 10), Span::ms(135));
+/// assert_eq!(lease_duration(Span::ms(150), 10), Span::ms(135));
 /// ```
 pub fn lease_duration(election: Span, drift_percent: u32) -> Span {
     Span(election.0 * u64::from(100_u32.saturating_sub(drift_percent)) / 100)

@@ -17,7 +17,7 @@
 //! let log = Log::of_terms(&[1, 1, 2]);
 //!
 //! // Grant a vote? The voter has this log, is in term 2 and has not voted.
-//! let voter = Voter { term: 2, vote: None, last: log.last(), hears: Hears::Nobody };
+//! let voter = Voter { term: 2, vote: None, last: log.last(), hears: LeaderContact::Nobody };
 //! let asks = |term, index| Candidacy {
 //!     from: NodeId(1),
 //!     term: 3,
@@ -32,11 +32,11 @@
 //!
 //! // Append an entry of term 3 after entry 2, of term 1, when the leader has committed 5 entries?
 //! let entries = Log::of_terms(&[3]);
-//! let fit = append_entries(&log, 0, Position::new(1, 2), entries.entries(), 5);
-//! assert_eq!(fit, Fit::Matches { replace_from: Some(3), matched: 3, commit: 3 });
+//! let check = append_entries(&log, 0, Position::new(1, 2), entries.entries(), 5);
+//! assert_eq!(check, AppendCheck::Matches { replace_from: Some(3), matched: 3, commit: 3 });
 //! // After entry 7, of term 4? It is not there; the hint is where the logs may agree.
-//! let fit = append_entries(&log, 0, Position::new(4, 7), &[], 5);
-//! assert_eq!(fit, Fit::Mismatch(Position::new(2, 3)));
+//! let check = append_entries(&log, 0, Position::new(4, 7), &[], 5);
+//! assert_eq!(check, AppendCheck::Mismatch(Position::new(2, 3)));
 //!
 //! // A leader of term 2 commits entry 3 when the matchIndex values are 3, 3 and none.
 //! let index = acknowledged(&[Some(3), Some(3), None]).unwrap_or(0);

@@ -77,9 +77,9 @@ pub struct HashIfSet<T>(pub T);
 impl<T: Default + PartialEq + Hash> Hash for HashIfSet<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if self.0 == T::default() {
-            // Only the hasher of the parallel search notices an empty write. The write tells apart
-            // two states that hold the same value in different `HashIfSet` fields, which could otherwise
-            // get the same hash.
+            // Write zero bytes, which only the hasher of the parallel search notices. Otherwise two
+            // states could get the same hash if they hold the same value in different `HashIfSet`
+            // fields.
             state.write(&[]);
         } else {
             self.0.hash(state);

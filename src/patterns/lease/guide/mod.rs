@@ -1,5 +1,5 @@
-//! Declares this pattern's entry in the catalog of patterns and in the learner's guide. The entry
-//! holds the name and aliases that select the pattern in a URL, the pattern's position in the
+//! Declares this pattern's entry in the catalog and in the learner's guide. The entry holds the
+//! name and aliases that select the pattern in a URL. It also holds the pattern's position in the
 //! suggested learning order, and its texts for the guide.
 
 use crate::patterns::registry::Profile;

@@ -76,8 +76,8 @@ impl Remark {
         Some(Remark::new(&[&long, &format!("Clock {short}"), &short], Color::Warn, Sign::Wait))
     }
 
-    /// Returns the chip with the longest wording that fits into the width `max_width`, or `None` if none
-    /// fits. Tries each wording first with the icon (`sign`), then without it.
+    /// Returns the chip with the longest wording that fits into `max_width`, or `None` if none
+    /// fits. Tries each wording first with the icon, then without it.
     pub(super) fn chip(&self, key: &str, center: Point, max_width: f64) -> Option<Item> {
         let mut forms = self.wordings.iter().flat_map(|it| [(it, self.icon), (it, None)]);
         let (label, sign) =

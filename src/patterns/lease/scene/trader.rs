@@ -127,7 +127,7 @@ fn bill_row(number: u16, row: Rect, trade: Option<Trade>, max_price: i64) -> Ite
     ])
 }
 
-/// Draws the trader who paid an outdated price.
+/// Draws the picture for the home page: the trader who paid an outdated price.
 pub(in crate::patterns::lease) fn poster(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Item> {
     const SIZE: f64 = 15.0;
     const SCALE: f64 = 1.6;

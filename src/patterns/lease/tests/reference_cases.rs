@@ -65,9 +65,11 @@ fn renewal_matches_etcd() {
 }
 
 /// The holder's lease ends `deadline` after its request, and the coordinator's ends `lease` after
-/// its reply, each measured on its own clock. Each case gives the query and two moments in true
-/// time, in microseconds: when the lease ends for the holder, and when it ends for the coordinator.
-/// Message delays are constant, and Node A is cut off so that it cannot renew any further.
+/// its reply. Each side measures on its own clock. Message delays are constant, and Node A is cut
+/// off so that it cannot renew any further.
+///
+/// Each case has a query, the end of the holder's lease, and the end of the coordinator's. Both
+/// ends are in microseconds of true time.
 #[test]
 fn each_side_expires_by_its_own_clock() {
     for (query, holder, coordinator) in [

@@ -15,9 +15,9 @@ use crate::sim::NodeId;
 const HELMET: &str = "M-16-42c0-17 32-17 32 0h3v3h-38v-3z";
 const CYLINDER: &str = "M-18-12c0-10 36-10 36 0v24c0 10-36 10-36 0zM-18-12c0 10 36 10 36 0";
 
-/// Returns whether an observer is drawn. Outside the story's chapters, it always is. Chapters hide
-/// the observers, except that the chapter without replication shows an observer once it has sent a
-/// request.
+/// Returns whether an observer is drawn. Outside the story's chapters, all observers are drawn.
+/// Chapters hide them, with one exception: the chapter without replication shows an observer once
+/// it has sent a request.
 pub(super) fn is_shown(ctx: &SceneContext<'_>, id: NodeId) -> bool {
     !ctx.shot.has_cue(GUIDED)
         || (!ctx.is_replicated() && ctx.plant.last_request[id.index()].is_some())
@@ -102,8 +102,8 @@ fn database(ctx: &SceneContext<'_>) -> Item {
         .children(sign)
 }
 
-/// Returns the content of the card beside the operator, which shows what the operator last learned:
-/// a heading, the text and its color.
+/// Returns the heading, text and color of the card beside the operator. The card shows what the
+/// operator last learned.
 fn operator_card(ctx: &SceneContext<'_>) -> Option<(&'static str, String, Color)> {
     let (id, node) = (ctx.raft.operators(), ctx.shot.world.node(ctx.raft.operators()));
     if let Some((word, color, _)) = things::outage(ctx.shot.status(id)) {

@@ -219,7 +219,7 @@ fn tile(key: String, cell: Rect, entry: &Entry, entry_state: EntryState) -> Item
         )
 }
 
-/// Returns the state of the node's own copy of the machine.
+/// Draws the state of the node's own copy of the machine.
 fn state(ctx: &SceneContext<'_>, frame: Rect, (id, server): (NodeId, &Server)) -> Item {
     let at = if ctx.is_replicated() { frame.center() } else { frame.at(30.0, frame.height / 2.0) };
     let scale = (frame.height / 24.0).min(1.1);

@@ -267,8 +267,9 @@ fn catch_up_method(now: &Now<'_>) -> Option<usize> {
     })
 }
 
-/// Returns the index of the last entry that the follower `who` has applied, if it has caught up: it
-/// missed messages while it was down, and has now applied as many entries as the leader.
+/// Returns the index of the last entry that the follower `who` has applied, or `None` unless it has
+/// caught up. A follower has caught up if it missed messages while it was down, and has now applied
+/// as many entries as the leader.
 fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
     let latest = now.world.history().leading.iter().max_by_key(|(_, term)| **term);
     let (leader, _) = latest.filter(|(leader, _)| **leader != who)?;

@@ -54,7 +54,7 @@ fn announces(trace: &Trace, fact: &str) -> bool {
     trace.records.iter().flat_map(|record| &record.notes).any(|note| note.fact == fact)
 }
 
-/// A run with all of its announcements.
+/// A run with all of its notes.
 struct Played {
     trace: Trace,
     notes: Vec<(Time, NodeId, Note)>,
@@ -65,7 +65,7 @@ impl Played {
         Played { trace: run(query), notes: crate::patterns::testing::notes::<Raft>(query) }
     }
 
-    /// Returns the times, in microseconds, of the matching announcements by node `code`.
+    /// Returns the times, in microseconds, of the matching notes from node `code`.
     fn times(&self, code: &str, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
         let who = self.trace.node(code).expect("a node with this code");
         let matching = self.notes.iter().filter(|(_, by, note)| *by == who && predicate(note));
@@ -79,7 +79,7 @@ impl Played {
         *times.first().unwrap_or_else(|| panic!("{code} never announces that"))
     }
 
-    /// Returns the times, in microseconds, of the matching announcements by any node.
+    /// Returns the times, in microseconds, of the matching notes from any node.
     fn all(&self, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
         self.notes.iter().filter(|(.., note)| predicate(note)).map(|(time, ..)| time.0).collect()
     }

@@ -82,8 +82,8 @@ impl Freshness {
 struct Confirmations {
     /// The steps at which each leader received its pending reads, oldest first.
     open: BTreeMap<NodeId, VecDeque<u32>>,
-    /// For each pair of a leader and a follower, the newest message that the follower has received
-    /// from the leader. The value is the step at which that message was sent.
+    /// For each (leader, follower) pair, the step at which the leader sent the newest message that
+    /// the follower has received.
     newest: BTreeMap<(NodeId, NodeId), u32>,
 }
 

@@ -49,7 +49,7 @@ pub(super) struct Stepper<'r> {
 }
 
 impl Stepper<'_> {
-    /// Steps until an announcement matches `predicate`, and returns that step.
+    /// Steps until a note matches `predicate`, and returns that step.
     #[track_caller]
     pub(super) fn until(&mut self, predicate: impl Fn(NodeId, &Note) -> bool) -> Step<Raft> {
         loop {

@@ -76,7 +76,7 @@ pub fn gauge(view: &View) -> Picture {
     }
 }
 
-// Status lines on the stage.
+// Status lines on the cards.
 
 pub fn machine(status: Status) -> String {
     format!("machine {status}")
@@ -138,7 +138,7 @@ pub fn term(term: u32) -> String {
     format!("term {term}")
 }
 
-/// A one-word form of [`seat`].
+/// A one-word form of [`membership`].
 pub fn membership_badge(seat: MembershipStatus) -> Option<&'static str> {
     match seat {
         MembershipStatus::Votes => None,

@@ -516,7 +516,7 @@ impl Note {
             Note::Duplicate { request } => {
                 write!(f, "It has the request “{}” in its log already.", request.ask)
             }
-            // The preceding announcement already named the applied request.
+            // The preceding note already named the applied request.
             Note::Replies { source: Source::Applied, .. } => f.write_str("It answers the client."),
             Note::Replies { request, source: Source::Session } => {
                 write!(f, "It tells the client that “{}” had been applied before.", request.ask)

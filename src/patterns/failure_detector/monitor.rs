@@ -186,8 +186,8 @@ impl FailureDetector {
     fn set_timers(&self, watch: &mut Watch, service: NodeId, io: &mut Context<'_, Self>) {
         let Some(last) = watch.last else { return };
         let now = io.now();
-        // `passed` is the silence so far. If the first heartbeat is not due yet, the silence has
-        // not begun, and `ahead` is the time until it begins.
+        // `elapsed` is the silence so far. If the first heartbeat is not due yet, the silence has
+        // not begun, and `until_due` is the time until it begins.
         let (passed, ahead) = match watch.silence(now) {
             Some(silence) => (silence.0, 0),
             None => (0, last.since(now).0),

@@ -139,9 +139,9 @@ impl Protocol for FailureDetector {
         dispatcher::leg(message)
     }
 
-    /// Returns whether an event is of a kind that can recur forever. A run may end while such an
-    /// event is pending. All messages and timers are of this kind, except for three one-time
-    /// timers.
+    /// Returns whether a pending timer or message is background activity, which recurs forever and
+    /// so does not keep a run from ending. Only the one-time timers `Started`, `Awake` and `Fail`
+    /// are not.
     fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
             PendingActivity::Timer(timer) => {

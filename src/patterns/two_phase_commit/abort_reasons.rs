@@ -1,6 +1,6 @@
-//! Checks that every abort has a valid reason, a property known as non-triviality. The check does
-//! not trust the reason that the aborting node gives. It compares that reason with the events
-//! recorded before the abort. The valid reasons are:
+//! Checks that every abort has a valid reason, a property known as non-triviality. The reason that
+//! the aborting node gives is verified against the events recorded before the abort. The valid
+//! reasons are:
 //!
 //! - a no vote
 //! - a vote that is missing at the timeout

@@ -467,7 +467,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Handles an acknowledgment of the decision `done`. It counts only if that is the decision
+    /// Handles an acknowledgment of the decision `acked`. It counts only if that is the decision
     /// that the coordinator is sending. The two can differ if a rule is disabled, or under
     /// three-phase commit.
     fn on_ack(

@@ -128,8 +128,8 @@ pub enum Why {
     Logged,
     /// The given node sent the decision.
     Told(NodeId),
-    /// The participant aborted on its own: it voted no, or it had not voted yet when a peer asked
-    /// it for the decision.
+    /// A unilateral abort: the participant voted no, or it had not voted yet when a peer asked it
+    /// for the decision.
     OwnWill,
     /// Three-phase: the node took over from the coordinator and ran the termination protocol.
     Terminated,

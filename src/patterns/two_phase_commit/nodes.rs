@@ -232,8 +232,8 @@ impl TwoPhaseCommit {
         (1..=self.participants).map(NodeId)
     }
 
-    /// Three-phase: how long a participant waits for a silent coordinator. Longer than the vote
-    /// timeout, or a slow vote would be mistaken for a crash.
+    /// Three-phase: how long a participant waits for a silent coordinator before it takes over.
+    /// Longer than the vote timeout, or a slow vote would be mistaken for a crash.
     pub fn patience(&self) -> Span {
         Span(self.vote_timeout.0.saturating_add(self.retry.0))
     }

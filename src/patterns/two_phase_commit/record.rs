@@ -188,8 +188,7 @@ pub struct Log {
     pub(super) lines: Vec<(u32, Line)>,
     pub(super) durable: u32,
     /// Records that `forget` has just removed. They are no longer part of the log. They stay here
-    /// until `drop_removed` is called, because `brought` needs them to list what the latest forced
-    /// writes made durable.
+    /// until `drop_removed` is called, because `made_durable_by` needs them.
     pub(super) removed: Vec<(u32, Line)>,
 }
 
@@ -224,8 +223,8 @@ impl Log {
         waited.map(|(_, line)| line.record.clone()).collect()
     }
 
-    /// Removes all records of each transaction that has a durable record for which `ends` returns
-    /// true.
+    /// Removes all records of each finished transaction. A transaction is finished if `ends`
+    /// returns true for one of its durable records.
     pub fn forget(&mut self, ends: impl Fn(&Record) -> bool) {
         let over: SortedSet<Tx> =
             self.durable().filter(|record| ends(record)).map(Record::tx).collect();

@@ -2,8 +2,8 @@
 //! participant is *in doubt* if it has voted yes and has not learned the decision.
 //!
 //! Such a participant asks the coordinator for the decision. In the cooperative and three-phase
-//! protocols, it also asks the other participants, its peers. It normally lets the vote timeout
-//! pass before it does so. It then acts on the states of the peers that reply:
+//! protocols, it also asks the other participants (its peers), normally after the vote timeout has
+//! passed. It then acts on the states of the peers that reply:
 //!
 //! - If a peer has committed, it commits.
 //! - If a peer has aborted, it aborts.

@@ -76,9 +76,9 @@ fn affected_service(node: NodeId, note: &Note) -> Option<NodeId> {
 }
 
 impl<'s> Fleet<'s> {
-    /// Returns the service that the inset (detail panel) shows. A notable event is a crash, a
-    /// pause, or a note for which `affected_service` returns a service. The choices are tried in this
-    /// order:
+    /// Returns the service that the inset (detail panel) shows. Below, a notable event is a crash,
+    /// a pause, or a note that `affected_service` attributes to a service. The choices are tried in
+    /// this order:
     ///
     /// 1. Service 2, if a cue selects it.
     /// 2. A service that the story's text names. The one with the latest notable event is

@@ -199,8 +199,8 @@ fn expected_silence(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>) ->
 }
 
 /// Returns three bars, each of which shows the silence that one threshold tolerates: a low
-/// threshold, the configured one and a high one. A line marks `back`, the silence after which the
-/// service's next heartbeat would arrive.
+/// threshold, the configured one and a high one. A line marks `next_gap`, the silence after which
+/// the service's next heartbeat would arrive.
 fn threshold_bars(fleet: &Fleet<'_>, view: &MonitorView<'_>, back: Span, plot: Rect) -> Item {
     let own = fleet.detector.threshold();
     let limit = |phi: f64| fleet.detector.crossing(&view.watch.gaps, phi);

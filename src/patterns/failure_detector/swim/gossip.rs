@@ -40,7 +40,7 @@ pub struct Gossip {
 }
 
 impl Gossip {
-    /// Queues `news`, replacing any queued update about the same member.
+    /// Queues `update`, replacing any queued update about the same member.
     pub fn hear(&mut self, news: Update) {
         self.queue.insert(news.about, (0, news));
     }

@@ -264,7 +264,7 @@ impl History {
         }
     }
 
-    /// Records that `who` marked incarnation `of` of `about` as dead.
+    /// Records that `who` marked the given incarnation of `about` as dead.
     fn record_death(&mut self, now: Time, who: NodeId, about: NodeId, of: Incarnation) {
         let gone = self.down.contains_key(&about) || self.left.contains(&about);
         let is_alive = !gone && self.own(about).life == of.life;

@@ -124,8 +124,8 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// Sends a join request to the next seed. `asked` is the number of requests sent so far. After
-    /// trying every seed twice, the member starts a new group.
+    /// Sends a join request to the next seed. `attempts` is the number of requests sent so far.
+    /// After trying every seed twice, the member starts a new group.
     pub(super) fn contact_seed(&mut self, asked: u32) {
         let seeds = self.seeds();
         if asked >= 2 * seeds.len() as u32 {

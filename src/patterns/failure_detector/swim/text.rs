@@ -340,8 +340,7 @@ pub fn pause(who: NodeId) -> String {
     )
 }
 
-/// Describes a refutation. `answers_clear` is true if a broken rule lets a plain ack clear the
-/// suspicion.
+/// Describes a refutation. `ack_clears_suspicion` is true only if a rule is switched off.
 pub fn refutes(who: NodeId, of: Incarnation, answers_clear: bool) -> String {
     let why = match answers_clear {
         true => "",

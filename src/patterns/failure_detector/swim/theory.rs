@@ -31,8 +31,8 @@ pub fn first_probe_random(members: u32) -> f64 {
 }
 
 /// Returns the expected periods until a crashed member is first probed, with shuffled round-robin
-/// targets. The crash occurs `passed` whole periods after all members started a round. Only
-/// `passed` modulo the length of a round matters, and a round lasts `members` − 1 periods.
+/// targets. The crash occurs `elapsed` whole periods after all members started a round. Only
+/// `elapsed` modulo the length of a round matters, and a round lasts `members` − 1 periods.
 pub fn first_probe_round_robin(members: u32, passed: u32) -> f64 {
     let others = members.saturating_sub(1).max(1);
     let passed = passed % others;
@@ -60,7 +60,7 @@ pub fn false_detection(delivered: f64, up: f64, k: u32) -> f64 {
 }
 
 /// Returns the probability that one prober does not probe a given member within the next `j`
-/// periods. The prober is `passed` periods into a round of `others` periods, in which the member's
+/// periods. The prober is `elapsed` periods into a round of `others` periods, in which the member's
 /// position is uniformly random.
 fn miss_probability(others: u32, passed: u32, j: u32) -> f64 {
     let m = f64::from(others);

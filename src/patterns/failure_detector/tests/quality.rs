@@ -65,7 +65,7 @@ fn timeouts(network: fn(u64) -> String) -> Vec<(f64, f64)> {
         .collect()
 }
 
-/// Linearly interpolates y at x = `at` between the (x, y) points in `tried`.
+/// Linearly interpolates y at x = `at` between the (x, y) pairs in `points`.
 #[track_caller]
 fn interpolate(tried: impl Iterator<Item = (f64, f64)>, at: f64) -> f64 {
     let tried: Vec<(f64, f64)> = tried.collect();

@@ -49,9 +49,8 @@ pub struct Backup {
     pub boot: Boot,
     /// The write-ahead log.
     pub log: Log,
-    /// The proposer state of each unresolved transaction. A transaction is unresolved if a
-    /// participant has requested its decision and this backup cannot answer yet. This state is only
-    /// in memory.
+    /// The proposer state of each transaction whose decision a participant has requested but this
+    /// backup does not know yet. This state is only in memory.
     pub leads: SortedMap<Tx, Proposer>,
 }
 

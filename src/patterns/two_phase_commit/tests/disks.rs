@@ -25,7 +25,7 @@ fn disk_overrides(acts: &str) -> Vec<(u64, NodeId, u64)> {
 }
 
 /// Returns the time at which a forced write becomes durable, in microseconds. `node` requested the
-/// write at the time `asked`. An override during the write changes its total duration, but cannot
+/// write at `requested_at`. An override during the write changes its total duration, but cannot
 /// move its end into the past.
 fn durable_at(asked: u64, node: NodeId, settings: &[(u64, NodeId, u64)]) -> u64 {
     let mine = settings.iter().filter(|(_, of, _)| *of == node);

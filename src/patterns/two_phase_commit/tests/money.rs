@@ -1,6 +1,6 @@
-//! Tests that money is conserved and that no balance becomes negative. The tests play over a
-//! thousand random runs with concurrent transfers, crashes, message loss and partitions. They also
-//! check that such runs do lose money without a commit protocol (`protocol=none`).
+//! Tests that money is conserved and that no balance becomes negative, in over a thousand random
+//! runs. The runs have concurrent transfers, crashes, message loss and partitions. Another test
+//! checks that such runs do lose money without a commit protocol (`protocol=none`).
 
 use super::run;
 use crate::patterns::testing::{assert_holds, metric};

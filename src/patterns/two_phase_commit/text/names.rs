@@ -54,8 +54,8 @@ impl Names<'_> {
     }
 
     /// Returns `state` as a label for a bar or a chip of the diagram, such as "in doubt" or
-    /// "Transfer 2: in doubt". The label of the first transfer stays the same when a second one
-    /// begins, because a change of label would split its bar in two.
+    /// "Transfer 2: in doubt". The first transfer keeps its label when a second one begins, because
+    /// a new label would split its bar in two.
     pub fn state(self, tx: Tx, state: &str) -> String {
         let is_alone = matches!(self, Names::Words(lesson, _) if lesson.concurrent == 1);
         if is_alone && tx == Tx(1) && self.task(tx) == Task::Transfer {

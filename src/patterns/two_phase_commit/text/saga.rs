@@ -100,7 +100,7 @@ pub enum SagaEnding {
     GivingUp,
 }
 
-/// Narrates the end of a saga. `sum` is the bank's current total, `opening` is its initial total,
+/// Narrates the end of a saga. `sum` is the bank's current total, `initial` is its initial total,
 /// and `carried` is the part of `sum` that is in messages in flight.
 pub fn end(tx: &str, closes: SagaEnding, (sum, opening): (i64, i64), carried: i64) -> String {
     let closes = match closes {

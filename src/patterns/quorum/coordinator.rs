@@ -29,7 +29,7 @@ pub enum Phase {
 /// The coordinator's state for one operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Op {
-    /// Read or write.
+    /// Kind of operation: read or write.
     pub ask: OpKind,
     /// The current phase.
     pub phase: Phase,

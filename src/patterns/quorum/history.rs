@@ -23,14 +23,14 @@ pub enum Outcome {
     Saved,
     /// The read returned `copy`; `newest` is the newest copy among its replies.
     Answered { copy: Copy, newest: Copy },
-    /// The operation timed out. A write may still have taken effect.
+    /// Timeout. A write may still have taken effect.
     Refused,
 }
 
 /// One operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Read or write.
+    /// Kind of operation: read or write.
     pub ask: OpKind,
     /// The value, if this is a write.
     pub value: String,

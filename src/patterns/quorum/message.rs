@@ -21,14 +21,14 @@ pub enum Message {
     Ack { op: OpId, version: Version, owner: NodeId, near: bool },
     /// Requests a replica's copy.
     Read { op: OpId, near: bool },
-    /// The reply to a read, with the replica's copy.
+    /// Read reply, with the replica's copy.
     Has { op: OpId, copy: Copy, near: bool },
     /// Read repair: a newer copy for a stale replica.
     Repair { copy: Copy },
-    /// Delivers a hint: a write that the replica missed while it was unresponsive.
+    /// Hint delivery: a write that the replica missed while it was unresponsive.
     Replay { copy: Copy },
-    /// Acknowledges a delivered hint. The node that keeps the hint drops it, unless the hint has
-    /// been replaced by another version in the meantime.
+    /// Hint acknowledgment. The node that keeps the hint drops it, unless the hint has been
+    /// replaced by another version in the meantime.
     Replayed { version: Version },
     /// Anti-entropy: carries the sender's copy. `answer` is true in the reply, which is not
     /// answered again.
@@ -91,8 +91,8 @@ pub enum Note {
         /// The replies received so far, with their senders.
         heard: Vec<(NodeId, Copy)>,
     },
-    /// An operation timed out with only `had` replies. `sent` is true if it had already sent a copy
-    /// to the replicas, which may therefore have stored it.
+    /// Timeout: an operation received only `had` replies. `sent` is true if it had already sent a
+    /// copy to the replicas, which may therefore have stored it.
     Refused { op: OpId, ask: OpKind, had: u16, needs: u16, sent: bool },
     /// Read repair found that the replica `owner` replied with the stale copy `had`. The
     /// coordinator sends `newest` to that replica.

@@ -325,8 +325,8 @@ fn lost_update(now: &Now) -> Option<String> {
     if holders + usize::from(quorum.r) <= usize::from(quorum.n) {
         return None;
     }
-    // Overwriting a write knowingly does not count as a lost update. If the winner had known of the
-    // write, the winner's counter would be higher, so exclude that case.
+    // A deliberate overwrite is not a lost update. A winner that knew of the write has a higher
+    // counter, so exclude that case.
     let number = |write: &Entry| write.version.map(|version| version.counter);
     let beaten = |write: &&Entry| {
         let is_concurrent = !write.precedes(winner) && !winner.precedes(write);

@@ -401,8 +401,8 @@ pub(super) fn confirmed(
     }
 }
 
-/// Returns a clause such as "Only 1 of 3 answers came in time" or "No answer came in time". `of` is
-/// a prefix for the number needed: "W = " gives "Only 1 of W = 3 …".
+/// Returns a clause such as "Only 1 of 3 answers came in time" or "No answer came in time".
+/// `prefix` goes before the number needed: "W = " gives "Only 1 of W = 3 …".
 fn timeout_clause(had: u16, of: &str, needs: u16, noun: &str) -> String {
     match had {
         0 => format!("No {noun} came in time"),
@@ -462,7 +462,7 @@ pub(super) fn read_crashes(node: NodeId) -> String {
     format!("A doctor opens the record at {}, but the clinic crashes at once.", clinic(node))
 }
 
-/// The way in which a read has missed a confirmed write.
+/// The reason why a read missed a confirmed write.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(super) enum MissReason {
     /// The read returned a write that was made earlier than the missed one, but has a higher
@@ -612,8 +612,8 @@ pub(super) fn lost_to_clock_skew(last: VersionedValue<'_>, earlier: VersionedVal
     )
 }
 
-/// Narrates a read repair: the coordinator `reader` found that `owner` has the stale copy `had`,
-/// and sends it `newest`.
+/// Narrates a read repair: the coordinator `reader` found that `owner` has the copy `stale`, and
+/// sends it `newest`.
 pub(super) fn repair(reader: NodeId, owner: NodeId, had: &Copy, newest: &Copy) -> String {
     let (had, newest) = (contents(had), contents(newest));
     let aside = if reader == owner { ", where the doctor reads," } else { "" };
@@ -1045,8 +1045,8 @@ pub(super) mod broken {
 
     pub const PROGRESS: &str = "no write has been confirmed";
 
-    /// Describes one operation of a non-linearizable history: a read that `saw` a copy, or a write
-    /// that `wrote` a version. `to` is `None` if the operation never completed.
+    /// Describes one operation of a non-linearizable history. A read has a `returned` copy, and a
+    /// write has a `written` version. `ended_at` is `None` if the operation never completed.
     pub fn operation(
         saw: Option<&Copy>,
         wrote: Option<Version>,

@@ -30,7 +30,7 @@ pub struct History {
     liked_at: Option<Time>,
     changed_at: Option<Time>,
     /// The time and the event clock of each server's last reported event. The server holds the same
-    /// clock, so `Shown` leaves this copy out when histories are compared.
+    /// clock, so `DisplayOnly` leaves this copy out when histories are compared.
     clocks: DisplayOnly<SortedMap<NodeId, (Time, VectorClock)>>,
     order_violation: Option<OrderViolation>,
 }
@@ -156,8 +156,8 @@ impl History {
         self.order_violation.as_ref()
     }
 
-    /// Returns the first two servers whose version vectors became concurrent through a like or an
-    /// unlike, each with its version vector at that time.
+    /// Returns the first pair of servers whose version vectors became concurrent through a like or
+    /// an unlike. Each server comes with its version vector at that time.
     pub fn apart(&self) -> Option<&[(NodeId, PostClock); 2]> {
         self.first_concurrent.as_ref()
     }

@@ -41,7 +41,7 @@ pub struct Revision {
 pub enum Body {
     /// The sender's full state as of `revision`.
     State { feed: Feed, revision: Revision },
-    /// Acknowledges the state with this `revision`.
+    /// Acknowledgment of the state with this `revision`.
     Have { revision: Revision },
     /// A new comment.
     Comment(Comment),

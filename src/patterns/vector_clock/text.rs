@@ -345,7 +345,7 @@ pub(super) fn sends(
 }
 
 /// Explains the event clock (the vector clock that counts all events). `sent` is the message's
-/// event clock, and `now` is the event clock of the receiver `to` after the arrival.
+/// event clock, and `after` is the event clock of the receiver `to` after the arrival.
 ///
 /// `comparison` optionally compares the version vectors. The text starts with it, because only the
 /// version vectors show which copy is newer.

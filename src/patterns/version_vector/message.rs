@@ -27,21 +27,21 @@ pub struct Revision {
 pub enum Message {
     /// The sender's record as of `revision`.
     Sync { record: Record, revision: Revision },
-    /// Replies to a `Sync` whose sender was behind. It carries the merged record and that record's
-    /// `revision`. It also acknowledges the `Sync`: `heard` is the revision that the `Sync`
-    /// carried.
+    /// Sync reply, sent if the sender of the `Sync` was behind. It carries the merged record and
+    /// that record's `revision`. It also acknowledges the `Sync`: `heard` is the revision that the
+    /// `Sync` carried.
     Back { record: Record, revision: Revision, heard: Revision },
-    /// Acknowledges the record with this `revision`.
+    /// Acknowledgment of the record with this `revision`.
     Have { revision: Revision },
-    /// A clerk's read request (`Get` in the pseudocode).
+    /// Read request from a clerk (`Get` in the pseudocode).
     Look { op: OpId },
-    /// The reply to a read: the versions, their resolved value (`None` if they need manual
-    /// resolution) and the causal context.
+    /// Read reply: the versions, their resolved value (`None` if they need manual resolution) and
+    /// the causal context.
     Stock { op: OpId, versions: Vec<Version>, value: Option<Value>, context: Vector },
-    /// A clerk's write request (`Put` in the pseudocode). The new version is `base` with the stock
-    /// changed by `delta`, and it replaces the versions that `context` covers.
+    /// Write request from a clerk (`Put` in the pseudocode). The new version is `base` with the
+    /// stock changed by `delta`, and it replaces the versions that `context` covers.
     Book { op: OpId, delta: i64, base: Value, context: Option<Vector> },
-    /// Acknowledges a write.
+    /// Write acknowledgment.
     Booked { op: OpId, dot: Dot },
 }
 

@@ -44,8 +44,8 @@ pub struct Record {
     pub warehouses: u16,
     /// The versions.
     pub kind: Kind,
-    /// For each entry of the vector, the moment of its warehouse's last write, by that warehouse's
-    /// own clock. It is only used for pruning.
+    /// The time of the last write in each vector entry, by the clock of the warehouse that owns the
+    /// entry. It is only used for pruning.
     pub ages: SortedMap<NodeId, LocalTime>,
 }
 

@@ -1,6 +1,6 @@
 //! Implements stock counts, in which a person counts the items on the shelves. The guarantees
-//! assume that a count gives the true stock at that moment. This module also keeps the facts that
-//! they need about each count.
+//! assume that a count gives the true stock at that moment. This module also defines the facts that
+//! the guarantees need about each count.
 //!
 //! A warehouse stores a stock count as a movement (a change in stock), like a delivery or a
 //! shipment. The movement's size is the counted stock minus the stock in the warehouse's own
@@ -50,7 +50,7 @@ impl ExpectedStock {
     }
 }
 
-/// Returns the number of items found, if `booking` is a stock count.
+/// Returns the number of items found, if `write` is a stock count.
 pub(super) fn items_counted(booking: &StoredWrite) -> Option<i64> {
     let StoredWrite { what: WriteKind::Counted(delta), dot, held, .. } = booking else {
         return None;

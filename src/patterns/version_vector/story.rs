@@ -389,7 +389,7 @@ fn replaces_all(now: &Now) -> Option<String> {
 
 // Versions in conflict.
 
-/// Returns the dots of the other versions that the record holds right after the write `booking`.
+/// Returns the dots of the other versions that the record holds right after the write `stored`.
 /// These are the new version's siblings.
 fn siblings_of(booking: &StoredWrite) -> Vec<Dot> {
     booking.held.dots.iter().copied().filter(|dot| *dot != booking.dot).collect()

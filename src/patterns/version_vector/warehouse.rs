@@ -38,13 +38,13 @@ pub enum Node {
 pub struct Warehouse {
     /// The record. Stored on disk.
     pub record: Record,
-    /// Number of writes that this warehouse has coordinated. Stored on disk.
+    /// Write counter: the number of writes that this warehouse has coordinated. Stored on disk.
     pub counted: u64,
-    /// Number of writes requested at this warehouse itself, not through a clerk. It provides their
-    /// operation ids. Stored on disk.
+    /// Request counter: the number of writes requested at this warehouse itself, not through a
+    /// clerk. It provides their operation ids. Stored on disk.
     pub asked: u32,
-    /// The dot of each clerk's write that this warehouse has stored, by request id. Used to
-    /// recognize duplicate requests. Stored on disk.
+    /// Deduplication table: the dot of each clerk's write that this warehouse has stored, by
+    /// request id. Stored on disk.
     pub done: SortedMap<OpId, Dot>,
     /// Number of restarts. Stored on disk.
     pub boots: u16,

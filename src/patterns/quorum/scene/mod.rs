@@ -129,7 +129,7 @@ impl SceneContext<'_> {
         self.write_back.as_ref().filter(|it| it.clinics.contains(&id)).map(|it| &it.copy)
     }
 
-    /// Returns whether the coordinator on `side` is drawn as handling a read or a write. This
+    /// Returns whether the coordinator on `side` is drawn as handling a read or a write. The result
     /// equals `side`, except in the example of two concurrent writes, where both coordinators
     /// write.
     fn kind(&self, side: OpKind) -> OpKind {

@@ -1,5 +1,6 @@
-//! Builds the `CapsuleContent` of each message, which is what the message displays as it travels between two
-//! servers. It is a label and, for a copy of the post, the entries of the copy's version vector.
+//! Builds the label that each message displays as it travels between two servers (its
+//! `CapsuleContent`). A message with a copy of the post also displays the entries of that copy's
+//! version vector.
 
 use super::cells::fit_number;
 use super::{SceneContext, color};

@@ -1,5 +1,5 @@
-//! Builds the `CapsuleContent` of each message, which is the label and the vector entries that it shows as
-//! it travels between two nodes.
+//! Builds the label and the vector entries that each message displays as it travels between two
+//! nodes (its `CapsuleContent`).
 
 use super::labels::amount;
 use super::{SceneContext, color};

@@ -289,16 +289,16 @@ pub fn stock(
     }
 }
 
-/// The cause of a lost update. A write is lost if it disappears from the record without having been
-/// read by the author of any surviving version.
+/// The cause of a lost update. A write is lost if it disappears from the record although no author
+/// of a surviving version had read it.
 #[derive(Copy, Clone, Debug)]
 pub enum LossCause {
     /// The surviving version has a later timestamp.
     LaterTime,
     /// A write replaced all versions. This happens only if the rule `replace-what-was-read` is off.
     ReplacedAll,
-    /// The lost write's vector did not have the larger sum. Vectors are compared by their sums only
-    /// if the rule `by-entry` is off.
+    /// The sum of the lost write's vector was not larger than the sum of the other vector. Vectors
+    /// are compared by their sums only if the rule `by-entry` is off.
     SmallerSum,
     /// A surviving version's vector has a higher count in the entry of the warehouse that made the
     /// lost write. That version therefore appears to include the lost write.

@@ -84,7 +84,7 @@ impl Catalog {
         &self.entries
     }
 
-    /// Returns every lesson. The page uses [`Catalog::entries`] instead, because some lessons may
+    /// Returns every lesson. The page uses [`Catalog::listed`] instead, because some lessons may
     /// not be loaded.
     pub fn iter(&self) -> impl Iterator<Item = &dyn AnyLesson> {
         self.entries.iter().map(|listed| (listed.lesson)())

@@ -104,7 +104,7 @@ pub trait AnyLesson: Sync {
         Measured { metrics, verdicts, end }
     }
     /// Measures `link` once for each seed in the inclusive range `seeds`, and passes the seed and
-    /// the result to `take`. Stops early if `take` returns false.
+    /// the result to `on_result`. Stops early if `on_result` returns false.
     fn measure_each(
         &self,
         link: &Link,

@@ -182,9 +182,8 @@ impl Storyboard {
         })
     }
 
-    /// Returns the scene's display options at `event` of `chapter`. Several parts may share that
-    /// event, and `part` is the id of the one to use. If none of them has that id, the first of
-    /// them is used.
+    /// Returns the scene's display options at `event` of `chapter`. If several parts share that
+    /// event, the one whose id is `part` is used, or else the first one.
     ///
     /// A part's text stays on the page until the next part, and so do its highlights and named
     /// nodes. Its cues normally apply only at its own event, because a cue may hide messages or

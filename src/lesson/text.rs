@@ -115,7 +115,7 @@ pub fn not_linearizable(operations: &[String]) -> String {
     format!("no order explains: {}", operations.join("; "))
 }
 
-/// Returns the reason that a history of more than `most` operations is not checked.
+/// Returns the reason that a history of more than `max` operations is not checked.
 pub fn too_long(most: usize) -> String {
     format!("only histories of up to {most} operations are judged")
 }

@@ -3,9 +3,9 @@
 //! Other software may have percent-encoded or replaced these separators, so substitutes such as
 //! `%7E` and `;` are accepted too.
 //!
-//! Some interventions end in a free-text argument, which may contain any character. There, a
-//! substitute is usually ordinary text. It counts as a separator only in certain contexts, such as
-//! a `;` before `at=`.
+//! Some interventions end in a free-text argument, which may contain any character. Inside such an
+//! argument, a substitute is usually ordinary text. It counts as a separator only in certain
+//! contexts, such as a `;` before `at=`.
 
 use super::decode;
 use super::intervention::{may_have_free_text, split_leading_time};

@@ -1,11 +1,12 @@
 //! Samples a trace's time-series charts.
 //!
 //! A trace stores no samples. To draw a time range, the run is replayed once from the nearest key
-//! frame (a snapshot of the cluster). The caller chooses a grid of moments, and each line of the
-//! chart is sampled at each of them. A line is also sampled just before and just after every event
-//! at which its value jumps. Between two moments of the grid, a line keeps at most four samples:
-//! the first, last, minimum and maximum. A long run therefore has no more points to draw than a
-//! short one.
+//! frame (a snapshot of the cluster).
+//!
+//! The caller chooses a grid of times. Each line of the chart is sampled at every grid time, and
+//! also just before and just after every event at which its value jumps. Between two grid times, a
+//! line keeps at most four samples: the first, last, minimum and maximum. A long run therefore has
+//! no more points to draw than a short one.
 
 use super::trace::Trace;
 use crate::lesson::chart::{Curve, Distribution, Dot, Walk};

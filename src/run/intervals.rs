@@ -1,6 +1,6 @@
 //! Defines the intervals during which a node is in some state, such as holding a lease. Some states
-//! should be held by only one node at once, so this module also finds the overlaps between their
-//! intervals.
+//! are exclusive: only one node at a time should be in them. This module also finds the times at
+//! which two nodes are in the same exclusive state.
 //!
 //! For example, nodes A and B both believe for a while that they hold the lease, with the fencing
 //! tokens 33 and 34. Time runs to the right:

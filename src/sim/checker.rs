@@ -144,7 +144,7 @@ impl<P: Protocol> Checker<P> {
         all
     }
 
-    /// Counts `event` in `spent`. Commands always count. A timeout or a fault counts only if it has
+    /// Counts `event` in `usage`. Commands always count. A timeout or a fault counts only if it has
     /// a bound.
     fn spend(&self, spent: &mut Rc<BudgetUsage>, event: &Event<P>) {
         match event {

@@ -125,10 +125,9 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
         0
     }
 
-    /// Lets a run end early if `world` has no work left. Normally, a run with only background
-    /// activity pending continues until `Limits::settle` has passed since the last intervention.
-    /// Return a shorter wait to end it sooner. A longer wait has no effect. Return `None` while
-    /// progress is still possible.
+    /// Returns how long the run continues after the last intervention, once only background
+    /// activity is pending in `world`. The default is `Limits::settle`. A shorter wait ends the run
+    /// sooner, and a longer one has no effect. Return `None` while progress is still possible.
     fn rests(&self, _world: &World<Self>) -> Option<Span> {
         None
     }
@@ -351,7 +350,8 @@ pub enum Scope {
 
 /// A correctness property (a guarantee, in the lab).
 pub struct Property<P: Protocol> {
-    /// A sentence: "No read returns an older version".
+    /// The property's id, such as `fresh`. A pattern without phrases uses a sentence instead: "No
+    /// read returns an older version".
     pub name: &'static str,
     /// An explanation in one or two sentences.
     pub about: &'static str,

@@ -176,8 +176,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         }
     }
 
-    /// Resets the simulation to the initial cluster `first`, with a new seed. Keeps its
-    /// allocations.
+    /// Resets the simulation to `initial_world`, with a new seed. Keeps its allocations.
     pub(crate) fn restart(&mut self, first: &World<P>, seed: u64) {
         self.seed = seed;
         self.world.clone_from(first);

@@ -44,10 +44,10 @@ pub enum ArgKind {
     Number(i64, i64, i64),
     /// A node of this kind.
     Node(&'static str),
-    /// The name of a row on the target node's card. The form offers the rows whose names start with
-    /// the first field, and a link contains the name without that prefix. The second field is an
-    /// example of such a shortened name. This must be the command's last argument, because it may
-    /// contain dots.
+    /// The name of a row on the target node's card. The first field is a prefix: the form offers
+    /// the rows whose names start with it, and links omit it. The second field is an example of a
+    /// name without the prefix. This must be the command's last argument, because it may contain
+    /// dots.
     Row(&'static str, &'static str),
 }
 

@@ -48,9 +48,10 @@ impl Param {
             .default(mean)
     }
 
-    /// Declares `off`, the set of rules that are switched off, by the [ids][words] of their lines.
+    /// Declares `off`, the set of rules that are switched off, by the [ids][options] of their
+    /// lines.
     ///
-    /// [words]: crate::lesson::algorithm::words
+    /// [options]: crate::lesson::algorithm::rule_options
     pub fn off(rules: &'static [(&'static str, &'static str)]) -> Param {
         let phrase = phrase_by_id("off", text::SETTINGS);
         Param::new(phrase.id, phrase.title, Kind::Several(rules))

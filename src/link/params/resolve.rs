@@ -5,8 +5,8 @@ use crate::link::complaint::Complaint;
 use crate::link::spelling::{did_you_mean, find_equivalent, fold};
 use crate::link::{LENGTH_MAX, TOO_LONG};
 
-/// Groups of synonymous parameter names. If a pattern declares exactly one name of a group, a link
-/// may use any name of that group for the parameter.
+/// Groups of synonymous parameter names. A link may use any name in a group, provided that the
+/// pattern declares exactly one of them.
 const SYNONYMS: &[&[&str]] = &[
     &["n", "nodes", "replicas", "servers", "members", "participants", "services", "machines"],
     &["loss", "drop", "drops", "lossrate", "packetloss"],

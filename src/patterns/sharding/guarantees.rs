@@ -100,8 +100,8 @@ fn settled(store: &Sharding, world: &World<Sharding>) -> Finding {
     Ok(())
 }
 
-/// Whether a change of the map is stuck. That is the case if it is unfinished, and a node that
-/// takes part is not running or cannot reach another such node.
+/// Whether a change of the map is stuck: it is unfinished, and one of its participants is not
+/// running or cannot reach another participant.
 pub(super) fn is_blocked(world: &World<Sharding>) -> bool {
     let coordinator = coordinator(world);
     let involved = coordinator.map.involved().with(COORDINATOR);

@@ -30,8 +30,8 @@ pub fn measure<L: Lesson>(link: &Link) -> Measured {
     SeedRunner::new(&lesson, &values, link).run(values.number(SEED).unsigned_abs())
 }
 
-/// Measures `link` with each of `seeds` in turn, and passes each seed and its result to `take`.
-/// Stops early if `take` returns false.
+/// Measures `link` with each of `seeds` in turn, and passes each seed and its result to
+/// `on_result`. Stops early if `on_result` returns false.
 pub fn measure_each<L: Lesson>(
     link: &Link,
     mut seeds: RangeInclusive<u32>,
@@ -205,7 +205,8 @@ mod tests {
         }
     }
 
-    /// The runs of a series differ only in their seed, and no state leaks from one to the next.
+    /// The runs of one `measure_each` call differ only in their seed, and no state leaks from one
+    /// to the next.
     #[test]
     fn a_run_in_a_series_equals_a_single_run() {
         for lesson in catalog().iter() {

@@ -53,7 +53,7 @@ pub fn record_within<L: Lesson>(link: &Link, events: u32) -> Trace {
     derive::<L>(link, events).finish()
 }
 
-/// Like `record_within`, but returns a run that the caller advances in time slices.
+/// Like `record_within`, but returns an incremental run, which the caller advances in time slices.
 pub fn derive<L: Lesson>(link: &Link, events: u32) -> IncrementalRun {
     let progress = SharedProgress::default();
     IncrementalRun::new(record_run::<L>(link.clone(), events, progress.clone()), progress)

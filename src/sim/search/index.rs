@@ -61,7 +61,7 @@ impl Hasher for FastHasher {
     }
 }
 
-/// Returns the hash of `of`. The digests in shared links depend on this function, so its output
+/// Returns the hash of `value`. The digests in shared links depend on this function, so its output
 /// must never change.
 pub fn hash(of: &(impl Hash + ?Sized)) -> u64 {
     let mut hasher = FastHasher::default();

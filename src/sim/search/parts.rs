@@ -50,7 +50,7 @@ impl<P: Protocol, M: Clone + Default, R: Clone + Default> SearchState<P, M, R> {
 }
 
 /// The interned parts of all states. A state's key lists the ids of its parts: each node's slot,
-/// the history, the mail and the rest.
+/// the history, the messages in flight and the remaining state.
 pub struct Parts<S: Space> {
     /// The initial world. Keys do not store which network links are cut, because a search never
     /// cuts any. A rebuilt world copies its cuts from here.
@@ -74,8 +74,8 @@ impl<S: Space> Parts<S> {
         }
     }
 
-    /// Returns the length of a key: one id per node, and one each for the history, the mail and the
-    /// rest.
+    /// Returns the length of a key: one id per node, and one each for the history, the messages in
+    /// flight (`mail`) and the remaining state (`rest`).
     pub(super) fn width(&self) -> usize {
         self.initial_world.slots().len() + 3
     }

@@ -8,10 +8,9 @@
 //! duplicate. But it never merges states that are not equivalent, because a canonical form is
 //! always a permutation of its state.
 //!
-//! The canonical form serves only to recognize duplicates. Of the states that share a form, the
-//! search continues from the first one that it finds, and keeps that state's real node names. So
-//! every path is a real execution, and the counterexample is the one that the unreduced search
-//! finds.
+//! The canonical form serves only to recognize duplicates. When several states share a form, the
+//! search continues from the first one that it finds, with that state's real node names. So every
+//! path is a real execution, and the counterexample is the same as without the reduction.
 
 mod memo;
 

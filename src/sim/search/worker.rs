@@ -27,7 +27,8 @@ pub(crate) struct Worker<S: Space> {
     pending: Vec<u32>,
     /// Finds the candidates in the current batch by hash.
     reported: Index,
-    /// The hash of each interned slot, history, mail and rest, by id.
+    /// The hash of each interned part, by id. There is one list each for node slots, histories,
+    /// messages in flight and the remaining state.
     part_hashes: [Vec<u128>; 4],
 }
 

@@ -43,8 +43,7 @@ fn partition(frame: Rect) -> Item {
         .shape(icons::crown(leader.at(30.0, -8.0)))
 }
 
-/// Draws one choice. Its consequence (`price`) is left out if the frame is not tall enough for a
-/// third line.
+/// Draws one choice. Its consequence is left out if the frame is not tall enough for a third line.
 fn choice(index: usize, frame: Rect) -> Item {
     let (title, reply, price, color, sign) = CHOICES[index];
     let has_price = frame.height > 70.0;

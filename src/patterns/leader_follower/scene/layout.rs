@@ -102,8 +102,8 @@ impl Layout {
         if from == low { track } else { track.reversed() }
     }
 
-    /// Returns the path of a log on its way to a follower. In the narrow layout, all such paths
-    /// share one row. To keep the logs apart, each is drawn just before its receiver.
+    /// Returns the path of a `Replicate` message to a follower. In the narrow layout, all such
+    /// paths share one row. To keep the messages apart, each is drawn just before its receiver.
     pub(super) fn copy_track(&self, from: NodeId, to: NodeId) -> Track {
         let track = self.track(from, to);
         if !self.is_narrow() {

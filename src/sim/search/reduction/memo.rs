@@ -2,8 +2,9 @@
 //! names of interchangeable nodes.
 //!
 //! A state consists of parts, such as one node's state or the messages in flight. Two things are
-//! cached for each distinct part. One is its profile: the information that the part holds about
-//! each interchangeable node. The other is the result of each renaming of those nodes.
+//! cached for each distinct part. The first is its profile, which summarizes what the part says
+//! about each interchangeable node. The second is the renamed part for each permutation of those
+//! nodes.
 
 use super::Rename;
 use crate::sim::random::mix;
@@ -23,16 +24,16 @@ pub(super) struct Memo<S: Space, T> {
     /// changes nothing, so orders that differ only in that way share a key.
     requests: Vec<u32>,
     index: Index,
-    /// The id of the renamed part, by request.
+    /// The id of the renamed part for each cache key.
     renamed: Vec<u32>,
 }
 
 /// The information that a part holds about the interchangeable nodes, which are given by index.
 pub(super) enum Profile {
-    /// The part mentions no interchangeable node. All of its projections have this hash.
+    /// The part mentions no interchangeable node, so it has this same hash for every node.
     Uniform(u64),
-    /// For each node, the hash of the part's projection onto that node, and the node's class.
-    /// Swapping two nodes of one class leaves the part unchanged.
+    /// For each node, a hash and a class. The hash covers what the part says about that node (its
+    /// projection). Two nodes are in the same class if swapping them leaves the part unchanged.
     ByNode(Vec<(u64, u32)>),
 }
 

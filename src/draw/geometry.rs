@@ -16,7 +16,7 @@ impl Point {
         Point { x, y }
     }
 
-    /// Interpolates linearly: `share` 0 gives this point and 1 gives `other`.
+    /// Interpolates linearly: a fraction of 0 gives this point and 1 gives `other`.
     pub fn toward(self, other: Point, share: f64) -> Point {
         Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
     }

@@ -71,19 +71,19 @@ impl Track {
         self.distances[self.distances.len() - 1]
     }
 
-    /// Returns the point at the fraction `share` of the track's length.
+    /// Returns the point at this fraction of the track's length.
     pub fn at(&self, share: f64) -> Point {
         self.locate(share).1
     }
 
-    /// Returns the unit tangent at the fraction `share` of the track's length.
+    /// Returns the unit tangent at this fraction of the track's length.
     pub fn direction(&self, share: f64) -> Point {
         let (from, to) = (self.at(share - 0.02), self.at(share + 0.02));
         let length = from.distance(to).max(1e-6);
         Point::new((to.x - from.x) / length, (to.y - from.y) / length)
     }
 
-    /// Returns a solid line from the start to the fraction `share` of the track's length.
+    /// Returns a solid line from the start to this fraction of the track's length.
     pub fn trail(&self, share: f64, color: Color) -> Shape {
         let (passed, end) = self.locate(share);
         Shape::line(&[&self.points[..passed], &[end]].concat()).stroke(color, 2.5)
@@ -104,8 +104,7 @@ impl Track {
         Item::new(key, dots.reduce(Rect::union).unwrap_or_default()).shape(shape).backdrop()
     }
 
-    /// Returns the number of vertices before the fraction `share` of the length, and the point
-    /// there.
+    /// Returns the number of vertices before this fraction of the length, and the point there.
     fn locate(&self, share: f64) -> (usize, Point) {
         let distance = self.length() * share.clamp(0.0, 1.0);
         let passed = self.distances.partition_point(|before| *before <= distance);

@@ -1,5 +1,5 @@
-//! Parses the guide's text files: headings, items, and below each item the runs that demonstrate
-//! it.
+//! Parses the guide's text files. They consist of headings, items, and links to runs that
+//! demonstrate an item.
 //!
 //! This example has one line of each kind:
 //!

@@ -82,8 +82,8 @@ pub fn table(execution: &Execution) -> Result<String, String> {
 /// Returns an event's text and announcements as a single line.
 fn text(execution: &Execution, at: u32) -> String {
     let record = execution.trace.record(at);
-    // Leave out marks, which are the notes that have a `fact`. They are derived again when the
-    // export is read.
+    // Leave out marks, which are the announcements that have a `fact`. They are derived again when
+    // the export is read.
     let notes = record.notes.iter().filter(|note| note.fact.is_empty()).map(|it| it.text.as_str());
     let texts: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
     let ends = |c: char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');

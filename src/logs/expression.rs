@@ -1,8 +1,8 @@
 //! Reads a log with a regular expression that matches one event, as the log viewer ShiViz does.
 //!
-//! The expressions use JavaScript syntax, as in ShiViz, and this module does not run them itself.
-//! It gives the caller a [`Search`] to run, and converts the matches that come back into events.
-//! The page runs the search in a web worker. Native builds use the `regex` crate.
+//! The expressions use JavaScript syntax, as in ShiViz. This module does not run them itself. It
+//! gives the caller a [`Search`] to run, and converts the matches that come back into events. The
+//! page runs the search in a web worker. Native builds use the `regex` crate.
 
 use super::columns::{Meaning, meanings};
 use super::draft::Draft;

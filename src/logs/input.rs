@@ -1,5 +1,5 @@
 //! Reads a log from a single text in one blocking call. To read files, or to read in short steps
-//! that keep the page responsive, use [`Reading`](super::Reading).
+//! that keep the page responsive, use [`LogReader`](super::LogReader).
 
 use super::expression::{Expressions, Search};
 use super::formats::{self, Guess, Parsed};

@@ -47,7 +47,7 @@ pub enum Progress {
     Pending,
     /// The caller must run this search and pass the result to [`LogReader::answer`].
     Search(Rc<Search>),
-    /// The log, or a message for the user. The reading must not be advanced again.
+    /// The log, or a message for the user. The reader must not be advanced again.
     Done(Result<Log, String>),
 }
 
@@ -58,7 +58,8 @@ struct Mailbox {
     answer: Option<Result<Found, String>>,
 }
 
-/// A log that is being read. Several files are merged into one execution if they fit together.
+/// An incremental reader of log files. Several files are merged into one execution if they fit
+/// together.
 pub struct LogReader {
     work: Pin<Box<dyn Future<Output = Result<Log, String>>>>,
     mailbox: Rc<RefCell<Mailbox>>,

@@ -171,7 +171,7 @@ pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
     Some(trace.record(stretch.from).time)
 }
 
-/// Returns the CSS class of a message style.
+/// Returns the CSS class of a message's role.
 pub fn look_class(look: MessageRole) -> &'static str {
     match look {
         MessageRole::Request => "look-request",

@@ -22,7 +22,7 @@
 //! | `compared` | compared with the selection | square `event-compared`, dashed border |
 //! | `tone-plain` `tone-active` `tone-good` | a [`Tone`] | text; `node-box`: thin, thick, thin |
 //! | `tone-warn` `tone-bad` | | text; `node-box`: dashed, dotted border |
-//! | `look-request` | a [`Look`] | disc, solid line |
+//! | `look-request` | a [`MessageRole`] | disc, solid line |
 //! | `look-answer` | | hollow diamond, dashed line |
 //! | `look-question` | | triangle, dotted line |
 //! | `lost` | a lost message; on the stage, only once it is lost | a `cross` at its end |
@@ -38,9 +38,9 @@
 //! | `link cut` | group | a cut link: line `cut-line` (dashed), path `cross` |
 //! | `link cut one-way` | group | cut in one direction: the cross is nearer to the receiver |
 //! | `node` | group | a node; with `tone-…`, and `down` or `paused` |
-//! | `node small` | group | an unfocused node in a crowd; it has no label |
-//! | `focus` | group | the focused card in a crowd: line `focus-line`, group `node focused` |
-//! | `near-name` | text | the name label beside a node in a crowd |
+//! | `node small` | group | an unfocused node in a large cluster; it has no label |
+//! | `focus` | group | a large cluster's central card: line `focus-line`, group `node focused` |
+//! | `near-name` | text | the name label beside a node in a large cluster |
 //! | `node-box` | rect, circle | its border; needs an opaque fill, as messages pass below |
 //! | `node-now` | rect, circle | ring around the node of the current event |
 //! | `node-name` `node-line` | text | full name (or code, when small), one short line |
@@ -170,7 +170,7 @@
 //! Event kinds and their marks:
 //!
 //! - `kind-start`: a stroke
-//! - `kind-deliver`: the mark of the message's look
+//! - `kind-deliver`: the mark of the message's role
 //! - `kind-lost`: a `cross`
 //! - `kind-timer`: a ring
 //! - `kind-forced` (fsync): a bar
@@ -185,7 +185,7 @@
 //! `pointer-events: all`.
 //!
 //! [`Tone`]: crate::lesson::Tone
-//! [`Look`]: crate::lesson::Look
+//! [`MessageRole`]: crate::lesson::MessageRole
 
 pub use crate::draw::{Anchor, Point};
 use crate::sim::time::{NodeId, Time};

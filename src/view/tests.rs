@@ -248,7 +248,7 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
                         };
                         assert!(group.class.contains(class), "{link} at {cursor}: {group:?}");
                         // A card shows the status as text, and a tag shows it in a tooltip. A small
-                        // disc in a crowd shows only a symbol.
+                        // disc in a large cluster shows only a symbol.
                         let label = group.label.as_deref().unwrap_or_default();
                         let shown = texts(group).iter().any(|text| text.starts_with(word));
                         let shown = shown || (!is_card(group) && label.contains(word));

@@ -1,8 +1,8 @@
 //! Draws a tree of operators, such as a query plan, as an indented outline with one operator per
 //! row. The page shows it beside the picture of the cluster.
 //!
-//! Each operator has a marker that shows its progress (`●` or `○` below). The width of an edge
-//! shows how much data it carried. In this example, the first child's edge carried the most:
+//! Each operator has a marker that shows its progress, drawn as `●` or `○` in this example. The
+//! width of an edge shows how much data it carried. Here, the first child's edge carried the most:
 //!
 //! ```text
 //! ●          root

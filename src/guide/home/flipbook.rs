@@ -1,8 +1,8 @@
 //! An SVG animation that needs no JavaScript. Its frames are computed in advance, and
 //! `static/home.css` shows them in turn.
 //!
-//! Each shape is written once for as long as it stays unchanged, together with its start time and
-//! its duration. If the browser has animations disabled, the last frame is shown.
+//! A shape that stays unchanged across frames is written only once, with its start time and
+//! duration. If the browser has animations disabled, the last frame is shown.
 
 use crate::draw::{Item, Scene};
 use crate::guide::pictures;

@@ -212,7 +212,7 @@ impl Reader<'_> {
 }
 
 /// Restores a record's marks. A saved document stores each mark only as a sentence among the
-/// record's notes.
+/// record's announcements.
 fn restore_marks(record: &mut Record) {
     for mark in Mark::ALL {
         if let Some(at) = record.notes.iter().position(|note| note.text == mark.sentence()) {

@@ -1,5 +1,5 @@
-//! Turns the spans of a distributed trace into the events and arrows of a diagram, in which each
-//! service has a lane.
+//! Turns the spans of a distributed trace into the events and arrows of a diagram. Each service
+//! gets a lane.
 //!
 //! A span becomes a start event and an end event. If the span's parent is in another service, the
 //! span also gets two arrows: a call that arrives at its start, and a return that leaves from its

@@ -1,12 +1,13 @@
-//! A time-series chart that shares its x-axis with the space-time diagram above it. It has a curve
-//! for each data series (`Line`), horizontal lines for thresholds (`Level`), and shaded intervals.
+//! Draws a time-series chart that shares its x-axis with the space-time diagram above it. The chart
+//! has a curve for each data series (`Line`), horizontal lines for thresholds (`Level`), and shaded
+//! intervals.
 //!
 //! Below the plot area are rows of small marks that show events. Each curve has its own row, but
 //! many curves share a single one. The playhead is a vertical line at the current event. An overlay
 //! covers the time after the playhead.
 //!
-//! The grid lines and labels of both axes are drawn in this file, by `Frame::axes`. `y_axis.rs`
-//! only converts between values and y-coordinates.
+//! `Frame::axes` draws the grid lines and labels of both axes. `y_axis.rs` only converts between
+//! values and y-coordinates.
 
 pub mod histogram;
 pub mod sweep;

@@ -1,13 +1,12 @@
-//! The scale of a time-series chart's y-axis: converts between values and y-coordinates, and
-//! formats values.
+//! Converts between values and y-coordinates on the y-axis of a time-series chart. Also formats
+//! values.
 //!
 //! This file draws nothing. `Frame::axes` in `chart/mod.rs` draws the axis's grid lines and labels,
 //! and uses this file's `step` to space them.
 //!
 //! From top to bottom, a chart has its title, the plot area, the rows of event marks and the time
-//! labels. The upper edge of the plot area is the y-coordinate `roof`, and stands for the value
-//! `top`. Its lower edge is the y-coordinate `floor`, and stands for the value 0. Larger values
-//! than `top` are drawn at the upper edge.
+//! labels. The plot area's upper edge is at the y-coordinate `roof`, and its lower edge is at
+//! `floor`. They stand for the values `top` and 0. Values above `top` are drawn at the upper edge.
 
 use super::ChartOptions;
 use crate::lesson::chart::Chart;
@@ -84,7 +83,7 @@ pub fn rows(chart: &Chart) -> usize {
     if chart.lines.len() > ROWS_MAX { 1 } else { chart.lines.len() }
 }
 
-/// Rounds `least` up to a value in the sequence …, 0.1, 0.2, 0.5, 1, 2, 5, ….
+/// Rounds up to a value in the sequence …, 0.1, 0.2, 0.5, 1, 2, 5, ….
 pub fn step(least: f64) -> f64 {
     nice(least * 1e6) / 1e6
 }

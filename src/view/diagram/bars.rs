@@ -69,8 +69,7 @@ pub fn visible_bars<'t>(plot: &Plot<'t>) -> Vec<VisibleBar<'t>> {
 fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<VisibleBar<'t>> {
     let (scale, discreet) = (&plot.scale, plot.options.discreet);
     plot.lanes.row(bar.node)?;
-    // While a question is open (`discreet`), reveal nothing after the cursor, not even when the bar
-    // ends.
+    // While a question is open, reveal nothing after the cursor, not even when the bar ends.
     let known = if discreet { plot.cursor } else { plot.last_revealed };
     let whole = !discreet && plot.is_fully_revealed();
     if !whole && bar.from > known {

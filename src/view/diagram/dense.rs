@@ -46,7 +46,7 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
 }
 
 /// Draws, on each lane, a histogram of when the messages to that node arrive or are lost. Each
-/// message style has its own bars, and so do lost messages.
+/// message role has its own bars, and so do lost messages.
 pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>) -> Vec<Shape> {
     type Key = (u16, bool, &'static str);
     let mut bars: SortedMap<Key, Vec<u32>> = SortedMap::new();

@@ -94,8 +94,8 @@ pub fn event(
     }
 }
 
-/// Returns the style of the event's message: the one that arrived or was lost in the event, or else
-/// the first one that the event sent.
+/// Returns the role of the event's message. That is the message that arrived or was lost in the
+/// event, or else the first one that the event sent.
 fn look(plot: &Plot<'_>, record: &Record) -> Option<MessageRole> {
     let message = record.message.or_else(|| record.sent.first().copied())?;
     let sent = plot.trace.letters.get(message as usize)?;

@@ -83,7 +83,7 @@ impl Lanes {
     }
 }
 
-/// Picks up to `most` nodes to get a lane, based on the events in the visible window. Returns them
+/// Picks up to `max` nodes to get a lane, based on the events in the visible window. Returns them
 /// in order of id.
 ///
 /// `focus` has the highest priority, then the nodes that exchange messages with it, then the
@@ -145,9 +145,9 @@ pub fn active_nodes(
     saves_room.then(|| named.iter().copied().collect())
 }
 
-/// Like [`active_nodes`], but returns only as many nodes as fit into the height `room` at a readable
-/// lane spacing. It prefers `focus`, then the targets of faults and commands, and then the nodes
-/// with the most events.
+/// Like [`active_nodes`], but returns only as many nodes as fit into `height` at a readable lane
+/// spacing. It prefers `focus`, then the targets of faults and commands, and then the nodes with
+/// the most events.
 pub fn active_nodes_within(
     trace: &Trace,
     (from, to): (u32, u32),

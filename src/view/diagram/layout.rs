@@ -297,8 +297,7 @@ fn rows(gap: f64) -> u32 {
     }
 }
 
-/// Returns the lane spacing at which `lanes` lanes fill the height `room`, clamped to a readable
-/// range.
+/// Returns the lane spacing at which `lanes` lanes fill `height`, clamped to a readable range.
 pub fn lane_height(lanes: usize, room: f64) -> f64 {
     let gaps = lanes.max(1) as f64 - 1.0;
     let free = room - (RAIL + 12.0 + HANDLE + 2.0 + PADDING_BOTTOM);

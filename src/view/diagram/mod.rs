@@ -1,12 +1,14 @@
-//! The space-time diagram: a lane per node, an arrow per message (Lamport 1978).
+//! Draws the space-time diagram, which has a lane (a horizontal line) for each node and an arrow
+//! for each message (Lamport 1978).
 //!
 //! A run can have ten thousand events, but the diagram must stay below [`ELEMENTS_MAX`] SVG
-//! elements. So the level of detail falls as more of a run becomes visible. First to go are the
-//! descriptions and the chips, which are labels that show a node's new state. Individual arrows and
-//! events go next.
+//! elements. So the level of detail falls as more of a run becomes visible. The first step omits
+//! the descriptions and the chips (labels that show a node's new state). The second step omits
+//! individual arrows and events.
 //!
-//! Every level still draws the current event and the playhead line that marks it. It also draws
-//! crashes, partitions, violated properties and flags, which are labels for what a node announces.
+//! Every level still draws the current event and the playhead, the line that marks it. Every level
+//! also draws crashes, partitions, violated properties and flags (labels for what a node
+//! announces).
 
 mod arrow_labels;
 mod arrows;

@@ -185,7 +185,7 @@ pub fn axis_length(trace: &Trace, axis: Axis) -> f64 {
     value_of(trace, axis, trace.last()).max(1.0)
 }
 
-/// Rounds `least` up to a value in the sequence 1, 2, 5, 10, 20, ….
+/// Rounds up to a value in the sequence 1, 2, 5, 10, 20, ….
 pub fn nice(least: f64) -> f64 {
     let mut power = 1.0;
     for _ in 0..18 {

@@ -1,6 +1,6 @@
 //! Draws a node in the ring view when there is no room for its full card. There are two smaller
-//! forms. A tag is a small box with the node's short name (its code) and a badge that sums up its
-//! state. A disc is a circle with at most the code.
+//! forms. A tag is a small box with the node's code (its short name) and its badge (its state in
+//! brief). A disc is a circle that shows at most the code.
 //!
 //! On a full card, a cell is a box with a labeled value. On a tag, cells have no text and show only
 //! whether they are durable. Log entries are the exception: they are drawn as a strip, with their

@@ -1,8 +1,7 @@
-//! Draws the extra labels and the central card for a large cluster in the ring view. Such a cluster
-//! is called a crowd.
+//! Draws the name labels and the central card that the ring view adds for a large cluster.
 //!
-//! A crowd's nodes are drawn as discs that are too small for text, so only a few get a name label.
-//! These include the node of the current event, and the selected and hovered nodes.
+//! The nodes of a large cluster are drawn as discs that are too small for text, so only a few get a
+//! name label. These include the node of the current event, and the selected and hovered nodes.
 //!
 //! The center of the ring shows the card of the selected node, or else of the current event's node.
 //! A line leads from the card toward that node's disc.
@@ -18,12 +17,12 @@ use crate::view::diagram::tags::{BoundingBox, Placer};
 use crate::view::labels::{self, Face, text_width};
 use crate::view::shapes::{Anchor, Group, Point, Shape, Target};
 
-/// A ring with more discs than this is a crowd.
+/// A ring with more discs than this is a large cluster.
 const LABELED_DISCS_MAX: usize = 24;
 const NAME_SIZE: f64 = 13.0;
 
 impl Stage<'_> {
-    /// Whether the ring is a crowd: so many discs that they are too small for labels.
+    /// Whether the ring has so many discs that they are too small for labels.
     pub fn crowded(&self) -> bool {
         self.ring.form == Form::Disc && self.ring.centers.len() > LABELED_DISCS_MAX
     }
@@ -36,8 +35,9 @@ impl Stage<'_> {
         }
     }
 
-    /// Returns the nodes of a crowd that get a name label: the current event's node, the selected,
-    /// compared and hovered nodes, and the nodes of a selected or hovered event or message.
+    /// Returns the nodes of a large cluster that get a name label: the current event's node, the
+    /// selected, compared and hovered nodes, and the nodes of a selected or hovered event or
+    /// message.
     fn named_nodes(&self) -> Vec<NodeId> {
         let mut named_nodes: Vec<NodeId> =
             self.focus().into_iter().chain(self.options.compared).collect();
@@ -63,8 +63,9 @@ pub fn layer(shapes: Vec<Shape>) -> Shape {
     Shape::Group(Group { class: "part".into(), shapes, ..Group::default() })
 }
 
-/// Draws the card of a crowd's focused node in the center of the ring. `card` holds two versions of
-/// it: after the current event, and before it. Returns `None` if the card would cover a disc.
+/// Draws the card of a large cluster's focused node in the center of the ring. `card` holds two
+/// versions of it: after the current event, and before it. Returns `None` if the card would cover a
+/// disc.
 pub fn focused(
     stage: &Stage<'_>,
     node: NodeId,
@@ -99,7 +100,7 @@ pub fn focused(
     }))
 }
 
-/// Draws the name labels beside the highlighted nodes of a crowd.
+/// Draws the name labels beside the highlighted nodes of a large cluster.
 pub fn names(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if !stage.crowded() {

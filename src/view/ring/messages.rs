@@ -1,5 +1,5 @@
-//! Draws messages in the ring view. It shows those in flight at the current event, and the one that
-//! has just arrived or been lost.
+//! Draws messages in the ring view: those in flight at the current event, and those that have just
+//! arrived or been lost.
 //!
 //! The drawing does not reveal the future: a message that will be lost looks like any other until
 //! it is lost. The only difference is that its animation ends at the point of loss.

@@ -1,4 +1,4 @@
-//! The ring view of a cluster: its nodes arranged in a ring, their state, and the messages in
+//! Draws the ring view of a cluster. It shows the nodes in a ring, their state, and the messages in
 //! flight between them.
 //!
 //! In this module, "stage" means the area in which the ring is drawn.
@@ -347,9 +347,9 @@ pub(super) fn node(
     if stage.options.compared == Some(id) {
         class.push_str(" compared");
     }
-    // In a crowd, only the focused node (or else node 0) is a tab stop and is announced by screen
-    // readers. The others show their name on hover, and can be selected with the keyboard or by
-    // name.
+    // In a large cluster, only the focused node (or else node 0) is a tab stop and is announced by
+    // screen readers. The others show their name on hover, and can be selected with the keyboard or
+    // by name.
     let small = stage.crowded() && stage.focus().unwrap_or(NodeId(0)) != id;
     if small {
         class.push_str(" small");

@@ -1,4 +1,4 @@
-//! The entry point. Calls `page::begin` in a browser and prints a hint on native targets.
+//! The entry point. Calls `page::start` in a browser and prints a hint on native targets.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

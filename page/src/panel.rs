@@ -71,7 +71,7 @@ pub fn event_button(panel: &Panel, event: u32) -> Html {
     }
 }
 
-/// The properties of `Memo`. `part` must not depend on the cursor or the selection, because it is
+/// The properties of `Memo`. `view` must not depend on the cursor or the selection, because it is
 /// rendered again only when the trace or the settings change.
 #[derive(Properties, Clone)]
 pub struct MemoProps {

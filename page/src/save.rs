@@ -182,12 +182,12 @@ pub fn drawing_css() -> String {
     css
 }
 
-/// Creates a blob with the MIME type `kind` from text.
+/// Creates a blob of the given MIME type from text.
 pub fn blob(kind: &str, text: &str) -> Result<Blob, JsValue> {
     blob_of(kind, &Array::of1(&text.into()))
 }
 
-/// Concatenates `parts` into a blob with the MIME type `kind`.
+/// Concatenates `parts` into a blob of the given MIME type.
 pub fn blob_of(kind: &str, parts: &Array) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(kind);

@@ -1,5 +1,4 @@
-//! Finds two kinds of moment in a run: the origin of a value, and the points at which a node can
-//! crash.
+//! Finds the event that wrote a value, and the points at which a node can crash.
 //!
 //! `Session::origin` finds the event that wrote a value on a node's card (its displayed state).
 //! `Session::crash_points` lists the points within an event at which its node can crash, such as

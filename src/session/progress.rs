@@ -123,9 +123,9 @@ impl Progress {
         self.stories.iter().find(|story| story.pattern == pattern)
     }
 
-    /// Records that the learner has reached part `part` out of `of` in the story of `pattern`.
-    /// `done` means that the story was played to its end. Progress advances one part at a time:
-    /// a jump past the next unread part is ignored, unless `done` is set.
+    /// Records that the learner has reached `part` in the story of `pattern`, which has `of` parts.
+    /// `done` means that the story was played to its end. Progress advances one part at a time: a
+    /// jump past the next unread part is ignored, unless `done` is set.
     pub fn came(&mut self, pattern: &str, (part, of): (u32, u32), done: bool) {
         let at = self.stories.iter().position(|story| story.pattern == pattern);
         let known = at.map_or(0, |at| self.stories[at].part);
@@ -198,9 +198,9 @@ impl Progress {
 
     /// Returns the index in `all` of the next interview question to ask.
     ///
-    /// In order of preference, the next question is one that was answered badly at least
-    /// `RETRY_AFTER` questions ago, one that was never asked, any other that was answered badly, or
-    /// the least recently asked one.
+    /// The candidates are tried in this order. First comes a question that was answered badly at
+    /// least `RETRY_AFTER` questions ago, and then one that was never asked. Next is any other that
+    /// was answered badly, and last is the least recently asked one.
     pub fn next(&self, all: &[String]) -> Option<usize> {
         let index_of = |answer: &Answer| all.iter().position(|known| *known == answer.question);
         // The index of each question already asked and whether it went well, most recent first.

@@ -29,7 +29,7 @@ pub enum Msg {
     Find(&'static Rule),
     /// Progress of the search for this rule, and whether it has finished.
     Progress(&'static Rule, Report, bool),
-    /// A run of `compared` has finished: its index and its outcome.
+    /// A run of `comparison` has finished: its index and its outcome.
     ComparisonDone(usize, Outcome),
     /// A run of `blame` has finished: its index and its outcome.
     BlameDone(usize, Outcome),
@@ -44,7 +44,7 @@ pub struct RuleOff {
     /// Extra runs, each with one switched-off rule back on. They show which rule a violation is due
     /// to.
     blame: Blame,
-    /// The jobs for `compared` and `blame`.
+    /// The jobs for `comparison` and `blame`.
     jobs: Vec<Job>,
     /// The search for the shortest run, while there is one.
     search: Option<Job>,

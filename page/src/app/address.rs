@@ -163,7 +163,7 @@ impl Address {
 
     /// Records a press (`true`) or a release of a pointer or key. A release writes the pending
     /// address update immediately. That happens at most once per `THROTTLE_MS`, because a key may
-    /// be pressed in quick succession.
+    /// be pressed repeatedly.
     pub fn set_pressed(&self, held: bool) {
         let mut state = self.state.borrow_mut();
         let now = js_sys::Date::now();

@@ -2,7 +2,7 @@
 //! and their captions.
 //!
 //! At an event with a caption, the film pauses long enough for the viewer to read it. Then a series
-//! of short frames, called motion frames, animates the way to the next event.
+//! of short frames, called motion frames, animates the transition to the next event.
 
 use patternscope::lesson::sort_by_key;
 use patternscope::run::Trace;

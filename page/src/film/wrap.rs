@@ -1,7 +1,7 @@
 //! Word wrapping for the captions of an exported GIF or video. They are drawn as SVG, which does
 //! not wrap text itself.
 
-/// Wraps `text` to `width` in at most `max_lines` lines. `measured` returns the width of a string.
+/// Wraps `text` to `width` in at most `max_lines` lines. `width_of` returns the width of a string.
 /// Truncated text ends with "…".
 pub fn lines(
     text: &str,

@@ -23,7 +23,7 @@ pub struct Comparison<'c> {
 }
 
 /// Renders, for each of two compared executions, the events that the other one lacks. Renders
-/// nothing if `found` is `None`.
+/// nothing if `comparison` is `None`.
 pub fn compared(link: &Scope<LogViewer>, found: &Option<Comparison<'_>>) -> Html {
     let Some(Comparison { shared, only }) = found else { return html! {} };
     let list = |(at, (name, execution, only)): (usize, &(String, &Execution, &Vec<u32>))| {

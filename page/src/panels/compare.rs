@@ -20,7 +20,7 @@ const FINDINGS_SHOWN: usize = 2;
 pub enum Msg {
     /// Open the comparison, or close it.
     Toggle,
-    /// A run of `making` has finished: its index and its outcome.
+    /// A run of `pending` has finished: its index and its outcome.
     RunDone(usize, Outcome),
     /// Compare the values of this parameter.
     Choose(String),
@@ -47,7 +47,7 @@ pub struct Compare {
     shown: Option<Variants>,
     /// The comparison being computed to replace `shown`.
     pending: Option<Variants>,
-    /// The jobs for `making`.
+    /// The jobs for `pending`.
     jobs: Vec<Job>,
     /// Whether the user has already seen these results. If so, they stay visible when the story
     /// asks a question.

@@ -26,8 +26,9 @@ pub fn Clock(props: &Props) -> Html {
     let clock = trace.dials.after(node, session.cursor);
     let now = trace.record(session.cursor).time;
     let setting: Setting = (clock.offset_us(), clock.rate_ppm());
-    // `turning` is the setting that is previewed while the user turns the dial. Discard it when the
-    // run, the cursor or the node changes. Setting the clock, here or elsewhere, changes the run.
+    // `preview_state` holds the setting that is previewed while the user turns the dial. Discard it
+    // when the run, the cursor or the node changes. Setting the clock, here or elsewhere, changes
+    // the run.
     let turning = use_state(|| None::<Setting>);
     {
         let turning = turning.setter();

@@ -102,8 +102,8 @@ fn markers(marks: &[Mark], old: &[Mark], at: u32) -> Option<Html> {
     })
 }
 
-/// Scrolls a long row to its first changed cell. If no cell has changed and the row is a log
-/// (`log`), scrolls to its end.
+/// Scrolls a long row to its first changed cell. If no cell has changed and the row is a log,
+/// scrolls to its end.
 fn show_changed(list: &NodeRef, log: bool) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     if list.scroll_height() <= list.client_height() {

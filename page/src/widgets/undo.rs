@@ -4,7 +4,8 @@
 use crate::widgets::icon::icon;
 use yew::prelude::*;
 
-/// The directions in which the browser's history can be traveled without leaving the pattern.
+/// Undo and redo state: the directions in which the browser's history can move without leaving the
+/// pattern.
 #[derive(Clone, PartialEq)]
 pub struct History {
     /// Whether the previous history entry belongs to this pattern.

@@ -73,7 +73,7 @@ pub fn compare(variants: &Variants, notify: &Callback<(usize, Outcome)>) -> Vec<
     outcomes(variants.open(), notify)
 }
 
-/// Starts these runs. `notify` gets the index and the outcome of each.
+/// Starts a job for each of `runs`. `notify` gets the index and the outcome of each.
 pub fn outcomes(runs: Vec<(usize, Link)>, notify: &Callback<(usize, Outcome)>) -> Vec<Job> {
     let job = |(at, link): (usize, Link)| {
         let notify = notify.clone();

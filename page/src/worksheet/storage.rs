@@ -104,14 +104,14 @@ pub fn sheet(fingerprint: &str) -> Option<Worksheet> {
     Worksheet::from_link(&Slot::Sheet(fingerprint).get()?).ok()
 }
 
-/// Returns the student's saved work on `sheet`.
+/// Returns the student's saved submission for `sheet`.
 pub fn submission(sheet: &Worksheet) -> Submission {
     let saved = Slot::Answers(&sheet.fingerprint()).get();
     let saved = saved.and_then(|link| Submission::from_draft(&link).ok());
     saved.filter(|work| work.is_for(sheet)).unwrap_or_else(|| Submission::new(sheet))
 }
 
-/// Applies `change` to the saved work. The work is reloaded from storage first, because another tab
+/// Applies `change` to the saved submission. It is reloaded from storage first, because another tab
 /// may have added answers.
 pub fn edit_submission(sheet: &Worksheet, change: impl FnOnce(&mut Submission)) {
     let mut work = submission(sheet);

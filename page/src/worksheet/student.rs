@@ -40,8 +40,8 @@ pub enum Msg {
 
 /// The student's view.
 pub struct Student {
-    /// The work exactly as the student entered it. The copy in storage differs, because its texts
-    /// are trimmed.
+    /// The submission exactly as the student entered it. The copy in storage differs, because its
+    /// texts are trimmed.
     work: Submission,
     /// For each item, the reason why this version of the lab cannot open it, or `None` if it can.
     unknown: Vec<Option<String>>,

@@ -99,7 +99,8 @@ impl Drafts {
             return None;
         }
         self.current.sent.insert(&notes);
-        // Pin the current event in the link, because adding notes can change where a link opens.
+        // Pin the current event in the link, because adding notes can change the event at which a
+        // link opens.
         let at = session.link.at.clone().or_else(|| Some(session.cursor.to_string()));
         Some(Link { notes, at, ..session.link.clone() })
     }

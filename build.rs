@@ -10,8 +10,8 @@ const CATALOG: &str = "src/patterns/mod.rs";
 /// The only public module in `CATALOG` that is not a pattern.
 const KIT: &str = "kit";
 
-/// The declarations that `register!` needs from a folder: the file, the words to look for, and the
-/// line to suggest if they are missing.
+/// The declarations that `register!` needs from a folder: the file, the text to look for, and the
+/// line to suggest if that text is missing.
 const REQUIRED: [(&str, &str, &str); 3] = [
     ("mod.rs", ") mod guide;", "pub(super) mod guide;"),
     ("guide/mod.rs", "type Pattern", "pub(crate) type Pattern = super::YourLesson;"),

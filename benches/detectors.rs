@@ -1,7 +1,7 @@
 //! Compares failure detectors by detection time and false alarms, on the same heartbeats.
 //!
 //! ```text
-//! weather    network conditions: calm, always noisy, heavy-tailed, or intermittently noisy
+//! network    its conditions: calm, always noisy, heavy-tailed, or intermittently noisy
 //! detector   φ by three models, a fixed timeout, a quantile with a margin
 //! setting    thresholds 1 to 16; timeouts and margins that span the same detection times
 //! ```

@@ -4,10 +4,14 @@
 //! UPDATE=1 cargo test --test golden      rewrites tests/golden/; review the diff first
 //! ```
 //!
-//! A golden text narrates a run in order, so a changed line means a changed lesson. An experiment
-//! is checked if it has a file: `claim_2_1.txt` is the first experiment for claim 2, and
-//! `mistake_1.txt` is the first mistake. Create an empty file to add one. `digests.txt` has one
-//! line per link. `tests/wasm.rs` runs the same links in a browser and must find the same digests.
+//! A golden text narrates a run in order, so a changed line means a changed lesson.
+//!
+//! An experiment is checked only if it has a file. For example, `claim_2_1.txt` is the first
+//! experiment for claim 2, and `mistake_1.txt` is the first mistake. To add an experiment, create
+//! an empty file for it.
+//!
+//! `digests.txt` has one line per link. `tests/wasm.rs` runs the same links in a browser and must
+//! find the same digests.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod support;
@@ -146,8 +150,9 @@ fn pinned(lesson: &dyn AnyLesson) -> Vec<Link> {
     links
 }
 
-/// Returns the stories, every choice of every parameter (including every delay distribution), every
-/// disabled rule, loss and duplication, and `random` random experiments.
+/// Returns links for the stories, every choice of every parameter, every disabled rule, and message
+/// loss and duplication. The choices include every delay distribution. Also adds `random` random
+/// experiments.
 fn links_to_pin(lesson: &dyn AnyLesson, random: u64) -> Vec<Link> {
     let name = lesson.about().name;
     let mut links = stories(lesson);

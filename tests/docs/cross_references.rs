@@ -4,7 +4,7 @@ use crate::assert_no_problems;
 use crate::manual::{Page, pages, root};
 use std::path::Path;
 
-/// Inline code that starts with one of these is a path in the repository.
+/// Inline code that starts with one of these prefixes is a path in the repository.
 const SOURCE_FOLDERS: [&str; 9] =
     ["src/", "page/", "static/", "tests/", "xtask/", "benches/", "docs/", ".ci/", ".github/"];
 

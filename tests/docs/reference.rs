@@ -117,8 +117,8 @@ impl<'l> Pattern<'l> {
         pattern
     }
 
-    /// Returns one copy of `base` per choice, with that choice added. Unless `base` is empty, only
-    /// the settings that `base` enables are varied.
+    /// Returns one copy of `base` per choice, with that choice added. If `base` is not empty, only
+    /// the settings that it enables are varied.
     fn with_one_choice(&self, base: &Settings) -> Vec<Settings> {
         let (defaults, values) = (self.params.resolve(&[]).0, self.params.resolve(base).0);
         let is_varied = |param: &&Param| base.is_empty() || !param.applies(&defaults);

@@ -1,6 +1,7 @@
 //! Tests that, for any input, the page reports the invalid parts of a link and runs the rest.
 //!
-//! Tests ten thousand mutated links, and a table of bad links with their expected complaints.
+//! The inputs are ten thousand mutated links, and a table of bad links with their expected
+//! complaints.
 
 use crate::support::{
     Rules, check_invariants, pick, random_link, seeded_rng, stories, with_random_acts,
@@ -242,8 +243,8 @@ fn sessions(query: &str) -> Vec<Rc<Session>> {
     catalog.iter().map(|lesson| open(lesson.about().name)).collect()
 }
 
-/// Checks in every pattern that `query` gets exactly the `expected` complaints, matched by
-/// substring, and produces the same run as the query `plays`.
+/// Checks `query` in every pattern. It must get exactly the `expected` complaints, matched by
+/// substring, and produce the same run as the query `equivalent`.
 #[track_caller]
 fn check(query: &str, expected: &[&str], plays: &str) {
     let short: String = query.chars().take(60).collect();

@@ -63,7 +63,7 @@ fn the_command_takes_what_was_pasted() {
     }
 }
 
-/// The variants that leave user-typed words intact, and so apply to any link.
+/// The mangled forms that leave user-typed words intact, and so apply to any link.
 const ANY: &[&str] = &[
     "~ encoded",
     "& as in HTML",

@@ -28,7 +28,7 @@ fn is_plural(word: &str) -> bool {
     }
 }
 
-/// Returns the first words of `text` that disagree in number.
+/// Returns the first phrase in `text` whose words disagree in number.
 pub fn disagreement(text: &str) -> Option<String> {
     let words: Vec<&str> = text.split(' ').collect();
     let word = |at: usize| words.get(at).copied().unwrap_or_default();

@@ -1,10 +1,10 @@
-//! The ways in which mail clients, chats, wikis and users mangle a link. Both the native and the
-//! browser tests use this table.
+//! A table of the ways in which mail clients, chats, wikis and users mangle a link. Both the native
+//! and the browser tests use it.
 //!
 //! This module does not depend on the crate.
 #![allow(dead_code, reason = "every test uses a part of it")]
 
-/// The name of a variant, and the function that applies it to a whole address.
+/// A mangled form of a link: its name, and the function that applies it to a whole URL.
 pub type Form = (&'static str, fn(&str) -> String);
 
 /// A typical shared link with parameters, interventions and a playhead. Tests append its digest.

@@ -93,7 +93,7 @@ fn read() {
     print_samples("fresh_engine_per_loop", &ratios(&engine, &plain));
 }
 
-/// Runs `all` reads. `black_box` keeps the compiler from reusing an earlier result.
+/// Runs `trials` reads. `black_box` keeps the compiler from reusing an earlier result.
 fn run_reads(method: fn(u32) -> Reads, all: u32) -> u32 {
     black_box(method(black_box(all))).total
 }

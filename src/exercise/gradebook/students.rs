@@ -58,8 +58,8 @@ impl Grader {
         book
     }
 
-    /// Merges the entries of one student. `own` holds their indexes, and `kept` holds the indexes
-    /// of the list's columns that are copied into the gradebook.
+    /// Merges the entries of one student. `indexes` identifies those entries, and `kept` identifies
+    /// the list's columns that are copied into the gradebook.
     fn student(&self, own: &[usize], kept: &[usize], repeats: Repeats) -> Student {
         let entries = || own.iter().map(|at| &self.entries[*at]);
         let hand_ins = || own.iter().map(|at| &self.list.hand_ins[*at]);

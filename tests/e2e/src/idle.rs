@@ -21,8 +21,8 @@ const LOADED: &str = r"(() => {
 })()";
 
 impl Page {
-    /// Waits until the page has rendered all input so far and has loaded the parts it shows. Work
-    /// in a worker and playback are not waited for.
+    /// Waits until the page has rendered all input so far and has loaded the chunks that it shows.
+    /// Does not wait for workers or playback.
     #[track_caller]
     pub(crate) fn wait_idle(&self) {
         self.wait_quiet(0, None);
@@ -48,8 +48,8 @@ impl Page {
         self.wait_drawn();
     }
 
-    /// Runs `action` and waits until a JavaScript expression about the document has been truthy.
-    /// Unlike polling, this cannot miss a state that passes quickly.
+    /// Runs `action` and waits until a JavaScript expression about the document has been truthy at
+    /// least once. Unlike polling, this cannot miss a short-lived state.
     #[track_caller]
     pub fn wait_during(&self, goal: &str, expression: &str, action: impl FnOnce()) {
         self.exec(&format!(

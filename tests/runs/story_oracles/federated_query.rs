@@ -36,7 +36,7 @@ const FACTS: &[Fact] = &[
 ];
 
 /// Returns the index of each message whose label contains `keyword`, with the query or sub-query
-/// number that follows the word.
+/// number that follows the keyword.
 fn labeled<'t>(trace: &'t Trace, keyword: &'t str) -> impl Iterator<Item = (u32, &'t str)> {
     (0..).zip(&trace.letters).filter_map(move |(at, message)| {
         message.label.split_once(keyword).map(|(_, number)| (at, number.trim()))

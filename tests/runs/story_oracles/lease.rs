@@ -6,16 +6,16 @@ use patternscope::run::Trace;
 use patternscope::run::trace::StretchKind;
 use patternscope::sim::NodeId;
 
-/// Whether `node` held the lease after event `at` and, given its clock settings at `at`, would
-/// still hold it at event `then`.
+/// Whether `node` held the lease after event `at`, and would still hold it at event `then`. Assumes
+/// that its clock keeps the settings that it had at `at`.
 fn holds(trace: &Trace, node: NodeId, at: u32, then: u32) -> bool {
     let time = trace.record(then).time;
     let lasts = trace.stage().lasting(at, node);
     lasts.iter().any(|it| it.sole.is_some() && it.until.is_none_or(|until| until > time))
 }
 
-/// Returns the first event at which a fault selected by `which` hit a lease holder that did not
-/// step down in the same event.
+/// Returns the first event at which a fault hit a lease holder that did not step down in the same
+/// event. `node_of` selects the faults, and returns the node that each one hits.
 fn fault_on_holder(trace: &Trace, which: fn(&StretchKind) -> Option<NodeId>) -> Option<u32> {
     let found = trace.stretches.iter().find(|stretch| {
         let (Some(node), at) = (which(&stretch.kind), stretch.from) else { return false };

@@ -1,4 +1,4 @@
-//! Tests that a story never denies something that happened.
+//! Tests that a story never claims that something did not happen when it did.
 //!
 //! A story is a list of parts, such as "the leader crashes". If a part does not occur in a run, the
 //! story denies it: it shows a sentence that explains the part's absence.
@@ -25,8 +25,8 @@ use patternscope::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::run::Trace;
 
-/// The ID of a story part (or its title, if it has no ID), and an oracle that returns the first
-/// event at which the situation described by the part occurred.
+/// The ID of a story part, and a function that finds the first event at which that part's situation
+/// occurred. A part without an ID is identified by its title.
 type Fact = (&'static str, fn(&Trace) -> Option<u32>);
 
 /// The oracles of one pattern, and the links to test them on.
@@ -66,8 +66,8 @@ const ACTS: u64 = 12;
 
 /// The results for one suite so far.
 struct Tally {
-    /// For each fact: the number of runs whose story denied it, and the number in which both the
-    /// story and the oracle found it.
+    /// Two counts for each oracle: the runs whose story denied its part, and the runs in which both
+    /// the story and the oracle found that part.
     counts: Vec<(u32, u32)>,
     errors: Vec<String>,
 }

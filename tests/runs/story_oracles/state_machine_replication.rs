@@ -11,7 +11,7 @@ use patternscope::run::trace::{Announcement, Ending, StretchKind};
 use patternscope::sim::{Loss, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The parts whose absence the story explains.
+/// Oracles for the parts whose absence the story explains.
 const FACTS: &[Fact] = &[
     ("leads", |trace| announced(trace, "leads").next()),
     ("reading", |trace| announced(trace, "sends-reading").next()),
@@ -32,7 +32,7 @@ const FACTS: &[Fact] = &[
     ("read", |trace| announced(trace, "read-answered").next()),
 ];
 
-/// The parts that the story mentions only when they occur.
+/// Oracles for the parts that the story mentions only when they occur.
 const OPTIONAL_FACTS: &[Fact] = &[
     ("order", ordered),
     ("apart", |trace| {
@@ -243,7 +243,7 @@ fn deposed(trace: &Trace, why: &str) -> Vec<(u32, NodeId)> {
 }
 
 /// Returns the first event at which a leader appends a request directly after another client's
-/// request from the same term, while that earlier request is not yet known to be committed.
+/// request from the same term. The earlier request must not yet be known to be committed.
 fn ordered(trace: &Trace) -> Option<u32> {
     let mut last: BTreeMap<NodeId, (u32, NodeId)> = BTreeMap::new();
     notes(trace).find_map(|(at, note)| {
@@ -408,7 +408,7 @@ fn a_story_of_raft_omits_nothing_that_happened() {
     assert!(idle.is_empty(), "never seen: {idle:?}");
 }
 
-/// Facts whose oracles only read announcements, and so do not depend on any rule being on.
+/// The parts whose oracles only read announcements, and so do not depend on any rule being on.
 const ANNOUNCED: [&str; 9] =
     ["leads", "reading", "appends", "alert", "stops", "restart", "published", "taken", "read"];
 

@@ -192,8 +192,9 @@ fn has_one_ballot(trace: &Trace, at: u32) -> bool {
     announced(trace, "takes-over").next().is_none_or(|first| first > at)
 }
 
-/// Returns the first event at which a node commits, or else the last event if the coordinator has a
-/// durable COMMIT by then. With replicated coordinators, a majority must have a durable COMMIT.
+/// Returns the first event at which a node commits. If none does, returns the last event, provided
+/// that the coordinator has a durable COMMIT by then. With replicated coordinators, a majority must
+/// have a durable COMMIT.
 fn committed(trace: &Trace) -> Option<u32> {
     if !of_kind(trace, "backup").is_empty() {
         return majority_has_commit(trace).filter(|at| has_one_ballot(trace, *at));

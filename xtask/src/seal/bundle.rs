@@ -12,7 +12,7 @@ use std::path::Path;
 use super::{read_text, write};
 use crate::shell::Result;
 
-/// The style sheet that stays apart, because page/src/save.rs copies it into saved drawings.
+/// The style sheet that is not bundled, because page/src/save.rs copies it into saved drawings.
 const DRAWING: &str = "drawing";
 
 /// A kind of file, with the text around its name in the tag that trunk writes.

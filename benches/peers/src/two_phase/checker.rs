@@ -34,7 +34,7 @@ pub enum Message {
     Abort,
 }
 
-/// A manager's spontaneous action. For a resource manager, `GoOn` means prepare.
+/// A manager's spontaneous action. For a resource manager, `Proceed` means prepare.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Choice {
     GoOn,

@@ -1,4 +1,4 @@
-//! Accessibility: automated rules, visible focus and target sizes.
+//! Tests accessibility: automated rules, visible focus and target sizes.
 
 use e2e::{ColorScheme, Key, Page};
 

@@ -1,4 +1,4 @@
-//! Assignments: the lecturer's link, the student ID, the variant and its hand-in.
+//! Tests assignments: the lecturer's link, the student ID, the variant and its hand-in.
 
 use e2e::{Key, Page, StaticServer};
 use std::{env, fs, process};

@@ -1,4 +1,4 @@
-//! Basic use of the page in a real browser.
+//! Tests basic use of the page in a real browser.
 
 use e2e::{ColorScheme, Key, Page};
 

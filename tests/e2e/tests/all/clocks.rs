@@ -1,5 +1,5 @@
-//! Vector clocks in the page: highlighted cells, clocks beside events and comparisons of two
-//! clocks. Also model checks that run in the page.
+//! Tests vector clocks in the page: highlighted cells, clocks beside events and comparisons of two
+//! clocks. Also tests model checks that run in the page.
 
 use e2e::Page;
 

@@ -1,5 +1,5 @@
-//! Tests three features: comparing a setting's values under the same seed, running many seeds
-//! without the story, and undo.
+//! Tests comparing a setting's values under the same seed, running many seeds without the story,
+//! and undo. Also tests the query plan's result rows.
 
 use e2e::{Key, Page};
 

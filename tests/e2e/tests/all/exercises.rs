@@ -1,4 +1,5 @@
-//! Exercises: solving, creating, handing in and grading them. Also notes that are part of a link.
+//! Tests solving, creating, handing in and grading exercises. Also tests notes that are part of a
+//! link.
 
 use std::env;
 use std::process::{Command, Stdio};

@@ -1,4 +1,5 @@
-//! Exporting an animation of part of a run, and a picture for a slide.
+//! Tests exporting part of a run as an animation (a GIF or a video), and exporting a picture for a
+//! slide.
 
 use e2e::{Key, Page};
 

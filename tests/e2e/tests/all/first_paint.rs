@@ -206,7 +206,7 @@ fn any_other_link_shows_its_title_and_real_progress_but_no_picture() {
     for link in ["#/quorum?n=4", "#/quorum?at=5", "#/quorum?embed=1"] {
         site.visit(link);
         site.page.wait_text(".arrival h1", "Quorum");
-        // Every file is requested while the others are still incomplete, which shows that they load
+        // Every file is requested while the others are still incomplete. This shows that they load
         // in parallel.
         for part in ["_bg.wasm", "-common.wasm", "-quorum.wasm"] {
             site.wait_requested(part);

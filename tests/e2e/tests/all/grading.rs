@@ -1,4 +1,4 @@
-//! The grading page, which reads lists and files and exports a gradebook and `results.json`.
+//! Tests the grading page, which reads lists and files and exports a gradebook and `results.json`.
 
 use crate::exercises::patternscope;
 use e2e::Page;

@@ -1,4 +1,4 @@
-//! The home page, the end of a story, and the guide's pages.
+//! Tests the home page, the end of a story, and the guide's pages.
 
 use e2e::{Key, Page};
 

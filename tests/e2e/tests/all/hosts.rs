@@ -1,4 +1,4 @@
-//! Offline use on static hosts that map addresses to files in different ways.
+//! Tests offline use on static hosts that map URLs to files in different ways.
 
 use e2e::{Host, Page, StaticServer};
 

@@ -1,4 +1,4 @@
-//! Importing another system's log into the lab's diagram: pasting, searching and comparing.
+//! Tests importing another system's log into the lab's diagram: pasting, searching and comparing.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};

@@ -23,7 +23,7 @@ fn every_form_of_a_shared_link_shows_its_run() {
     let link = shared();
     let page = Page::open("#/");
     for (name, form) in WITHIN {
-        // Visit the home page in between, so that no state remains from the previous variant.
+        // Visit the home page in between, so that no state remains from the previous form.
         page.visit("#/");
         page.wait_for("[data-test=catalog]");
         let text = form(&link);

@@ -1,4 +1,4 @@
-//! Raft's membership changes: their experiments, and their display on a small stage.
+//! Tests Raft's membership changes: their experiments, and their display on a small stage.
 
 use e2e::Page;
 

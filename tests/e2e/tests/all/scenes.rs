@@ -1,4 +1,4 @@
-//! Scenes and chapters in the page.
+//! Tests scenes and chapters in the page.
 
 use e2e::{ColorScheme, Key, Page};
 use serde_json::json;

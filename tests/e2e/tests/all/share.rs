@@ -1,4 +1,4 @@
-//! Sharing and exports: links, embeds, pictures and texts.
+//! Tests sharing and exports: links, embeds, pictures and texts.
 
 use e2e::{Key, Page};
 

@@ -1,4 +1,5 @@
-//! Sweeps: starting, stopping, resuming and reading them, and opening the run behind a point.
+//! Tests starting, stopping, resuming and reading sweeps, and opening the run behind a plotted
+//! point.
 
 use e2e::{Key, Page};
 

@@ -1,5 +1,5 @@
-//! Two-phase commit in the page: log strips, in-doubt periods, crashes within an event, and the
-//! comparison of protocols.
+//! Tests two-phase commit in the page: log strips, in-doubt periods, crashes within an event, and
+//! the comparison of protocols.
 
 use e2e::Page;
 

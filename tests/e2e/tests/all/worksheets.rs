@@ -1,4 +1,4 @@
-//! Worksheets: building, answering, handing in and grading them.
+//! Tests building, answering, handing in and grading worksheets.
 
 use crate::exercises::patternscope;
 use crate::grading::{capture_downloads, paste, save};

@@ -79,8 +79,8 @@ fn captions_state_what_happened() {
     assert!(ORACLES.iter().all(|(name, _)| checked.get(name) >= Some(&5)), "{checked:#?}");
 }
 
-/// Checks that the caption mentions a read exactly if one write's clinic had already returned the
-/// other write's value.
+/// Checks the caption about two concurrent writes. It must mention a read exactly if one write's
+/// clinic had already returned the other write's value.
 fn had_read(trace: &Trace) -> Option<bool> {
     let text = &trace.beats.iter().find(|it| it.name == "at-once" && it.at.is_some())?.text;
     // The story names a write as “latex” (v2 from Clinic A). Event lines omit the clinic: “latex”

@@ -11,8 +11,8 @@ use crate::table::Row;
 
 const ROUNDS: usize = 5;
 
-/// Some of the largest checks, by number and pattern: a counterexample, a proof with symmetry
-/// reduction, two without, and a timed one.
+/// Some of the largest checks, by number and pattern. They are a counterexample, a proof with
+/// symmetry reduction, two proofs without it, and a timed check.
 const SINGLE: [[&str; 2]; 5] = [
     ["7", "quorum"],
     ["15", "two-phase-commit"],
